@@ -151,12 +151,12 @@ void usage(std::ostream& out)
 
 int dispatch(const Arguments& arguments)
 {
-    const auto started = modules::start(arguments);
+    const auto started = modules::loadAtStartup(arguments);
     if (!started) {
         std::cerr << "lightcone-cli: " << started.error().text() << '\n';
         return exitBadInput;
     }
-    for (const auto& refusal : modules::refusals()) {
+    for (const auto& refusal : modules::loadErrors()) {
         std::cerr << "lightcone-cli: " << refusal.text() << '\n';
     }
     for (const auto& diagnostic : scenario::parser::pictureDiagnostics()) {

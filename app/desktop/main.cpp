@@ -283,10 +283,10 @@ int main(int argc, char** argv)
     for (const auto& file : parser.values(line.options.module)) {
         flags.insert(flags.end(), {"--protocol-module", file.toStdString()});
     }
-    if (const auto started = modules::start(flags); !started) {
+    if (const auto started = modules::loadAtStartup(flags); !started) {
         return wrongUse(QString::fromStdString(started.error().text()));
     }
-    for (const auto& refusal : modules::refusals()) {
+    for (const auto& refusal : modules::loadErrors()) {
         std::cerr << "lightcone: " << refusal.text() << '\n';
     }
     if (!commandLine.picture.isEmpty()) {

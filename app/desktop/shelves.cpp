@@ -48,7 +48,7 @@ std::vector<panels::library::ProtocolGroup> libraryGroups(const QString& languag
     std::vector<panels::library::ProtocolGroup> shelves;
     for (const auto* protocol : inCourseOrder(entries)) {
         const auto& card = protocol->card();
-        const auto own = QString::fromStdString(modules::lessonsOf(card.id).string());
+        const auto own = QString::fromStdString(modules::lessonFolderOf(card.id).string());
         const auto path = std::ranges::find(paths, card.id, &session::LearningPath::id);
         auto shelf = window::shelfOf(path != paths.end() ? *path : session::LearningPath{card.id},
                                      own.isEmpty() ? folder : own, language);

@@ -59,7 +59,7 @@ std::vector<NodeId> countedMembers(const node::Setup& setup)
 std::vector<std::filesystem::path> ownModules()
 {
     std::vector<std::filesystem::path> files;
-    const auto flags = modules::flags();
+    const auto flags = modules::moduleFlags();
     for (std::size_t i = 1; i < flags.size(); i += 2) {
         files.emplace_back(flags[i]);
     }
@@ -70,7 +70,7 @@ std::vector<std::filesystem::path> ownModules()
 std::string localProgram(const InitOptions& requested, const char* name)
 {
     auto words = shellQuoted(std::filesystem::path(requested.program).replace_filename(name));
-    for (const auto& flag : modules::flags()) {
+    for (const auto& flag : modules::moduleFlags()) {
         words += " " + shellQuoted(flag);
     }
     return words;

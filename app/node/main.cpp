@@ -555,8 +555,8 @@ options::variables_map readOptions(const Arguments& arguments, const options::op
 
 int main(const Arguments& arguments, const PasswordRedactor& passwords)
 {
-    auto words = required(modules::start(arguments));
-    for (const auto& refusal : modules::refusals()) {
+    auto words = required(modules::loadAtStartup(arguments));
+    for (const auto& refusal : modules::loadErrors()) {
         complain(refusal);
     }
     const bool initializes = !words.empty() && words.front() == "init";

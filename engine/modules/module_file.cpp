@@ -68,7 +68,7 @@ std::string takeField(std::string_view& mark)
 } // namespace
 
 // The mark is "lightcone protocol module;NAME;HEADERS;ABI".
-Result<std::string> protocolIn(const std::filesystem::path& file)
+Result<std::string> readProtocolName(const std::filesystem::path& file)
 {
     constexpr std::size_t longestMark = 400;
     const auto refuse = [&file](std::string why) { return Error{std::move(why), file.string()}; };
@@ -102,7 +102,7 @@ Result<std::string> protocolIn(const std::filesystem::path& file)
     return Result<std::string>(boost::system::in_place_value, name);
 }
 
-Result<const void*> enter(const std::filesystem::path& file, const char* entry)
+Result<const void*> callEntryPoint(const std::filesystem::path& file, const char* entry)
 {
     std::error_code ignored;
     // A library finds those that it needs beside its real place.
@@ -116,7 +116,7 @@ Result<const void*> enter(const std::filesystem::path& file, const char* entry)
     return reinterpret_cast<const void* (*)()>(function)();
 }
 
-Result<void> unpack(std::span<const node::CarriedFile> files, const std::filesystem::path& folder)
+Result<void> unpackFiles(std::span<const node::CarriedFile> files, const std::filesystem::path& folder)
 {
     std::error_code error;
     std::filesystem::create_directories(folder, error);

@@ -44,9 +44,9 @@ fs::path shippedFolder()
 }
 
 /// All that is known about modules. Its functions need the mutex.
-struct Registry
+struct ModuleRegistry
 {
-    struct Known
+    struct LoadedModule
     {
         fs::path file;
         std::span<const node::CarriedFile> files;
@@ -57,14 +57,14 @@ struct Registry
     const fs::path folder = shippedFolder();
     std::vector<std::string> shipped; ///< from list.txt; other files in the folder do not count
     std::set<std::string, std::less<>> tried; ///< the modules' names, each at most once
-    std::map<std::string, Known, std::less<>> protocols; ///< by id
+    std::map<std::string, LoadedModule, std::less<>> protocols; ///< by id
     std::map<std::pair<std::string, std::string>, const void*> entries;
     std::vector<std::string> flags;
     std::vector<Error> refusals;
     std::deque<Table> tables{1}; ///< older ones stay, because other threads may read them
     std::atomic<const Table*> newest = nullptr; ///< none until the shipped protocols are loaded
 
-    Registry()
+    ModuleRegistry()
     {
         std::ifstream list(folder / "list.txt");
         for (std::string name; list >> name;) {
@@ -85,7 +85,7 @@ struct Registry
 
     Result<void> add(const fs::path& file)
     {
-        const auto entry = enter(file, "lightconeModule");
+        const auto entry = callEntryPoint(file, "lightconeModule");
         if (!entry) {
             return entry.error();
         }
@@ -97,7 +97,7 @@ struct Registry
             return Error{error.what(), file.string()};
         }
         const auto& id = protocol->card().id;
-        if (!protocols.try_emplace(id, Known{file, module.files}).second) {
+        if (!protocols.try_emplace(id, LoadedModule{file, module.files}).second) {
             return taken(id, file);
         }
         auto& table = tables.emplace_back(tables.back());
@@ -116,7 +116,7 @@ struct Registry
     /// flagged: for a file in the user's folder, the modules that flags have loaded.
     Result<void> addOwn(const fs::path& file, const std::set<std::string, std::less<>>* flagged)
     {
-        const auto name = protocolIn(file);
+        const auto name = readProtocolName(file);
         if (!name) {
             return name.error();
         }
@@ -140,7 +140,7 @@ struct Registry
         for (const auto& name : shipped) {
             if (name.starts_with(protocolPrefix) && !tried.contains(name) && isBuilt(name)) {
                 tried.insert(name);
-                const auto fits = protocolIn(fileOf(name));
+                const auto fits = readProtocolName(fileOf(name));
                 note(fits ? add(fileOf(name)) : fits.error());
             }
         }
@@ -149,15 +149,15 @@ struct Registry
 };
 
 /// It is never destroyed: threads may use protocols while the program ends.
-Registry& registry()
+ModuleRegistry& registry()
 {
-    static auto* const one = new Registry;
+    static auto* const one = new ModuleRegistry;
     return *one;
 }
 
 } // namespace
 
-Result<std::vector<std::string>> start(const std::vector<std::string>& arguments)
+Result<std::vector<std::string>> loadAtStartup(const std::vector<std::string>& arguments)
 {
     auto& all = registry();
     const std::lock_guard lock(all.mutex);
@@ -193,7 +193,7 @@ Result<std::vector<std::string>> start(const std::vector<std::string>& arguments
     return others;
 }
 
-std::vector<std::string> flags()
+std::vector<std::string> moduleFlags()
 {
     const std::lock_guard lock(registry().mutex);
     return registry().flags;
@@ -205,13 +205,13 @@ fs::path userFolder()
     return base.empty() ? base : base / "protocols";
 }
 
-std::vector<Error> refusals()
+std::vector<Error> loadErrors()
 {
     const std::lock_guard lock(registry().mutex);
     return registry().refusals;
 }
 
-std::vector<std::string> missing()
+std::vector<std::string> unbuiltModules()
 {
     auto& all = registry();
     const std::lock_guard lock(all.mutex);
@@ -237,7 +237,7 @@ void refresh()
     registry().addShipped();
 }
 
-fs::path lessonsOf(std::string_view protocol)
+fs::path lessonFolderOf(std::string_view protocol)
 {
     auto& all = registry();
     const std::lock_guard lock(all.mutex);
@@ -251,7 +251,7 @@ fs::path lessonsOf(std::string_view protocol)
         // Two builds of a protocol may be in use at the same time.
         const auto build = std::to_string(fs::hash_value(found->second.file) % 1'000'000);
         const auto folder = cache / "lessons" / build / protocol;
-        const auto done = unpack(found->second.files, folder);
+        const auto done = unpackFiles(found->second.files, folder);
         all.note(done);
         lessons = done ? folder : fs::path();
     }
@@ -264,7 +264,7 @@ Result<const void*> load(std::string_view name, const char* entry)
     const std::lock_guard lock(all.mutex);
     auto& known = all.entries[{std::string(name), entry}];
     if (known == nullptr) {
-        const auto entered = all.isBuilt(name) ? enter(all.fileOf(name), entry) : notBuilt(name);
+        const auto entered = all.isBuilt(name) ? callEntryPoint(all.fileOf(name), entry) : notBuiltError(name);
         if (!entered) {
             return entered.error();
         }
@@ -273,7 +273,7 @@ Result<const void*> load(std::string_view name, const char* entry)
     return known;
 }
 
-Error notBuilt(std::string_view name)
+Error notBuiltError(std::string_view name)
 {
     return fail("the module " + std::string(name)
                 + " is not built yet: try again when installer/run has built it");

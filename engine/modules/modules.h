@@ -14,19 +14,19 @@ namespace lightcone::modules {
 /// What a program does first. Loads the file of each `--protocol-module FILE` among the arguments,
 /// then the shipped protocols, then those in userFolder(). Returns the other arguments. The error
 /// is about the flag or its file.
-Result<std::vector<std::string>> start(const std::vector<std::string>& arguments);
+Result<std::vector<std::string>> loadAtStartup(const std::vector<std::string>& arguments);
 
 /// The flags that give another of our programs the same protocols.
-std::vector<std::string> flags();
+std::vector<std::string> moduleFlags();
 
 /// Where a person puts the modules of own protocols.
 std::filesystem::path userFolder();
 
 /// Why modules in the folders were not loaded, one sentence for each.
-std::vector<Error> refusals();
+std::vector<Error> loadErrors();
 
 /// The names of the shipped modules that are not built yet.
-std::vector<std::string> missing();
+std::vector<std::string> unbuiltModules();
 
 /// Whether the protocol with that id is loaded, and is not a module of a person's own.
 bool isShipped(std::string_view protocol);
@@ -36,7 +36,7 @@ void refresh();
 
 /// The folder with the lessons and translations that a protocol's module has brought; empty if it
 /// has brought none.
-std::filesystem::path lessonsOf(std::string_view protocol);
+std::filesystem::path lessonFolderOf(std::string_view protocol);
 
 /// Loads a shipped module, and returns what the function `entry` in it returns.
 Result<const void*> load(std::string_view name, const char* entry);
@@ -57,6 +57,6 @@ const Module& loaded()
 }
 
 /// The error for a module that missing() lists.
-Error notBuilt(std::string_view name);
+Error notBuiltError(std::string_view name);
 
 } // namespace lightcone::modules

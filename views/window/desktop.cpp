@@ -226,7 +226,7 @@ void Desktop::start()
 {
     m_window->show();
     const auto file = fileToOpen();
-    const auto refusals = modules::refusals();
+    const auto refusals = modules::loadErrors();
     if (const auto diagnostics = scenario::parser::pictureDiagnostics();
         !refusals.empty() || !diagnostics.empty()) {
         QStringList sentences;

@@ -102,8 +102,8 @@ Result<void> findProtocolOf(Plan& plan, Protocols protocols)
     }
     if (plan.protocol == nullptr) {
         if (const auto module = "protocol_" + cluster.protocol;
-            std::ranges::count(modules::missing(), module) > 0) {
-            return failAt(cluster.position, modules::notBuilt(module).message);
+            std::ranges::count(modules::unbuiltModules(), module) > 0) {
+            return failAt(cluster.position, modules::notBuiltError(module).message);
         }
         known.insert(known.end(), realSystems.begin(), realSystems.end());
         return failAt(cluster.position,

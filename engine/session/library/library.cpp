@@ -85,7 +85,7 @@ auto withModules(const std::filesystem::path& folder, auto read)
 {
     auto all = read(folder);
     for (const auto* protocol : node::catalog()) {
-        if (const auto own = modules::lessonsOf(protocol->card().id); !own.empty()) {
+        if (const auto own = modules::lessonFolderOf(protocol->card().id); !own.empty()) {
             std::ranges::move(read(own), std::back_inserter(all));
         }
     }

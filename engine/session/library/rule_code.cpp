@@ -12,7 +12,7 @@ std::filesystem::path codeFolderOf(const std::filesystem::path& resources,
                                    std::string_view protocol)
 {
     if (!modules::isShipped(protocol)) {
-        return modules::lessonsOf(protocol);
+        return modules::lessonFolderOf(protocol);
     }
     std::error_code ignored;
     const auto installed = resources / "protocols" / protocol;

@@ -42,7 +42,7 @@ Result<PageTranslations> PageTranslations::of(const Source& source, std::string_
     std::vector<Error> skipped;
     translations.pictures = render::Vocabulary::in(std::make_shared<const language::Phrases>(
         language::phrasesOf(source.resources / "scenarios", isPlainName(protocol) ? protocol : "",
-                            name, skipped, modules::lessonsOf(protocol))));
+                            name, skipped, modules::lessonFolderOf(protocol))));
     return translations;
 }
 

@@ -27,7 +27,7 @@ TEST(Modules, WhatIsNotBuiltSaysSoAndAppearsLater)
     }
     const auto before = node::catalog();
     ASSERT_EQ(before.size(), 1U);
-    EXPECT_THAT(missing(), Contains("protocol_paxos"));
+    EXPECT_THAT(unbuiltModules(), Contains("protocol_paxos"));
     EXPECT_THAT(session::openScenario("cluster paxos\n").error().message,
                 HasSubstr("protocol_paxos is not built yet"));
     EXPECT_THAT(session::openRecording("a.flight").error().message,
@@ -41,12 +41,12 @@ TEST(Modules, WhatIsNotBuiltSaysSoAndAppearsLater)
     for (const auto* name : {"protocol_paxos", "protocol_saga"}) {
         PartialBuild::finish(name);
         refresh();
-        EXPECT_THAT(missing(), testing::Not(Contains(name)));
+        EXPECT_THAT(unbuiltModules(), testing::Not(Contains(name)));
     }
     EXPECT_TRUE(session::openScenario("cluster paxos\n"));
     EXPECT_EQ(node::catalog().front()->card().id, "paxos");
     EXPECT_EQ(before.front()->card().id, "raft") << "an earlier list stays valid";
-    EXPECT_THAT(refusals(), testing::IsEmpty());
+    EXPECT_THAT(loadErrors(), testing::IsEmpty());
 }
 
 TEST(Modules, ARecordingCanGoOnWhenItsProtocolHasCome)
@@ -73,19 +73,19 @@ TEST(Modules, ARecordingCanGoOnWhenItsProtocolHasCome)
 
 TEST(Modules, TheFlagEndsWhereAProgramsArgumentsBegin)
 {
-    EXPECT_THAT(*start({"host", "--", "./node", "--protocol-module", "x"}),
+    EXPECT_THAT(*loadAtStartup({"host", "--", "./node", "--protocol-module", "x"}),
                 ElementsAre("host", "--", "./node", "--protocol-module", "x"));
-    EXPECT_THAT(start({"run", "--protocol-module"}).error().message,
+    EXPECT_THAT(loadAtStartup({"run", "--protocol-module"}).error().message,
                 HasSubstr("expected the path of a module file"));
 }
 
 TEST(Modules, OtherFilesAreRefusedUnread)
 {
     for (const auto* file : {"/nowhere.so", "/", "", "/dev/zero"}) {
-        EXPECT_THAT(protocolIn(file).error().message, HasSubstr("cannot be read")) << file;
+        EXPECT_THAT(readProtocolName(file).error().message, HasSubstr("cannot be read")) << file;
     }
     for (const auto* file : {LIGHTCONE_SOURCE_DIR "/LICENSE", "/bin/sh"}) {
-        EXPECT_THAT(protocolIn(file).error().message, HasSubstr("not a complete protocol module"))
+        EXPECT_THAT(readProtocolName(file).error().message, HasSubstr("not a complete protocol module"))
             << file;
     }
 }
@@ -96,13 +96,13 @@ TEST(Modules, UnpackedLessonsReplaceEarlierOnes)
         / ("lightcone_unpacked_" + std::to_string(::getpid()));
     const std::array<node::CarriedFile, 2> earlier{{{"a.scenario", "one"}, {"b.scenario", "two"}}};
     const std::array<node::CarriedFile, 1> later{{{"a.scenario", "three"}}};
-    ASSERT_TRUE(unpack(earlier, folder));
-    ASSERT_TRUE(unpack(later, folder));
+    ASSERT_TRUE(unpackFiles(earlier, folder));
+    ASSERT_TRUE(unpackFiles(later, folder));
     std::string text;
     std::ifstream(folder / "a.scenario") >> text;
     EXPECT_EQ(text, "three");
     EXPECT_FALSE(std::filesystem::exists(folder / "b.scenario"));
-    EXPECT_FALSE(unpack(later, folder / "a.scenario" / "below"));
+    EXPECT_FALSE(unpackFiles(later, folder / "a.scenario" / "below"));
     std::filesystem::remove_all(folder);
 }
 

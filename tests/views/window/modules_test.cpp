@@ -40,7 +40,7 @@ TEST_F(GrowingWindow, SaysWhatIsNotBuiltUntilItIsThere)
     EXPECT_TRUE(paths->isVisible() && paths->text().contains("two phase commit"));
     EXPECT_TRUE(answerTo("connect").contains("not built yet: real nodes"));
     EXPECT_TRUE(answerTo("ownNodes").contains("not built yet: your programs"));
-    for (const auto& name : modules::missing()) {
+    for (const auto& name : modules::unbuiltModules()) {
         PartialBuild::finish(name);
     }
     EXPECT_TRUE(testing_support::waitUntil([paths] { return paths->isHidden(); }));

@@ -63,7 +63,7 @@ std::shared_ptr<const language::Phrases> Glossary::of(const std::string& protoco
         std::vector<Error> errors;
         auto phrases =
             language::phrasesOf(read.folder.toStdString(), protocol, language.toStdString(), errors,
-                                modules::lessonsOf(protocol));
+                                modules::lessonFolderOf(protocol));
         for (const auto& error : errors) {
             qWarning("%s", error.text().c_str());
         }

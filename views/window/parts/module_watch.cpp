@@ -41,11 +41,11 @@ ModuleWatch::ModuleWatch(QObject* parent)
     : QObject(parent)
 {
     modules::refresh();
-    m_missing = modules::missing();
+    m_missing = modules::unbuiltModules();
     connect(&m_timer, &QTimer::timeout, this, [this] {
         modules::refresh();
         const bool failed = !buildFailure().isEmpty();
-        if (auto now = modules::missing(); now != m_missing || failed != m_failed) {
+        if (auto now = modules::unbuiltModules(); now != m_missing || failed != m_failed) {
             m_missing = std::move(now);
             m_failed = failed;
             emit changed();
@@ -62,7 +62,7 @@ ModuleWatch::ModuleWatch(QObject* parent)
 QString ModuleWatch::missingText()
 {
     QStringList titles;
-    for (const auto& name : modules::missing()) {
+    for (const auto& name : modules::unbuiltModules()) {
         titles << titleOfModule(name);
     }
     if (titles.isEmpty()) {
@@ -81,7 +81,7 @@ QString ModuleWatch::whyNot(const char* module)
     if (loaded) {
         return {};
     }
-    if (std::ranges::count(modules::missing(), module) == 0) {
+    if (std::ranges::count(modules::unbuiltModules(), module) == 0) {
         return common::run::errorText(loaded.error());
     }
     if (const auto failure = buildFailure(); !failure.isEmpty()) {

@@ -101,7 +101,7 @@ void RunStatus::setOpening(bool opening)
 
 void RunStatus::showModules()
 {
-    const auto missing = static_cast<int>(modules::missing().size());
+    const auto missing = static_cast<int>(modules::unbuiltModules().size());
     m_missing->setText(tr("Modules not built yet: %1").arg(missing));
     m_missing->setToolTip(plainTip(ModuleWatch::missingText()));
     m_missing->setHidden(missing == 0);

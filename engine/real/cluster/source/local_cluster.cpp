@@ -46,7 +46,7 @@ struct NodeProcess
 
 Result<NodeProcess> runNodeProgram(const LocalPlan& plan, std::vector<std::string> arguments)
 {
-    for (auto& word : modules::flags()) {
+    for (auto& word : modules::moduleFlags()) {
         arguments.push_back(std::move(word));
     }
     auto started = Process::start({plan.program, std::move(arguments), "."});

@@ -38,17 +38,17 @@ void Agent::start(Out& out)
     m_tokens = fullBudget(parameters());
 }
 
-void Agent::request(const Moment& moment, RequestId id, const Fetch& fetch, Out& out)
+void Agent::handleRequest(const Moment& moment, RequestId id, const Fetch& fetch, Out& out)
 {
     if (tier() != Tier::Agents) {
-        out.applies("redirects", m_plan.homeOf(id.client));
-        out.redirect(id, m_plan.homeOf(id.client));
+        out.applies("redirects", m_topology.homeAgentOf(id.client));
+        out.redirect(id, m_topology.homeAgentOf(id.client));
         return;
     }
     const bool underWay = std::any_of(m_open.begin(), m_open.end(),
                                       [&](const auto& each) { return each.second.request == id; });
-    if (underWay || answerAgain(id, out) || redirectHome(id, out) || passOn(id, out)
-        || shed(id, out)) {
+    if (underWay || repeatResponse(id, out) || redirectToHomeAgent(id, out) || redirectIfFailing(id, out)
+        || shedIfOverloaded(id, out)) {
         return; // A retry of a running request waits for the same answer.
     }
     const auto serial = ++m_serial;
@@ -56,18 +56,18 @@ void Agent::request(const Moment& moment, RequestId id, const Fetch& fetch, Out&
     // Finagle's retry budget: each request adds a fraction, each retry costs a whole one.
     m_tokens = std::min<std::uint64_t>(m_tokens + paidInBy(parameters()), fullBudget(parameters()));
     auto timeLeft = parameters().deadline;
-    if (moment.deadline.at && recovers()) {
+    if (moment.deadline.at && handlesOverload()) {
         timeLeft = std::min(timeLeft, moment.deadline.timeLeft(moment.now));
     }
     out.arm(Timer::Deadline, timeLeft, serial);
-    attempt(moment, serial, out);
+    startAttempt(moment, serial, out);
 }
 
 /// Each client has one home agent. If a client returns after a redirect, its home agent did not
 /// answer.
-bool Agent::redirectHome(RequestId id, Out& out)
+bool Agent::redirectToHomeAgent(RequestId id, Out& out)
 {
-    const auto home = m_plan.homeOf(id.client);
+    const auto home = m_topology.homeAgentOf(id.client);
     if (home == self() || !m_strays.insert(id.client).second) {
         return false;
     }
@@ -79,9 +79,9 @@ bool Agent::redirectHome(RequestId id, Out& out)
 /// A client stays with an agent that refuses, although another one may reach the backends. So an
 /// agent whose requests keep failing passes each new one on. It takes those that come back, and so
 /// finds out when it works again.
-bool Agent::passOn(RequestId id, Out& out)
+bool Agent::redirectIfFailing(RequestId id, Out& out)
 {
-    const auto& agents = m_plan.agents;
+    const auto& agents = m_topology.agents;
     if (agents.size() == 1 || parameters().passOnAfter == 0) {
         return false;
     }
@@ -101,15 +101,15 @@ bool Agent::passOn(RequestId id, Out& out)
     const auto own = static_cast<std::size_t>(std::ranges::find(agents, self()) - agents.begin());
     const auto other = agents[(own + 1 + id.sequence % (agents.size() - 1)) % agents.size()];
     out.note("has failed {} requests in a row: passes this one on to {}", failures,
-             m_plan.nameOf(other));
+             m_topology.nameOf(other));
     out.infers(id, "passedOn", newest);
-    remember({id, NodeId{}, 0});
+    rememberResult({id, NodeId{}, 0});
     out.applies("passesOn", other, failures);
     out.redirect(id, other);
     return true;
 }
 
-bool Agent::shed(RequestId id, Out& out)
+bool Agent::shedIfOverloaded(RequestId id, Out& out)
 {
     if (m_openLimit == 0 || m_open.size() < m_openLimit) {
         return false;
@@ -124,7 +124,7 @@ void Agent::lowerLimit()
 {
     if (m_openLimit > 0) {
         m_openLimit = (m_openLimit + 1) / 2;
-    } else if (recovers() && m_open.size() > fewOpenRequests) {
+    } else if (handlesOverload() && m_open.size() > fewOpenRequests) {
         m_openLimit = m_open.size() / 2;
     }
 }
@@ -138,7 +138,7 @@ void Agent::raiseLimit(Duration latency)
     }
 }
 
-void Agent::remember(const Ended& ended)
+void Agent::rememberResult(const Ended& ended)
 {
     m_ended.push_back(ended);
     if (m_ended.size() > endedKept) {
@@ -146,7 +146,7 @@ void Agent::remember(const Ended& ended)
     }
 }
 
-bool Agent::answerAgain(RequestId id, Out& out)
+bool Agent::repeatResponse(RequestId id, Out& out)
 {
     const auto known = std::find_if(m_ended.begin(), m_ended.end(), [&](const Ended& each) {
         return each.request == id && each.attempts > 0;
@@ -163,7 +163,7 @@ bool Agent::answerAgain(RequestId id, Out& out)
     return true;
 }
 
-void Agent::attempt(const Moment& moment, std::uint64_t serial, Out& out)
+void Agent::startAttempt(const Moment& moment, std::uint64_t serial, Out& out)
 {
     auto& open = m_open.at(serial);
     const auto balancer = pickBalancer(moment, open);
@@ -198,7 +198,7 @@ NodeId Agent::pickBalancer(const Moment& moment, const Open& open)
         return std::any_of(open.underWay.begin(), open.underWay.end(),
                            [&](const Attempt& each) { return each.balancer == balancer; });
     };
-    auto nodes = m_plan.balancers;
+    auto nodes = m_topology.balancers;
     const auto keep = [&](auto keeps) {
         std::vector<NodeId> kept;
         std::copy_if(nodes.begin(), nodes.end(), std::back_inserter(kept), keeps);
@@ -207,8 +207,8 @@ NodeId Agent::pickBalancer(const Moment& moment, const Open& open)
     keep([&](NodeId each) { return !isSilent(each); });
     keep([&](NodeId each) { return !isAsked(each); });
     if (parameters().strategy == Strategy::Geography) {
-        for (const auto region : m_plan.nearestTo(m_plan.regionOf(self()))) {
-            const auto isThere = [&](NodeId each) { return m_plan.regionOf(each) == region; };
+        for (const auto region : m_topology.regionsByDistance(m_topology.regionOf(self()))) {
+            const auto isThere = [&](NodeId each) { return m_topology.regionOf(each) == region; };
             if (std::any_of(nodes.begin(), nodes.end(), isThere)) {
                 keep(isThere);
                 break;
@@ -223,7 +223,7 @@ NodeId Agent::pickBalancer(const Moment& moment, const Open& open)
 void Agent::onMessage(const Moment& moment, NodeId from, const Relay& relay, Out& out)
 {
     // Only a late answer tells a long queue from balancers that are down.
-    const bool allTimedOut = m_silent.size() == m_plan.balancers.size();
+    const bool allTimedOut = m_silent.size() == m_topology.balancers.size();
     const auto dropLateAnswer = [&] {
         out.applies("dropsLateAnswer");
         if (allTimedOut) {
@@ -255,7 +255,7 @@ void Agent::onMessage(const Moment& moment, NodeId from, const Relay& relay, Out
     if (relay.outcome == Outcome::Served) {
         out.applies("answersClient", relay.backend);
         raiseLimit(moment.now - open.since);
-        finish(serial, relay.backend, out);
+        finishRequest(serial, relay.backend, out);
         return;
     }
     const auto subject = subjects::attempt(self(), relay.request, relay.attempt);
@@ -266,21 +266,21 @@ void Agent::onMessage(const Moment& moment, NodeId from, const Relay& relay, Out
     }
     switch (relay.outcome) {
     case Outcome::Overloaded:
-        attemptFailed(moment, serial, "the backend is overloaded", out);
+        onAttemptFailed(moment, serial, "the backend is overloaded", out);
         break;
     case Outcome::TimedOut:
-        attemptFailed(moment, serial, "the backend did not answer", out);
+        onAttemptFailed(moment, serial, "the backend did not answer", out);
         break;
     case Outcome::Unavailable:
-        attemptFailed(moment, serial, "the balancer has no backend for it", out);
+        onAttemptFailed(moment, serial, "the balancer has no backend for it", out);
         break;
     default:
-        attemptFailed(moment, serial, "the backend failed", out);
+        onAttemptFailed(moment, serial, "the backend failed", out);
         break;
     }
 }
 
-void Agent::attemptFailed(const Moment& moment, std::uint64_t serial, std::string_view why,
+void Agent::onAttemptFailed(const Moment& moment, std::uint64_t serial, std::string_view why,
                           Out& out)
 {
     auto& open = m_open.at(serial);
@@ -293,17 +293,17 @@ void Agent::attemptFailed(const Moment& moment, std::uint64_t serial, std::strin
     }
     if (open.attempts >= parameters().attempts) {
         out.applies("givesUp", open.attempts);
-        report(serial, why, out);
-    } else if (!takeToken()) {
+        failRequest(serial, why, out);
+    } else if (!takeRetryToken()) {
         out.note("has no retry left in its budget");
         out.applies("keepsBudget", open.attempts);
-        report(serial, why, out);
+        failRequest(serial, why, out);
     } else {
         out.disarm(Timer::Hedge, serial);
-        if (!makes(Mistake::UnlimitedRetries)) {
+        if (!hasBug(Mistake::UnlimitedRetries)) {
             out.applies("retries", open.attempts);
         }
-        out.arm(Timer::Retry, pauseBefore(open.failures, moment.dice), serial);
+        out.arm(Timer::Retry, backOffDelay(open.failures, moment.dice), serial);
         out.backsOff(open.request, "retry");
     }
 }
@@ -323,19 +323,19 @@ void Agent::onAttemptTimeout(const Moment& moment, std::uint64_t about, Out& out
     if (parameters().cancels) {
         out.send(balancer, Cancel{open.request, number});
     }
-    attemptFailed(moment, serial, "no answer came in time", out);
+    onAttemptFailed(moment, serial, "no answer came in time", out);
 }
 
 void Agent::retry(const Moment& moment, std::uint64_t serial, Out& out)
 {
     ++m_retries;
-    attempt(moment, serial, out);
+    startAttempt(moment, serial, out);
 }
 
 void Agent::onDeadline(std::uint64_t serial, Out& out)
 {
     out.applies("meetsDeadline");
-    report(serial, "its deadline has passed", out);
+    failRequest(serial, "its deadline has passed", out);
 }
 
 /// Dean and Barroso, The Tail at Scale (2013): a second attempt starts when the first takes longer
@@ -343,16 +343,16 @@ void Agent::onDeadline(std::uint64_t serial, Out& out)
 void Agent::hedge(const Moment& moment, std::uint64_t serial, Out& out)
 {
     const auto& open = m_open.at(serial);
-    if (open.underWay.size() == 1 && open.attempts < parameters().attempts && takeToken()) {
+    if (open.underWay.size() == 1 && open.attempts < parameters().attempts && takeRetryToken()) {
         out.applies("hedges");
         ++m_hedges;
-        attempt(moment, serial, out);
+        startAttempt(moment, serial, out);
     }
 }
 
-bool Agent::takeToken()
+bool Agent::takeRetryToken()
 {
-    if (makes(Mistake::UnlimitedRetries)) {
+    if (hasBug(Mistake::UnlimitedRetries)) {
         return true;
     }
     if (m_tokens < 1000) {
@@ -363,7 +363,7 @@ bool Agent::takeToken()
 }
 
 /// Exponential back-off with full jitter.
-Duration Agent::pauseBefore(std::uint32_t failures, Dice& dice) const
+Duration Agent::backOffDelay(std::uint32_t failures, Dice& dice) const
 {
     auto maximum = parameters().backOff;
     for (std::uint32_t i = 1; i < failures && maximum < parameters().mostBackOff; ++i) {
@@ -372,7 +372,7 @@ Duration Agent::pauseBefore(std::uint32_t failures, Dice& dice) const
     return dice.between(Duration::zero(), maximum);
 }
 
-void Agent::finish(std::uint64_t serial, NodeId backend, Out& out)
+void Agent::finishRequest(std::uint64_t serial, NodeId backend, Out& out)
 {
     const auto open = std::move(m_open.at(serial));
     m_open.erase(serial);
@@ -385,7 +385,7 @@ void Agent::finish(std::uint64_t serial, NodeId backend, Out& out)
     out.disarm(Timer::Retry, serial);
     out.disarm(Timer::Hedge, serial);
     out.disarm(Timer::Deadline, serial);
-    remember({open.request, backend, open.attempts});
+    rememberResult({open.request, backend, open.attempts});
     if (backend) {
         ++m_served;
         out.reply(open.request, Fetched{backend, open.attempts});
@@ -394,14 +394,14 @@ void Agent::finish(std::uint64_t serial, NodeId backend, Out& out)
     }
 }
 
-void Agent::report(std::uint64_t serial, std::string_view why, Out& out)
+void Agent::failRequest(std::uint64_t serial, std::string_view why, Out& out)
 {
     const auto& open = m_open.at(serial);
     markFailure(open, out);
     out.refuse(open.request,
                fmt::format("failed after {} attempt{}: {}", open.attempts,
                            open.attempts == 1 ? "" : "s", why));
-    finish(serial, NodeId{}, out);
+    finishRequest(serial, NodeId{}, out);
 }
 
 /// A request fails only if all of its attempts do.

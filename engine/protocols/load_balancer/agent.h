@@ -11,7 +11,7 @@ public:
     using RoleView::RoleView;
 
     void start(Out&);
-    void request(const Moment&, RequestId, const Fetch&, Out&);
+    void handleRequest(const Moment&, RequestId, const Fetch&, Out&);
     void onMessage(const Moment&, NodeId, const Relay&, Out&);
     void onAttemptTimeout(const Moment&, std::uint64_t about, Out&);
     void retry(const Moment&, std::uint64_t serial, Out&);
@@ -19,20 +19,20 @@ public:
     void hedge(const Moment&, std::uint64_t serial, Out&);
 
 private:
-    bool redirectHome(RequestId, Out&);
-    bool passOn(RequestId, Out&);
-    bool shed(RequestId, Out&);
+    bool redirectToHomeAgent(RequestId, Out&);
+    bool redirectIfFailing(RequestId, Out&);
+    bool shedIfOverloaded(RequestId, Out&);
     void lowerLimit();
     void raiseLimit(Duration latency);
-    void remember(const Ended&);
-    bool answerAgain(RequestId, Out&);
-    void attempt(const Moment&, std::uint64_t serial, Out&);
+    void rememberResult(const Ended&);
+    bool repeatResponse(RequestId, Out&);
+    void startAttempt(const Moment&, std::uint64_t serial, Out&);
     [[nodiscard]] NodeId pickBalancer(const Moment&, const Open&);
-    void attemptFailed(const Moment&, std::uint64_t serial, std::string_view why, Out&);
-    void finish(std::uint64_t serial, NodeId backend, Out&);
-    void report(std::uint64_t serial, std::string_view why, Out&);
-    [[nodiscard]] Duration pauseBefore(std::uint32_t failures, Dice&) const;
-    bool takeToken();
+    void onAttemptFailed(const Moment&, std::uint64_t serial, std::string_view why, Out&);
+    void finishRequest(std::uint64_t serial, NodeId backend, Out&);
+    void failRequest(std::uint64_t serial, std::string_view why, Out&);
+    [[nodiscard]] Duration backOffDelay(std::uint32_t failures, Dice&) const;
+    bool takeRetryToken();
     void markFailure(const Open&, Out&) const;
 
     Role& m_role = m_node.m_role;

@@ -48,7 +48,7 @@ void Backend::onMessage(const Moment& moment, NodeId from, const Forward& forwar
         respond(job, Outcome::Failed, out);
     } else if (m_running.size() < parameters().concurrency) {
         out.applies("serves");
-        serve(moment, job, out);
+        startJob(moment, job, out);
     } else if (m_waiting.size() < parameters().queueLimit) {
         markBusy(job, out);
         m_waiting.push_back(job);
@@ -62,14 +62,14 @@ void Backend::onMessage(const Moment& moment, NodeId from, const Forward& forwar
     }
 }
 
-void Backend::serve(const Moment& moment, const Job& job, Out& out)
+void Backend::startJob(const Moment& moment, const Job& job, Out& out)
 {
     const auto serial = ++m_serial;
     m_running[serial] = job;
     markService(moment.now, job, out);
-    const auto usual = static_cast<double>(drawService(parameters(), moment.dice).count());
+    const auto usual = static_cast<double>(drawServiceTime(parameters(), moment.dice).count());
     constexpr double maximum = 1e17; // three years
-    const auto whole = std::min(usual * m_slow * coldness(moment.now), maximum);
+    const auto whole = std::min(usual * m_slow * coldStartFactor(moment.now), maximum);
     out.arm(Timer::Service, Duration(static_cast<std::int64_t>(whole)), serial);
 }
 
@@ -81,7 +81,7 @@ void Backend::onServed(const Moment& moment, std::uint64_t serial, Out& out)
     if (!m_waiting.empty()) {
         const auto next = m_waiting.front();
         m_waiting.pop_front();
-        serve(moment, next, out);
+        startJob(moment, next, out);
     }
     ++m_served;
     out.applies("responds", job.balancer, m_waiting.size());
@@ -105,23 +105,23 @@ void Backend::onMessage(const Moment&, NodeId from, const Withdraw& withdraw, Ou
 /// A health check takes the same path as requests, so it fails when they fail.
 void Backend::onMessage(const Moment& moment, NodeId from, const Probe& probe, Out& out)
 {
-    const bool passes = makes(Mistake::ShallowHealthChecks) || !moment.dice.chance(m_failing);
+    const bool passes = hasBug(Mistake::ShallowHealthChecks) || !moment.dice.chance(m_failing);
     if (!passes) {
         out.applies("failsAsTold");
         out.refusesBecause("it is broken");
-    } else if (!makes(Mistake::ShallowHealthChecks)) {
+    } else if (!hasBug(Mistake::ShallowHealthChecks)) {
         out.applies("passesProbe", m_waiting.size());
     }
-    out.send(from, ProbeAnswer{probe.round, passes, reportNow()});
+    out.send(from, ProbeAnswer{probe.round, passes, loadReport()});
 }
 
 void Backend::respond(const Job& job, Outcome outcome, Out& out)
 {
-    out.send(job.balancer, Response{job.ticket, outcome, reportNow()});
+    out.send(job.balancer, Response{job.ticket, outcome, loadReport()});
 }
 
 /// The factor by which cold caches slow a request down: from coldTimes down to 1.
-double Backend::coldness(Instant now) const
+double Backend::coldStartFactor(Instant now) const
 {
     const auto whole = static_cast<double>(parameters().warmUp.count());
     const auto gone = static_cast<double>((now - m_startedAt).count());
@@ -129,7 +129,7 @@ double Backend::coldness(Instant now) const
     return 1 + (parameters().coldTimes - 1) * left;
 }
 
-Report Backend::reportNow() const
+Report Backend::loadReport() const
 {
     return {static_cast<std::uint32_t>(m_waiting.size()),
             static_cast<std::uint32_t>(m_running.size()), m_utilisation, m_boot};
@@ -141,12 +141,12 @@ void Backend::updateRole(Instant now)
         m_waiting.size() >= parameters().queueLimit && m_running.size() >= parameters().concurrency;
     m_role = isFull                   ? Role::Full
         : m_slow > 1 || m_failing > 0 ? Role::Degraded
-        : coldness(now) > 1           ? Role::Warming
+        : coldStartFactor(now) > 1           ? Role::Warming
                                       : Role::Backend;
 }
 
 /// Updates the utilisation with the load since the last call.
-void Backend::meter(Instant now)
+void Backend::updateUtilisation(Instant now)
 {
     const auto gone = std::max((now - m_meteredAt).count(), std::int64_t{0});
     const auto fading =
@@ -156,9 +156,9 @@ void Backend::meter(Instant now)
     m_meteredAt = now;
 }
 
-void Backend::request(const Moment&, RequestId id, const Slow& slow, Out& out)
+void Backend::handleRequest(const Moment&, RequestId id, const Slow& slow, Out& out)
 {
-    if (!Operators(m_node).accept(Tier::Backends, id, out)) {
+    if (!OperatorHandler(m_node).admitChange(Tier::Backends, id, out)) {
         return;
     }
     if (!(slow.times >= 1 && slow.times <= 10'000)) {
@@ -171,12 +171,12 @@ void Backend::request(const Moment&, RequestId id, const Slow& slow, Out& out)
     out.learns(subjects::slow, "slow");
     out.note("takes {} as usual",
              m_slow == 1 ? "as long" : fmt::format("{} times as long", m_slow));
-    Operators(m_node).confirm(id, out);
+    OperatorHandler(m_node).confirmChange(id, out);
 }
 
-void Backend::request(const Moment&, RequestId id, const Fail& failing, Out& out)
+void Backend::handleRequest(const Moment&, RequestId id, const Fail& failing, Out& out)
 {
-    if (!Operators(m_node).accept(Tier::Backends, id, out)) {
+    if (!OperatorHandler(m_node).admitChange(Tier::Backends, id, out)) {
         return;
     }
     if (!(failing.share >= 0 && failing.share <= 1)) {
@@ -188,7 +188,7 @@ void Backend::request(const Moment&, RequestId id, const Fail& failing, Out& out
     m_failing = failing.share;
     out.learns(subjects::failing, "failing");
     out.note("fails {} of 100 requests", std::round(100 * m_failing));
-    Operators(m_node).confirm(id, out);
+    OperatorHandler(m_node).confirmChange(id, out);
 }
 
 void Backend::markService(Instant now, const Job& job, Out& out) const
@@ -206,7 +206,7 @@ void Backend::markService(Instant now, const Job& job, Out& out) const
     if (m_slow > 1) {
         slowedBy("", subjects::slow);
     }
-    if (coldness(now) > 1) {
+    if (coldStartFactor(now) > 1) {
         slowedBy("cold", subjects::boot);
     }
 }
@@ -228,7 +228,7 @@ void Backend::markBusy(const Job& job, Out& out) const
     constexpr std::size_t burst = 8;
     constexpr Duration moment = std::chrono::milliseconds(10);
     if (m_waiting.size() == burst && job.arrived - m_waiting.front().arrived < moment) {
-        auto senders = m_plan.agents;
+        auto senders = m_topology.agents;
         senders.push_back(job.balancer);
         out.misses(subjects::backlog, "burst", senders, senders.size(), 4 * moment);
     }

@@ -11,20 +11,20 @@ public:
     using RoleView::RoleView;
 
     void start(const Moment&, const Durable&, Out&);
-    void request(const Moment&, RequestId, const Slow&, Out&);
-    void request(const Moment&, RequestId, const Fail&, Out&);
+    void handleRequest(const Moment&, RequestId, const Slow&, Out&);
+    void handleRequest(const Moment&, RequestId, const Fail&, Out&);
     void onMessage(const Moment&, NodeId, const Forward&, Out&);
     void onMessage(const Moment&, NodeId, const Withdraw&, Out&);
     void onMessage(const Moment&, NodeId, const Probe&, Out&);
     void onServed(const Moment&, std::uint64_t serial, Out&);
     void updateRole(Instant now);
-    void meter(Instant now);
+    void updateUtilisation(Instant now);
 
 private:
-    void serve(const Moment&, const Job&, Out&);
+    void startJob(const Moment&, const Job&, Out&);
     void respond(const Job&, Outcome, Out&);
-    [[nodiscard]] double coldness(Instant now) const;
-    [[nodiscard]] Report reportNow() const;
+    [[nodiscard]] double coldStartFactor(Instant now) const;
+    [[nodiscard]] Report loadReport() const;
     void markService(Instant now, const Job&, Out&) const;
     void markBusy(const Job&, Out&) const;
 

@@ -11,7 +11,7 @@ namespace {
 /// Tickets begin with the number of the balancer's boot, to recognise answers to earlier ones.
 constexpr std::uint64_t bootBits = 32;
 
-void explainFailure(Outcome outcome, NodeId backend, const Plan& plan, LoadBalancer::Out& out)
+void explainFailure(Outcome outcome, NodeId backend, const Topology& plan, LoadBalancer::Out& out)
 {
     if (outcome == Outcome::TimedOut) {
         out.refusesBecause("{} did not answer in time", plan.nameOf(backend));
@@ -29,27 +29,27 @@ void Balancer::start(const Moment& moment, const Durable& disk, Out& out)
     m_role = Role::Balancer;
     m_boot = disk.boot + 1;
     out.write(Booted{m_boot});
-    m_round = Health(m_node).roundsBegin();
+    m_round = Health(m_node).firstProbeRound();
     m_configuration = disk.configuration;
     // Backends may have been added or removed since the configuration was stored.
     const auto& stored = disk.configuration;
-    m_configuration.weights = m_plan.weights;
-    std::copy_n(stored.weights.begin(), std::min(stored.weights.size(), m_plan.weights.size()),
+    m_configuration.weights = m_topology.weights;
+    std::copy_n(stored.weights.begin(), std::min(stored.weights.size(), m_topology.weights.size()),
                 m_configuration.weights.begin());
-    if (!validateWeights(m_configuration.weights, m_plan.backends.size())) {
-        m_configuration.weights = m_plan.weights;
+    if (!validateWeights(m_configuration.weights, m_topology.backends.size())) {
+        m_configuration.weights = m_topology.weights;
     }
     for (const auto backend : stored.drained) {
-        if (!std::ranges::binary_search(m_plan.backends, backend)) {
+        if (!std::ranges::binary_search(m_topology.backends, backend)) {
             m_configuration.drained.erase(backend);
         }
     }
-    if (makes(Mistake::ForgetsDraining)) {
+    if (hasBug(Mistake::ForgetsDraining)) {
         m_configuration.drained.clear();
     } else {
         out.applies("startsBalancer", m_configuration.version);
     }
-    for (const auto backend : m_plan.backends) {
+    for (const auto backend : m_topology.backends) {
         auto& upstream = m_backends[backend];
         upstream.standing =
             m_configuration.drained.contains(backend) ? Standing::Drained : Standing::Up;
@@ -95,7 +95,7 @@ void Balancer::onMessage(const Moment& moment, NodeId from, const Ask& ask, Out&
 void Balancer::onMessage(const Moment& moment, NodeId from, const Response& response, Out& out)
 {
     if (parameters().reports == Reports::Responses) {
-        Health(m_node).heed(moment, from, response.report, out);
+        Health(m_node).handleReport(moment, from, response.report, out);
     }
     if (response.outcome == Outcome::Served) {
         Health(m_node).countServed(moment, from, response.report);
@@ -108,7 +108,7 @@ void Balancer::onMessage(const Moment& moment, NodeId from, const Response& resp
             out.learns(subject, "", subjects::job({response.ticket, self()}));
         }
         out.applies("relays", job->second.agent);
-        settle(moment, job, response.outcome, out);
+        finishAttempt(moment, job, response.outcome, out);
     } else {
         out.applies("dropsLateAnswer");
         out.ignoresBecause("it waits for this answer no longer");
@@ -123,10 +123,10 @@ void Balancer::onUpstreamTimeout(const Moment& moment, Ticket ticket, Out& out)
         out.send(job->second.backend, Withdraw{ticket});
     }
     out.givesUp(subjects::attempt(job->second));
-    settle(moment, job, Outcome::TimedOut, out);
+    finishAttempt(moment, job, Outcome::TimedOut, out);
 }
 
-void Balancer::settle(const Moment& moment, LoadBalancer::Jobs::const_iterator place,
+void Balancer::finishAttempt(const Moment& moment, LoadBalancer::Jobs::const_iterator place,
                       Outcome outcome, Out& out)
 {
     const auto [ticket, job] = *place;
@@ -136,7 +136,7 @@ void Balancer::settle(const Moment& moment, LoadBalancer::Jobs::const_iterator p
     ++(outcome == Outcome::Served ? m_served : m_failed);
     out.send(job.agent, Relay{job.request, job.attempt, outcome, job.backend});
     if (outcome != Outcome::Served) {
-        explainFailure(outcome, job.backend, m_plan, out);
+        explainFailure(outcome, job.backend, m_topology, out);
         penalise(moment, job, ticket, out);
     }
     Health(m_node).recordOutcome(moment, job, outcome, out);
@@ -147,7 +147,7 @@ void Balancer::settle(const Moment& moment, LoadBalancer::Jobs::const_iterator p
 void Balancer::penalise(const Moment& moment, const Errand& job, Ticket ticket, Out& out)
 {
     const auto rest = job.sentAt + parameters().upstreamTimeout - moment.now;
-    if (rest <= Duration::zero() || makes(Mistake::FailuresLookIdle)) {
+    if (rest <= Duration::zero() || hasBug(Mistake::FailuresLookIdle)) {
         return;
     }
     out.applies("penalises", job.backend);
@@ -181,8 +181,8 @@ void Balancer::onMessage(const Moment& moment, NodeId from, const Cancel& cancel
     auto& upstream = m_backends[task.backend];
     --upstream.inFlight;
     const auto took = moment.now - task.sentAt;
-    if (took > Health(m_node).decayed(upstream, moment.now)) {
-        Health(m_node).measure(moment, upstream, Outcome::Served, took);
+    if (took > Health(m_node).decayedLatency(upstream, moment.now)) {
+        Health(m_node).updateLatency(moment, upstream, Outcome::Served, took);
     }
     out.ends(subjects::attempt(task));
     out.applies("cancels", task.backend);
@@ -200,7 +200,7 @@ void Balancer::markNoBackend(node::Subject attempt, Out& out) const
     NodeSet seen;
     for (std::size_t i = 0; i < std::min(m_forwarded.size(), maxRead); ++i) {
         const auto& job = m_forwarded.nth(i)->second;
-        if (m_node.admits(job.backend) && seen.insert(job.backend).second) {
+        if (m_node.isUsable(job.backend) && seen.insert(job.backend).second) {
             out.infers(attempt, "noBackend", subjects::attempt(job));
         }
     }

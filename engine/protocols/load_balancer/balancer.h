@@ -18,7 +18,7 @@ public:
     void endPenalty(std::uint64_t about, Out&);
 
 private:
-    void settle(const Moment&, LoadBalancer::Jobs::const_iterator place, Outcome, Out&);
+    void finishAttempt(const Moment&, LoadBalancer::Jobs::const_iterator place, Outcome, Out&);
     void penalise(const Moment&, const Errand&, Ticket, Out&);
     void markNoBackend(node::Subject attempt, Out&) const;
 

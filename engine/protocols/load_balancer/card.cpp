@@ -282,7 +282,7 @@ Result<std::vector<node::Member>> LoadBalancer::members(const Parameters& parame
     if (auto result = validate(parameters); !result) {
         return result.error();
     }
-    const Plan plan(parameters);
+    const Topology plan(parameters);
     std::vector<node::Member> members;
     for (const auto* tier : {&plan.agents, &plan.balancers, &plan.backends}) {
         for (const auto id : *tier) {

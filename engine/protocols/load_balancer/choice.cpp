@@ -81,12 +81,12 @@ const Candidate* find(CandidateView candidates, NodeId backend)
 
 } // namespace
 
-NodeId chooseSmoothly(std::span<const Candidate> candidates, Turn& turn, Credit credit)
+NodeId chooseSmoothWeighted(std::span<const Candidate> candidates, Turn& turn, CreditUnit credit)
 {
     check(!candidates.empty(), "a backend to choose");
     constexpr std::int64_t oneRequest = 1'000'000'000'000;
     const auto total = static_cast<std::int64_t>(totalWeight(candidates));
-    const auto unit = credit == Credit::Requests ? oneRequest / total : 1;
+    const auto unit = credit == CreditUnit::Requests ? oneRequest / total : 1;
     const auto* best = &candidates.front();
     for (const auto& each : candidates) {
         turn.current[each.backend] += each.weight * unit;
@@ -98,7 +98,7 @@ NodeId chooseSmoothly(std::span<const Candidate> candidates, Turn& turn, Credit 
     return best->backend;
 }
 
-std::uint64_t boundOf(const Candidate& candidate, std::span<const Candidate> candidates,
+std::uint64_t loadBoundOf(const Candidate& candidate, std::span<const Candidate> candidates,
                       double boundFactor)
 {
     std::uint64_t open = 1;
@@ -111,7 +111,7 @@ std::uint64_t boundOf(const Candidate& candidate, std::span<const Candidate> can
 }
 
 NodeId choose(Algorithm algorithm, std::span<const Candidate> candidates, std::string_view key,
-              Turn& turn, const Tables& tables, double boundFactor, Dice& dice, node::Marker* out)
+              Turn& turn, const HashingTables& tables, double boundFactor, Dice& dice, node::Marker* out)
 {
     check(!candidates.empty(), "a backend to choose");
     const auto applies = [&](std::string_view rule, NodeId chosen) {
@@ -128,7 +128,7 @@ NodeId choose(Algorithm algorithm, std::span<const Candidate> candidates, std::s
     case Algorithm::WeightedRandom:
         return applies("picksByWeight", byWeight(candidates, dice));
     case Algorithm::SmoothWeighted:
-        return applies("picksSmoothly", chooseSmoothly(candidates, turn));
+        return applies("picksSmoothly", chooseSmoothWeighted(candidates, turn));
     case Algorithm::LeastConnections:
         return applies("picksLeastLoaded", chooseCheapest(candidates, dice));
     case Algorithm::TwoChoices:
@@ -137,7 +137,7 @@ NodeId choose(Algorithm algorithm, std::span<const Candidate> candidates, std::s
         const auto chosen = tables.ring->find(hashOfKey(key), [&](NodeId backend) {
             const auto* candidate = find(candidates, backend);
             return candidate != nullptr
-                && candidate->load < boundOf(*candidate, candidates, boundFactor);
+                && candidate->load < loadBoundOf(*candidate, candidates, boundFactor);
         });
         check(static_cast<bool>(chosen), "a backend below the bound: their sum is above the load");
         return applies("picksOnRing", chosen);

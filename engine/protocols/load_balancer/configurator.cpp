@@ -17,7 +17,7 @@ constexpr Duration betweenWeights = std::chrono::milliseconds(50);
 
 bool Configurator::isBackend(NodeId node, RequestId id, Out& out) const
 {
-    const auto& backends = m_plan.backends;
+    const auto& backends = m_topology.backends;
     if (std::find(backends.begin(), backends.end(), node) != backends.end()) {
         return true;
     }
@@ -26,59 +26,59 @@ bool Configurator::isBackend(NodeId node, RequestId id, Out& out) const
     return false;
 }
 
-void Configurator::request(const Moment& moment, RequestId id, const Weigh& weigh, Out& out)
+void Configurator::handleRequest(const Moment& moment, RequestId id, const Weigh& weigh, Out& out)
 {
-    if (!Operators(m_node).accept(Tier::Balancers, id, out)) {
+    if (!OperatorHandler(m_node).admitChange(Tier::Balancers, id, out)) {
         return;
     }
-    if (const auto valid = validateWeights(weigh.weights, m_plan.backends.size()); !valid) {
+    if (const auto valid = validateWeights(weigh.weights, m_topology.backends.size()); !valid) {
         out.applies("refusesChange");
         out.refuse(id, valid.error().message);
         return;
     }
     auto changed = m_configuration;
     changed.version = nextVersion();
-    if (makes(Mistake::WeightsOneByOne)) {
+    if (hasBug(Mistake::WeightsOneByOne)) {
         m_weightsToCome = weigh.weights;
         m_configuration.version = changed.version;
-        weighNext(moment, out);
+        applyNextWeight(moment, out);
     } else {
         changed.weights = weigh.weights;
         out.applies("weighs", changed.version);
-        change(moment, std::move(changed), out);
+        applyConfiguration(moment, std::move(changed), out);
     }
-    Operators(m_node).confirm(id, out);
+    OperatorHandler(m_node).confirmChange(id, out);
 }
 
-void Configurator::weighNext(const Moment& moment, Out& out)
+void Configurator::applyNextWeight(const Moment& moment, Out& out)
 {
     const auto place = m_configuration.weights.size() - m_weightsToCome.size();
     auto changed = m_configuration;
     changed.weights[place] = m_weightsToCome.front();
     m_weightsToCome.erase(m_weightsToCome.begin());
-    change(moment, std::move(changed), out);
+    applyConfiguration(moment, std::move(changed), out);
     if (!m_weightsToCome.empty()) {
         out.arm(Timer::Weigh, betweenWeights);
     }
 }
 
-void Configurator::request(const Moment& moment, RequestId id, const Drain& drain, Out& out)
+void Configurator::handleRequest(const Moment& moment, RequestId id, const Drain& drain, Out& out)
 {
-    if (!Operators(m_node).accept(Tier::Balancers, id, out) || !isBackend(drain.backend, id, out)) {
+    if (!OperatorHandler(m_node).admitChange(Tier::Balancers, id, out) || !isBackend(drain.backend, id, out)) {
         return;
     }
     out.applies("drains", drain.backend);
     auto changed = m_configuration;
     if (changed.drained.insert(drain.backend).second) {
         changed.version = nextVersion();
-        change(moment, std::move(changed), out);
+        applyConfiguration(moment, std::move(changed), out);
     }
-    Operators(m_node).confirm(id, out);
+    OperatorHandler(m_node).confirmChange(id, out);
 }
 
-void Configurator::request(const Moment& moment, RequestId id, const Undrain& undrain, Out& out)
+void Configurator::handleRequest(const Moment& moment, RequestId id, const Undrain& undrain, Out& out)
 {
-    if (!Operators(m_node).accept(Tier::Balancers, id, out)
+    if (!OperatorHandler(m_node).admitChange(Tier::Balancers, id, out)
         || !isBackend(undrain.backend, id, out)) {
         return;
     }
@@ -86,43 +86,43 @@ void Configurator::request(const Moment& moment, RequestId id, const Undrain& un
     auto changed = m_configuration;
     if (changed.drained.erase(undrain.backend) > 0) {
         changed.version = nextVersion();
-        change(moment, std::move(changed), out);
+        applyConfiguration(moment, std::move(changed), out);
     }
-    Operators(m_node).confirm(id, out);
+    OperatorHandler(m_node).confirmChange(id, out);
 }
 
 /// The change applies at once, and is on disk before anyone else sees it.
-void Configurator::change(const Moment& moment, Configuration configuration, Out& out)
+void Configurator::applyConfiguration(const Moment& moment, Configuration configuration, Out& out)
 {
     markChange(configuration, out);
     m_configuration = std::move(configuration);
-    Picker(m_node).restartTurns();
+    Picker(m_node).restartRoundRobin();
     out.write(m_configuration);
     out.note("works by version {}", m_configuration.version);
-    for (const auto backend : m_plan.backends) {
+    for (const auto backend : m_topology.backends) {
         Health(m_node).updateStatus(moment, backend, out);
     }
     Health(m_node).markShortage(out);
-    tellPeers(out);
+    sendConfiguration(out);
 }
 
 /// No two balancers ever use the same number.
 std::uint64_t Configurator::nextVersion() const
 {
-    const auto count = m_plan.balancers.size();
-    const auto own = m_plan.indexInTier(self()) + 1;
+    const auto count = m_topology.balancers.size();
+    const auto own = m_topology.indexInTier(self()) + 1;
     const auto rounds =
         m_configuration.version < own ? 0 : (m_configuration.version - own) / count + 1;
     return rounds * count + own;
 }
 
 /// Repeated with each round of probes, until the others confirm it.
-void Configurator::tellPeers(Out& out)
+void Configurator::sendConfiguration(Out& out)
 {
     if (m_configuration.version == 0) {
         return;
     }
-    for (const auto peer : m_plan.balancers) {
+    for (const auto peer : m_topology.balancers) {
         if (peer != self() && m_known[peer] < m_configuration.version) {
             out.send(peer, Configure{m_configuration});
         }
@@ -131,7 +131,7 @@ void Configurator::tellPeers(Out& out)
 
 void Configurator::onMessage(const Moment& moment, NodeId from, const Configure& reported, Out& out)
 {
-    const auto& backends = m_plan.backends;
+    const auto& backends = m_topology.backends;
     const auto& drained = reported.configuration.drained;
     if (!validateWeights(reported.configuration.weights, backends.size())
         || !std::includes(backends.begin(), backends.end(), drained.begin(), drained.end())) {
@@ -142,7 +142,7 @@ void Configurator::onMessage(const Moment& moment, NodeId from, const Configure&
         m_weightsToCome.clear();
         out.disarm(Timer::Weigh);
         m_known[from] = reported.configuration.version;
-        change(moment, reported.configuration, out);
+        applyConfiguration(moment, reported.configuration, out);
     }
     out.applies("sharesSettings", m_configuration.version);
     out.send(from, Configured{reported.configuration.version});

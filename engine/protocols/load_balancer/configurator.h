@@ -10,17 +10,17 @@ class Configurator : public RoleView
 public:
     using RoleView::RoleView;
 
-    void request(const Moment&, RequestId, const Weigh&, Out&);
-    void request(const Moment&, RequestId, const Drain&, Out&);
-    void request(const Moment&, RequestId, const Undrain&, Out&);
-    void weighNext(const Moment&, Out&);
-    void tellPeers(Out&);
+    void handleRequest(const Moment&, RequestId, const Weigh&, Out&);
+    void handleRequest(const Moment&, RequestId, const Drain&, Out&);
+    void handleRequest(const Moment&, RequestId, const Undrain&, Out&);
+    void applyNextWeight(const Moment&, Out&);
+    void sendConfiguration(Out&);
     void onMessage(const Moment&, NodeId, const Configure&, Out&);
     void onMessage(const Moment&, NodeId, const Configured&, Out&);
 
 private:
     [[nodiscard]] bool isBackend(NodeId, RequestId, Out&) const;
-    void change(const Moment&, Configuration, Out&);
+    void applyConfiguration(const Moment&, Configuration, Out&);
     [[nodiscard]] std::uint64_t nextVersion() const;
     void markChange(const Configuration& next, Out&) const;
 

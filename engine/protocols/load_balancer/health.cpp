@@ -18,24 +18,24 @@ bool isFailure(Outcome outcome)
 
 } // namespace
 
-void Health::probe(const Moment& moment, Out& out)
+void Health::sendProbes(const Moment& moment, Out& out)
 {
     out.applies("probes");
     endSlowStarts(moment, out);
     bool isAnyDown = false;
-    for (const auto backend : m_plan.backends) {
-        if (m_round != roundsBegin() && m_backends[backend].probe != m_round) {
+    for (const auto backend : m_topology.backends) {
+        if (m_round != firstProbeRound() && m_backends[backend].probe != m_round) {
             recordProbeResult(moment, backend, false, out);
         }
-        forgive(moment, backend);
+        decayEjectionCount(moment, backend);
         isAnyDown = isAnyDown || m_backends[backend].down;
     }
     if (isAnyDown) {
         markShortage(out);
     }
     ++m_round;
-    out.broadcast(m_plan.backends, Probe{m_round});
-    Configurator(m_node).tellPeers(out);
+    out.broadcast(m_topology.backends, Probe{m_round});
+    Configurator(m_node).sendConfiguration(out);
     out.arm(Timer::Probe, parameters().probeEvery);
 }
 
@@ -48,7 +48,7 @@ void Health::onMessage(const Moment& moment, NodeId from, const ProbeAnswer& ans
     }
     out.applies("notesProbe");
     upstream.probe = m_round;
-    heed(moment, from, answer.report, out);
+    handleReport(moment, from, answer.report, out);
     recordProbeResult(moment, from, answer.passed, out);
 }
 
@@ -81,7 +81,7 @@ void Health::recordProbeResult(const Moment& moment, NodeId backend, bool passed
 
 /// Handles a backend's report. A backend that has booted again is cold, even if nobody noticed the
 /// restart.
-void Health::heed(const Moment& moment, NodeId backend, const Report& report, Out& out)
+void Health::handleReport(const Moment& moment, NodeId backend, const Report& report, Out& out)
 {
     auto& upstream = m_backends[backend];
     const auto before = upstream.report.boot;
@@ -92,9 +92,9 @@ void Health::heed(const Moment& moment, NodeId backend, const Report& report, Ou
     upstream.report.utilisation =
         report.utilisation >= 0 && report.utilisation <= 1 ? report.utilisation : 1;
     upstream.sinceReport = 0;
-    if (before != 0 && report.boot > before && m_node.admits(backend)) {
-        out.note("hears that {} has booted again", m_plan.nameOf(backend));
-        startSlowly(moment, upstream);
+    if (before != 0 && report.boot > before && m_node.isUsable(backend)) {
+        out.note("hears that {} has booted again", m_topology.nameOf(backend));
+        beginSlowStart(moment, upstream);
         if (upstream.standing == Standing::SlowStart) {
             out.applies("startsSlowly", backend);
         }
@@ -106,7 +106,7 @@ void Health::heed(const Moment& moment, NodeId backend, const Report& report, Ou
 
 void Health::countServed(const Moment& moment, NodeId backend, const Report& report)
 {
-    if (recovers() && parameters().ejectAfter != 0) {
+    if (handlesOverload() && parameters().ejectAfter != 0) {
         auto& throughput = m_throughputs[backend];
         throughput = {throughput.servedAt(moment.now, parameters()) + 1, moment.now,
                       report.waiting > 0};
@@ -117,12 +117,12 @@ void Health::recordOutcome(const Moment& moment, const Errand& job, Outcome outc
 {
     const auto backend = job.backend;
     auto& upstream = m_backends[backend];
-    measure(moment, upstream, outcome, std::max(moment.now - job.sentAt, Duration::zero()));
+    updateLatency(moment, upstream, outcome, std::max(moment.now - job.sentAt, Duration::zero()));
     if (upstream.ejected || job.turn != upstream.turn) {
         // It was sent before the backend was ejected, so it says nothing about the current state.
         return;
     }
-    forgive(moment, backend);
+    decayEjectionCount(moment, backend);
     if (outcome == Outcome::Served) {
         upstream.failuresInRow = 0;
     } else if (outcome == Outcome::TimedOut && m_node.isOnlyBusy(backend)) {
@@ -135,12 +135,12 @@ void Health::recordOutcome(const Moment& moment, const Errand& job, Outcome outc
 
 /// Finagle's peak EWMA: an increase counts at once, a decrease gradually. A failure counts like a
 /// timeout.
-void Health::measure(const Moment& moment, Upstream& upstream, Outcome outcome, Duration took)
+void Health::updateLatency(const Moment& moment, Upstream& upstream, Outcome outcome, Duration took)
 {
-    if (outcome != Outcome::Served && !makes(Mistake::FailuresLookIdle)) {
+    if (outcome != Outcome::Served && !hasBug(Mistake::FailuresLookIdle)) {
         took = std::max(took, parameters().upstreamTimeout);
     }
-    const auto kept = fading(upstream, moment.now);
+    const auto kept = decayFactor(upstream, moment.now);
     const auto mean = static_cast<double>(upstream.latency.count()) * kept
         + static_cast<double>(took.count()) * (1 - kept);
     upstream.latency = std::max(took, Duration(static_cast<std::int64_t>(mean)));
@@ -156,7 +156,7 @@ void Health::considerEjection(const Moment& moment, const Errand& failed, Out& o
                                        [](const auto& each) { return each.second.ejected; });
     if (after == 0 || upstream.failuresInRow < after
         || static_cast<std::size_t>(ejected) >= m_node.maxEjected()
-        || makes(Mistake::ShallowHealthChecks)) {
+        || hasBug(Mistake::ShallowHealthChecks)) {
         return;
     }
     upstream.ejected = true;
@@ -168,7 +168,7 @@ void Health::considerEjection(const Moment& moment, const Errand& failed, Out& o
     out.infers(subject, isSwamped ? "swamped" : "ejected", subjects::attempt(failed));
     upstream.ejections = std::min(upstream.ejections + 1, maxEjections);
     out.applies("ejects", backend, upstream.failuresInRow, upstream.ejections);
-    out.note("ejects {} after {} failures in a row", m_plan.nameOf(backend),
+    out.note("ejects {} after {} failures in a row", m_topology.nameOf(backend),
              upstream.failuresInRow);
     out.arm(Timer::Readmit, parameters().ejectFor * upstream.ejections, backend.value);
     updateStatus(moment, backend, out);
@@ -186,7 +186,7 @@ void Health::readmit(const Moment& moment, NodeId backend, Out& out)
 
 /// As in Envoy, each interval in which a backend is healthy takes one ejection off its count. A
 /// backend whose newest request failed has to serve one first.
-void Health::forgive(const Moment& moment, NodeId backend)
+void Health::decayEjectionCount(const Moment& moment, NodeId backend)
 {
     const auto found = m_healthySince.find(backend);
     if (found == m_healthySince.end()) {
@@ -221,7 +221,7 @@ void Health::updateStatus(const Moment& moment, NodeId backend, Out& out)
         upstream.standing = Standing::Ejected;
     } else if (!was) {
         upstream.standing = Standing::Up;
-        startSlowly(moment, upstream);
+        beginSlowStart(moment, upstream);
         if (upstream.standing == Standing::SlowStart) {
             out.applies("startsSlowly", backend);
         }
@@ -236,7 +236,7 @@ void Health::updateStatus(const Moment& moment, NodeId backend, Out& out)
     if (!parameters().keepsTurns) {
         m_turn.current.clear();
     }
-    const auto name = m_plan.nameOf(backend);
+    const auto name = m_topology.nameOf(backend);
     switch (upstream.standing) {
     case Standing::Up:
     case Standing::SlowStart:
@@ -251,16 +251,16 @@ void Health::updateStatus(const Moment& moment, NodeId backend, Out& out)
     case Standing::Ejected:
         break; // already reported
     }
-    if (!m_node.admits(backend)) {
+    if (!m_node.isUsable(backend)) {
         upstream.startedSlowlyAt.reset();
     }
 }
 
-void Health::startSlowly(const Moment& moment, Upstream& upstream) const
+void Health::beginSlowStart(const Moment& moment, Upstream& upstream) const
 {
     upstream.failuresInRow = 0;
     ++upstream.turn;
-    if (parameters().slowStart > Duration::zero() && !makes(Mistake::NoSlowStart)) {
+    if (parameters().slowStart > Duration::zero() && !hasBug(Mistake::NoSlowStart)) {
         upstream.standing = Standing::SlowStart;
         upstream.startedSlowlyAt = moment.now;
     }
@@ -269,7 +269,7 @@ void Health::startSlowly(const Moment& moment, Upstream& upstream) const
 void Health::endSlowStarts(const Moment& moment, Out& out)
 {
     for (auto& [backend, upstream] : m_backends) {
-        if (upstream.startedSlowlyAt && m_node.rampOf(upstream, moment.now) >= 1) {
+        if (upstream.startedSlowlyAt && m_node.slowStartRamp(upstream, moment.now) >= 1) {
             upstream.startedSlowlyAt.reset();
             upstream.standing = Standing::Up;
             markShortage(out);
@@ -281,17 +281,17 @@ void Health::endSlowStarts(const Moment& moment, Out& out)
 }
 
 /// The remaining weight of old measurements, from 1 to 0.
-double Health::fading(const Upstream& upstream, Instant now) const
+double Health::decayFactor(const Upstream& upstream, Instant now) const
 {
     const auto gone =
         static_cast<double>(std::max((now - upstream.latencyAt).count(), std::int64_t{0}));
     return portableExp(-gone / static_cast<double>(parameters().latencyMemory.count()));
 }
 
-Duration Health::decayed(const Upstream& upstream, Instant now) const
+Duration Health::decayedLatency(const Upstream& upstream, Instant now) const
 {
     return Duration(static_cast<std::int64_t>(static_cast<double>(upstream.latency.count())
-                                              * fading(upstream, now)));
+                                              * decayFactor(upstream, now)));
 }
 
 /// Joins the grounds of all backends that are out, so that a request needs only one mark for them.
@@ -311,7 +311,7 @@ void Health::markShortage(Out& out) const
     const bool goesByWeight = algorithm != Algorithm::Random && algorithm != Algorithm::RoundRobin
         && algorithm != Algorithm::Maglev;
     const auto [minimum, maximum] = std::ranges::minmax(m_configuration.weights);
-    if (m_configuration.weights != m_plan.weights
+    if (m_configuration.weights != m_topology.weights
         && (minimum == 0 || (goesByWeight && minimum < maximum))) {
         out.infers(subjects::shortage, "", subjects::weights);
     }

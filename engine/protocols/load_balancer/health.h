@@ -10,28 +10,28 @@ class Health : public RoleView
 public:
     using RoleView::RoleView;
 
-    void probe(const Moment&, Out&);
+    void sendProbes(const Moment&, Out&);
     void onMessage(const Moment&, NodeId, const ProbeAnswer&, Out&);
-    void heed(const Moment&, NodeId backend, const Report&, Out&);
+    void handleReport(const Moment&, NodeId backend, const Report&, Out&);
     void countServed(const Moment&, NodeId backend, const Report&);
     void recordOutcome(const Moment&, const Errand&, Outcome, Out&);
-    void measure(const Moment&, Upstream&, Outcome, Duration took);
+    void updateLatency(const Moment&, Upstream&, Outcome, Duration took);
     void readmit(const Moment&, NodeId backend, Out&);
     void updateStatus(const Moment&, NodeId backend, Out&);
     void endSlowStarts(const Moment&, Out&);
-    [[nodiscard]] Duration decayed(const Upstream&, Instant now) const;
+    [[nodiscard]] Duration decayedLatency(const Upstream&, Instant now) const;
     void markShortage(Out&) const;
 
     /// Probe rounds start here, so that an answer to a probe from before a crash does not count for
     /// a newer one.
-    [[nodiscard]] std::uint64_t roundsBegin() const { return (m_boot - 1) << 32; }
+    [[nodiscard]] std::uint64_t firstProbeRound() const { return (m_boot - 1) << 32; }
 
 private:
     void recordProbeResult(const Moment&, NodeId backend, bool passed, Out&);
     void considerEjection(const Moment&, const Errand& failed, Out&);
-    void forgive(const Moment&, NodeId backend);
-    void startSlowly(const Moment&, Upstream&) const;
-    [[nodiscard]] double fading(const Upstream&, Instant now) const;
+    void decayEjectionCount(const Moment&, NodeId backend);
+    void beginSlowStart(const Moment&, Upstream&) const;
+    [[nodiscard]] double decayFactor(const Upstream&, Instant now) const;
     void markDown(NodeId backend, Out&) const;
 
     std::uint64_t& m_ejections = m_node.m_ejections;

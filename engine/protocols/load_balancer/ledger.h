@@ -19,9 +19,9 @@ class Step : public node::Step<LoadBalancer>
 public:
     using node::Step<LoadBalancer>::Step;
 
-    [[nodiscard]] bool isOf(Tier tier) const { return there() && machine().tier() == tier; }
+    [[nodiscard]] bool isInTier(Tier tier) const { return there() && machine().tier() == tier; }
     [[nodiscard]] std::string name() const { return nameOf(node()); }
-    [[nodiscard]] std::string nameOf(NodeId id) const { return machine().plan().nameOf(id); }
+    [[nodiscard]] std::string nameOf(NodeId id) const { return machine().topology().nameOf(id); }
 };
 
 // These functions add the invariants of requests and of a balancer's picks.

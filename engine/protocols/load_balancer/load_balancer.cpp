@@ -38,7 +38,7 @@ TierRoute routeOf(const Message& message)
 }
 
 template <class View, class T>
-concept Handles = requires(View role, const node::Moment& moment, const T& message,
+concept HandlesMessage = requires(View role, const node::Moment& moment, const T& message,
                            LoadBalancer::Out& out)
 {
     role.onMessage(moment, NodeId{}, message, out);
@@ -48,7 +48,7 @@ concept Handles = requires(View role, const node::Moment& moment, const T& messa
 
 LoadBalancer::LoadBalancer(node::Seat<LoadBalancer> seat)
     : m_seat(std::move(seat))
-    , m_plan(std::make_shared<const Plan>(m_seat.parameters()))
+    , m_topology(std::make_shared<const Topology>(m_seat.parameters()))
 {
 }
 
@@ -72,13 +72,13 @@ void LoadBalancer::onStart(const Moment& moment, const Durable& disk, Out& out)
 template <class Held>
 void LoadBalancer::deliver(const Moment& moment, NodeId from, const Held& message, Out& out)
 {
-    if constexpr (Handles<Agent, Held>) {
+    if constexpr (HandlesMessage<Agent, Held>) {
         Agent(*this).onMessage(moment, from, message, out);
-    } else if constexpr (Handles<Balancer, Held>) {
+    } else if constexpr (HandlesMessage<Balancer, Held>) {
         Balancer(*this).onMessage(moment, from, message, out);
-    } else if constexpr (Handles<Health, Held>) {
+    } else if constexpr (HandlesMessage<Health, Held>) {
         Health(*this).onMessage(moment, from, message, out);
-    } else if constexpr (Handles<Configurator, Held>) {
+    } else if constexpr (HandlesMessage<Configurator, Held>) {
         Configurator(*this).onMessage(moment, from, message, out);
     } else {
         Backend(*this).onMessage(moment, from, message, out);
@@ -90,15 +90,15 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Message& m
     m_asOf = moment.now;
     const auto way = routeOf(message);
     const bool isMember = from && from.value <= m_seat.members().size();
-    if (!isMember || m_plan->tierOf(from) != way.from || tier() != way.to) {
+    if (!isMember || m_topology->tierOf(from) != way.from || tier() != way.to) {
         out.ignoresBecause("no such node sends that");
         return;
     }
     if (tier() == Tier::Backends) {
-        Backend(*this).meter(moment.now);
+        Backend(*this).updateUtilisation(moment.now);
     }
     std::visit([&](const auto& held) { deliver(moment, from, held, out); }, message);
-    countQueue();
+    updateQueueLength();
 }
 
 void LoadBalancer::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& out)
@@ -124,23 +124,23 @@ void LoadBalancer::onTimer(const Moment& moment, Timer timer, std::uint64_t abou
         Balancer(*this).endPenalty(about, out);
         break;
     case Timer::Probe:
-        Health(*this).probe(moment, out);
+        Health(*this).sendProbes(moment, out);
         break;
     case Timer::Readmit:
         Health(*this).readmit(moment, NodeId(static_cast<std::uint32_t>(about)), out);
         break;
     case Timer::Weigh:
-        Configurator(*this).weighNext(moment, out);
+        Configurator(*this).applyNextWeight(moment, out);
         break;
     case Timer::Service:
-        Backend(*this).meter(moment.now);
+        Backend(*this).updateUtilisation(moment.now);
         Backend(*this).onServed(moment, about, out);
         break;
     case Timer::Warm:
         out.applies("warmsUp");
         break; // Its role changes below.
     }
-    countQueue();
+    updateQueueLength();
 }
 
 void LoadBalancer::onRequest(const Moment& moment, RequestId id, const Request& held, Out& out)
@@ -149,18 +149,18 @@ void LoadBalancer::onRequest(const Moment& moment, RequestId id, const Request& 
     std::visit(
         [&]<class Held>(const Held& each) {
             if constexpr (std::is_same_v<Held, Fetch>) {
-                Agent(*this).request(moment, id, each, out);
+                Agent(*this).handleRequest(moment, id, each, out);
             } else if constexpr (std::is_same_v<Held, Slow> || std::is_same_v<Held, Fail>) {
-                Backend(*this).request(moment, id, each, out);
+                Backend(*this).handleRequest(moment, id, each, out);
             } else {
-                Configurator(*this).request(moment, id, each, out);
+                Configurator(*this).handleRequest(moment, id, each, out);
             }
         },
         held);
-    countQueue();
+    updateQueueLength();
 }
 
-void LoadBalancer::countQueue()
+void LoadBalancer::updateQueueLength()
 {
     switch (tier()) {
     case Tier::Agents:
@@ -176,16 +176,16 @@ void LoadBalancer::countQueue()
     }
 }
 
-bool LoadBalancer::admits(NodeId backend) const
+bool LoadBalancer::isUsable(NodeId backend) const
 {
     const auto& upstream = m_backends.at(backend);
     return !upstream.ejected && !upstream.down && !m_configuration.drained.contains(backend);
 }
 
-std::uint32_t LoadBalancer::limitOf(const Upstream& upstream, Instant now) const
+std::uint32_t LoadBalancer::inFlightLimit(const Upstream& upstream, Instant now) const
 {
     const auto maximum = parameters().maxInFlight;
-    const auto part = static_cast<std::uint32_t>(rampOf(upstream, now) * maximum);
+    const auto part = static_cast<std::uint32_t>(slowStartRamp(upstream, now) * maximum);
     return std::max(1U, part);
 }
 
@@ -200,7 +200,7 @@ bool LoadBalancer::isOnlyBusy(NodeId backend) const
     double served = 0;
     bool areAllBusy = true;
     for (const auto& [other, throughput] : m_throughputs) {
-        if (other != backend && admits(other) && weightOf(other) > 0) {
+        if (other != backend && isUsable(other) && weightOf(other) > 0) {
             ++others;
             areAllBusy = areAllBusy && throughput.hadQueue;
             served += throughput.servedAt(m_asOf, parameters());
@@ -212,10 +212,10 @@ bool LoadBalancer::isOnlyBusy(NodeId backend) const
 std::size_t LoadBalancer::maxEjected() const
 {
     return static_cast<std::size_t>(parameters().mostEjected
-                                    * static_cast<double>(m_plan->backends.size()));
+                                    * static_cast<double>(m_topology->backends.size()));
 }
 
-double LoadBalancer::rampOf(const Upstream& upstream, Instant now) const
+double LoadBalancer::slowStartRamp(const Upstream& upstream, Instant now) const
 {
     if (!upstream.startedSlowlyAt) {
         return 1;

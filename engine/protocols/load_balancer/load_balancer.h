@@ -64,9 +64,9 @@ public:
 
     [[nodiscard]] NodeId self() const { return m_seat.self; }
     [[nodiscard]] const Parameters& parameters() const { return m_seat.parameters(); }
-    [[nodiscard]] const Plan& plan() const { return *m_plan; }
+    [[nodiscard]] const Topology& topology() const { return *m_topology; }
     [[nodiscard]] Role role() const { return m_role; }
-    [[nodiscard]] Tier tier() const { return m_plan->tierOf(self()); }
+    [[nodiscard]] Tier tier() const { return m_topology->tierOf(self()); }
 
     /// The time of its last step, on its own clock.
     [[nodiscard]] Instant asOf() const { return m_asOf; }
@@ -78,8 +78,8 @@ public:
 
     // Of an agent.
     using OpenRequests = boost::container::flat_map<std::uint64_t, Open>;
-    [[nodiscard]] const OpenRequests& open() const { return m_open; }
-    [[nodiscard]] const std::deque<Ended>& ended() const { return m_ended; }
+    [[nodiscard]] const OpenRequests& openRequests() const { return m_open; }
+    [[nodiscard]] const std::deque<Ended>& endedRequests() const { return m_ended; }
     [[nodiscard]] std::uint64_t tokens() const { return m_tokens; }
 
     // Of a balancer.
@@ -89,18 +89,18 @@ public:
     [[nodiscard]] const Configuration& configuration() const { return m_configuration; }
     [[nodiscard]] std::uint32_t weightOf(NodeId backend) const
     {
-        return m_configuration.weights[m_plan->indexInTier(backend)];
+        return m_configuration.weights[m_topology->indexInTier(backend)];
     }
 
     /// Whether the balancer may use the backend at all, full or not.
-    [[nodiscard]] bool admits(NodeId backend) const;
+    [[nodiscard]] bool isUsable(NodeId backend) const;
 
     /// The limit of open requests to that backend at this moment: maxInFlight, or less during slow
     /// start.
-    [[nodiscard]] std::uint32_t limitOf(const Upstream& upstream, Instant now) const;
+    [[nodiscard]] std::uint32_t inFlightLimit(const Upstream& upstream, Instant now) const;
 
     /// From 0 to 1 during slow start.
-    [[nodiscard]] double rampOf(const Upstream&, Instant now) const;
+    [[nodiscard]] double slowStartRamp(const Upstream&, Instant now) const;
 
     /// Whether the backend works off a queue, and the others have queues too or serve at most twice
     /// as much. Its time-outs then show overload, which an ejection would make worse.
@@ -123,14 +123,14 @@ private:
     friend class Health;
     friend class Configurator;
     friend class Backend;
-    friend class Operators;
+    friend class OperatorHandler;
 
     template <class Held>
     void deliver(const Moment&, NodeId from, const Held& message, Out&);
-    void countQueue();
+    void updateQueueLength();
 
     node::Seat<LoadBalancer> m_seat;
-    std::shared_ptr<const Plan> m_plan;
+    std::shared_ptr<const Topology> m_topology;
 
     Role m_role = Role::Agent;
     std::uint64_t m_queue = 0; ///< unanswered requests at this node

@@ -10,10 +10,10 @@ constexpr std::size_t maxOperators = 128; ///< clients whose newest change is re
 } // namespace
 
 /// Whether the change is new and for this tier. Otherwise it has been dealt with.
-bool Operators::accept(Tier requested, RequestId id, Out& out) const
+bool OperatorHandler::admitChange(Tier requested, RequestId id, Out& out) const
 {
     if (tier() == requested) {
-        return !wasDone(id, out);
+        return !handleDuplicate(id, out);
     }
     out.applies("refusesChange");
     out.refuse(id,
@@ -24,7 +24,7 @@ bool Operators::accept(Tier requested, RequestId id, Out& out) const
 
 /// Whether this change was already made, or a newer one of the same client: then the request is an
 /// old copy.
-bool Operators::wasDone(RequestId id, Out& out) const
+bool OperatorHandler::handleDuplicate(RequestId id, Out& out) const
 {
     const auto known = std::find_if(m_operated.begin(), m_operated.end(), [&](const auto& each) {
         return each.request.client == id.client;
@@ -34,13 +34,13 @@ bool Operators::wasDone(RequestId id, Out& out) const
     }
     if (known->request == id) {
         out.applies("repeatsAnswer");
-        answerOperator(id, known->version, out);
+        replyToOperator(id, known->version, out);
     }
     return true;
 }
 
 /// Answers the client and closes its request.
-void Operators::confirm(RequestId id, Out& out)
+void OperatorHandler::confirmChange(RequestId id, Out& out)
 {
     std::erase_if(m_operated,
                   [&](const Operated& each) { return each.request.client == id.client; });
@@ -48,10 +48,10 @@ void Operators::confirm(RequestId id, Out& out)
     if (m_operated.size() > maxOperators) {
         m_operated.pop_front();
     }
-    answerOperator(id, m_configuration.version, out);
+    replyToOperator(id, m_configuration.version, out);
 }
 
-void Operators::answerOperator(RequestId id, std::uint64_t version, Out& out) const
+void OperatorHandler::replyToOperator(RequestId id, std::uint64_t version, Out& out) const
 {
     if (tier() == Tier::Balancers) {
         out.reply(id, Configured{version});

@@ -5,17 +5,17 @@
 namespace lightcone::protocols::load_balancer {
 
 /// On a balancer or a backend: answers operators, and lets a repeated request change nothing.
-class Operators : public RoleView
+class OperatorHandler : public RoleView
 {
 public:
     using RoleView::RoleView;
 
-    [[nodiscard]] bool accept(Tier, RequestId, Out&) const;
-    void confirm(RequestId, Out&);
+    [[nodiscard]] bool admitChange(Tier, RequestId, Out&) const;
+    void confirmChange(RequestId, Out&);
 
 private:
-    [[nodiscard]] bool wasDone(RequestId, Out&) const;
-    void answerOperator(RequestId, std::uint64_t version, Out&) const;
+    [[nodiscard]] bool handleDuplicate(RequestId, Out&) const;
+    void replyToOperator(RequestId, std::uint64_t version, Out&) const;
 
     const Configuration& m_configuration = m_node.m_configuration;
     const double& m_slow = m_node.m_slow;

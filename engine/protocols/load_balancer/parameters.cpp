@@ -117,9 +117,9 @@ Result<std::vector<std::uint32_t>> parseWeights(std::string_view text, std::uint
     return weights;
 }
 
-Result<std::vector<Distance>> parseDistances(std::string_view text)
+Result<std::vector<RegionDistance>> parseDistances(std::string_view text)
 {
-    std::vector<Distance> distances;
+    std::vector<RegionDistance> distances;
     while (!text.empty()) {
         const auto comma = std::min(text.find(','), text.size());
         const auto words = splitAtBlanks(text.substr(0, comma));

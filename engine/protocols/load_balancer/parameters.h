@@ -137,15 +137,15 @@ Result<std::vector<std::uint32_t>> parseWeights(std::string_view text, std::uint
 Result<void> validateWeights(const std::vector<std::uint32_t>& weights, std::size_t backends);
 
 /// The distance between two regions.
-struct Distance
+struct RegionDistance
 {
     std::string from{};
     std::string to{};
-    Duration far{};
+    Duration delay{};
 };
 
 /// Reads "eu us 40ms, us ap 60ms".
-Result<std::vector<Distance>> parseDistances(std::string_view text);
+Result<std::vector<RegionDistance>> parseDistances(std::string_view text);
 
 /// The words of a text, separated by blanks.
 std::vector<std::string> splitAtBlanks(std::string_view text);

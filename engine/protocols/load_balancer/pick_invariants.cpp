@@ -25,7 +25,7 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Tier::Balancers)) {
+        if (!step.isInTier(Tier::Balancers)) {
             return std::nullopt;
         }
         auto& before = m_statuses[step.node()];
@@ -65,14 +65,14 @@ private:
 };
 
 /// The backends that a balancer chooses from, as its last step left them.
-struct Choices
+struct CandidateSet
 {
     boost::container::small_vector<std::pair<NodeId, std::uint32_t>, 8> weights{};
     bool steady = false; ///< no backend is in slow start
 
-    static Choices of(const LoadBalancer& machine)
+    static CandidateSet of(const LoadBalancer& machine)
     {
-        Choices choices;
+        CandidateSet choices;
         choices.steady = true;
         for (const auto& [backend, upstream] : machine.backends()) {
             const auto weight = machine.weightOf(backend);
@@ -94,7 +94,7 @@ struct Choices
         return sum;
     }
 
-    friend bool operator==(const Choices&, const Choices&) = default;
+    friend bool operator==(const CandidateSet&, const CandidateSet&) = default;
 };
 
 /// Counts first attempts while the set of candidates stays the same.
@@ -104,7 +104,7 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Tier::Balancers) || !applies(step.machine().parameters())) {
+        if (!step.isInTier(Tier::Balancers) || !applies(step.machine().parameters())) {
             return std::nullopt;
         }
         auto& seen = m_balancers[step.node()];
@@ -120,7 +120,7 @@ public:
             ++seen.picked[to];
             verdict = checkShares(step, seen);
         });
-        auto choices = Choices::of(step.machine());
+        auto choices = CandidateSet::of(step.machine());
         if (step.restarted() || !(choices == seen.choices)
             || seen.version != step.machine().configuration().version) {
             seen = {std::move(choices), step.machine().configuration().version, 0, {}};
@@ -131,9 +131,9 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_balancers); }
 
 private:
-    struct Balancer
+    struct PickCounts
     {
-        Choices choices{};
+        CandidateSet choices{};
         std::uint64_t version = 0;
         std::uint64_t picks = 0;
         PerNode<std::uint64_t> picked{};
@@ -152,7 +152,7 @@ private:
         }
     }
 
-    static Verdict checkShares(const Step& step, Balancer& seen)
+    static Verdict checkShares(const Step& step, PickCounts& seen)
     {
         const auto algorithm = step.machine().parameters().algorithm;
         const bool weighs =
@@ -184,7 +184,7 @@ private:
         }
     }
 
-    PerNode<Balancer> m_balancers;
+    PerNode<PickCounts> m_balancers;
 };
 
 /// With least connections: a backend that only fails must not get most of any `window` requests
@@ -195,7 +195,7 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Tier::Balancers) || !applies(step.machine().parameters())) {
+        if (!step.isInTier(Tier::Balancers) || !applies(step.machine().parameters())) {
             return std::nullopt;
         }
         auto& seen = m_balancers[step.node()];
@@ -213,7 +213,7 @@ public:
             }
             verdict = checkPicks(step, seen, to);
         });
-        auto choices = Choices::of(step.machine());
+        auto choices = CandidateSet::of(step.machine());
         if (step.restarted() || !(choices == seen.choices) || !choices.steady) {
             seen = {std::move(choices), {}, {}};
         }
@@ -227,9 +227,9 @@ private:
     static constexpr std::ptrdiff_t maxPicks = 48;
     static constexpr std::uint64_t nothingBut = 16; ///< consecutive failures
 
-    struct Balancer
+    struct RecentPicks
     {
-        Choices choices{};
+        CandidateSet choices{};
         std::deque<NodeId> picked{};
         PerNode<std::uint64_t> failures{}; ///< consecutive
     };
@@ -240,7 +240,7 @@ private:
             && parameters.strategy == Strategy::None;
     }
 
-    static Verdict checkPicks(const Step& step, Balancer& seen, NodeId backend)
+    static Verdict checkPicks(const Step& step, RecentPicks& seen, NodeId backend)
     {
         const auto& weights = seen.choices.weights;
         const auto own = std::find_if(weights.begin(), weights.end(),
@@ -258,7 +258,7 @@ private:
                            step.name(), got, window, step.nameOf(backend), seen.failures[backend]);
     }
 
-    PerNode<Balancer> m_balancers;
+    PerNode<RecentPicks> m_balancers;
 };
 
 /// Keeps its own record of when each backend came back, on the balancer's clock.
@@ -268,7 +268,7 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Tier::Balancers)) {
+        if (!step.isInTier(Tier::Balancers)) {
             return std::nullopt;
         }
         const auto& machine = step.machine();
@@ -300,7 +300,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_balancers); }
 
 private:
-    struct Known
+    struct BackendUptime
     {
         bool seen = false;
         bool up = false;
@@ -314,7 +314,7 @@ private:
         return whole <= 0 ? 1 : std::clamp(gone / whole, 0.0, 1.0);
     }
 
-    static Verdict checkRamp(const Step& step, PerNode<Known>& seen, NodeId backend)
+    static Verdict checkRamp(const Step& step, PerNode<BackendUptime>& seen, NodeId backend)
     {
         const auto& machine = step.machine();
         const auto since = seen[backend].since;
@@ -335,7 +335,7 @@ private:
                            std::max(1U, maximum));
     }
 
-    PerNode<PerNode<Known>> m_balancers;
+    PerNode<PerNode<BackendUptime>> m_balancers;
 };
 
 /// Counts consecutive failures by the results that the balancer returns to agents. A request from
@@ -346,7 +346,7 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        const auto after = step.isOf(Tier::Balancers) ? step.machine().parameters().ejectAfter : 0;
+        const auto after = step.isInTier(Tier::Balancers) ? step.machine().parameters().ejectAfter : 0;
         if (after == 0) {
             return std::nullopt;
         }
@@ -367,7 +367,7 @@ public:
             known.boot = upstream.report.boot;
         }
         if (isNew) {
-            takeItsWord(machine, seen);
+            initFromState(machine, seen);
         }
         noteSent(step, seen);
         Verdict verdict;
@@ -391,7 +391,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_balancers); }
 
 private:
-    struct Known
+    struct BackendFailures
     {
         bool up = false;
         bool ejected = false;
@@ -400,15 +400,15 @@ private:
         std::uint32_t turn = 0; ///< how often it has come back
     };
 
-    struct Balancer
+    struct BalancerRecord
     {
-        PerNode<Known> backends{};
+        PerNode<BackendFailures> backends{};
         /// By agent, request and attempt: the backend's turn when the attempt was sent.
         std::map<std::tuple<NodeId, RequestId, std::uint32_t>, std::uint32_t> sent{};
     };
 
     /// At the first observation, the balancer's state tells which requests are old.
-    static void takeItsWord(const LoadBalancer& machine, Balancer& seen)
+    static void initFromState(const LoadBalancer& machine, BalancerRecord& seen)
     {
         for (const auto& [ticket, job] : machine.forwardedRequests()) {
             const bool isOld = job.turn != machine.backends().at(job.backend).turn;
@@ -417,7 +417,7 @@ private:
         }
     }
 
-    static void noteSent(const Step& step, Balancer& seen)
+    static void noteSent(const Step& step, BalancerRecord& seen)
     {
         const auto& jobs = step.machine().forwardedRequests();
         step.forEachSent<Forward>([&](NodeId to, const Forward& forward) {
@@ -439,27 +439,27 @@ private:
         }
     }
 
-    static Verdict checkEjections(const Step& step, Known& known, const Relay& relay, std::uint32_t after)
+    static Verdict checkEjections(const Step& step, BackendFailures& failures, const Relay& relay, std::uint32_t after)
     {
         const bool isBusy = relay.outcome == Outcome::Overloaded
             || (relay.outcome == Outcome::TimedOut && step.machine().isOnlyBusy(relay.backend));
-        if (known.ejected || isBusy) {
+        if (failures.ejected || isBusy) {
             return std::nullopt;
         }
-        known.failures = relay.outcome == Outcome::Served ? 0 : known.failures + 1;
+        failures.failures = relay.outcome == Outcome::Served ? 0 : failures.failures + 1;
         const auto& machine = step.machine();
         const auto& backends = machine.backends();
         const auto ejected = std::count_if(backends.begin(), backends.end(),
                                            [](const auto& each) { return each.second.ejected; });
         const bool full = static_cast<std::size_t>(ejected) >= machine.maxEjected();
-        if (known.failures < after || full || backends.at(relay.backend).ejected) {
+        if (failures.failures < after || full || backends.at(relay.backend).ejected) {
             return std::nullopt;
         }
         return fmt::format("{} still trusts {}, which has failed {} requests in a row", step.name(),
-                           step.nameOf(relay.backend), known.failures);
+                           step.nameOf(relay.backend), failures.failures);
     }
 
-    PerNode<Balancer> m_balancers;
+    PerNode<BalancerRecord> m_balancers;
 };
 
 } // namespace

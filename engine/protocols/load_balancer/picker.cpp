@@ -41,18 +41,18 @@ NodeId Picker::pick(const Moment& moment, NodeId agent, const Ask& ask, Out& out
     if (parameters().strategy == Strategy::Geography) {
         out.applies("prefersNear", list.front().backend);
     }
-    leaveOutAvoided(ask, list);
+    removeAvoided(ask, list);
     thinOutSlowStarters(moment, list);
     const auto algorithm = parameters().algorithm;
-    if (!goesByCost(algorithm)) {
+    if (!usesCost(algorithm)) {
         const auto all = list.size();
-        leaveOutCostly(list);
+        removeCostly(list);
         if (list.size() < all) {
             out.applies("skipsCostly", all - list.size(), all);
         }
     }
     if (algorithm == Algorithm::SmoothWeighted && !parameters().keepsTurns) {
-        const auto chosen = chooseSmoothly(list, m_turn, Credit::Weights);
+        const auto chosen = chooseSmoothWeighted(list, m_turn, CreditUnit::Weights);
         out.applies("picksSmoothly", chosen, list.size());
         return chosen;
     }
@@ -60,8 +60,8 @@ NodeId Picker::pick(const Moment& moment, NodeId agent, const Ask& ask, Out& out
         && parameters().keepsTurns) {
         return pickInRegion(list, moment.dice, out);
     }
-    Tables tables;
-    tables.ring = &m_plan.ring;
+    HashingTables tables;
+    tables.ring = &m_topology.ring;
     if (algorithm == Algorithm::Maglev) {
         tables.maglev = &maglev();
     }
@@ -73,9 +73,9 @@ NodeId Picker::pick(const Moment& moment, NodeId agent, const Ask& ask, Out& out
 /// alternate would always get the first backend of each.
 NodeId Picker::pickInRegion(const Candidates& list, Dice& dice, Out& out)
 {
-    const auto region = m_plan.regionOf(list.front().backend);
+    const auto region = m_topology.regionOf(list.front().backend);
     const auto first = *std::ranges::find_if(
-        m_plan.backends, [&](NodeId each) { return m_plan.regionOf(each) == region; });
+        m_topology.backends, [&](NodeId each) { return m_topology.regionOf(each) == region; });
     auto& last = m_turn.current[first];
     m_turn.last = NodeId(static_cast<std::uint32_t>(last));
     last = choose(Algorithm::RoundRobin, list, {}, m_turn, {}, 0, dice, &out).value;
@@ -84,7 +84,7 @@ NodeId Picker::pickInRegion(const Candidates& list, Dice& dice, Out& out)
 
 /// A new configuration begins a new round of round robin. Changes in quick succession do not, or
 /// the last backends would never have their turn.
-void Picker::restartTurns()
+void Picker::restartRoundRobin()
 {
     if (!parameters().keepsTurns) {
         m_turn = {};
@@ -94,10 +94,10 @@ void Picker::restartTurns()
         return;
     }
     const auto notBefore = static_cast<std::uint64_t>(m_turn.current[self()]);
-    if (m_turn.last && picks() >= notBefore) {
+    if (m_turn.last && totalPicks() >= notBefore) {
         m_turn = {};
         m_turn.current[self()] =
-            static_cast<std::int64_t>(picks() + wholeRounds * m_backends.size());
+            static_cast<std::int64_t>(totalPicks() + wholeRounds * m_backends.size());
     }
 }
 
@@ -107,36 +107,36 @@ std::vector<Candidate> Picker::candidates(const Moment& moment, NodeId agent) co
     Candidates list;
     for (const auto& [backend, upstream] : m_backends) {
         const auto weight = m_node.weightOf(backend);
-        if (weight > 0 && m_node.admits(backend)
-            && upstream.inFlight < m_node.limitOf(upstream, moment.now)) {
+        if (weight > 0 && m_node.isUsable(backend)
+            && upstream.inFlight < m_node.inFlightLimit(upstream, moment.now)) {
             list.push_back({backend, weight, upstream.inFlight + upstream.penalties,
                             costOf(upstream, moment.now)});
         }
     }
     return parameters().strategy == Strategy::Geography
-        ? ofNearestRegion(moment, agent, std::move(list))
+        ? filterByRegion(moment, agent, std::move(list))
         : list;
 }
 
 /// The backends of the agent's own region. If that region is down or nearly full, those of the next
 /// nearest.
-std::vector<Candidate> Picker::ofNearestRegion(const Moment& moment, NodeId agent,
+std::vector<Candidate> Picker::filterByRegion(const Moment& moment, NodeId agent,
                                                Candidates list) const
 {
     Candidates nearestAtAll;
-    for (const auto region : m_plan.nearestTo(m_plan.regionOf(agent))) {
+    for (const auto region : m_topology.regionsByDistance(m_topology.regionOf(agent))) {
         Candidates there;
         std::uint64_t open = 0;
         std::uint64_t room = 0;
         for (const auto& each : list) {
-            if (m_plan.regionOf(each.backend) == region) {
+            if (m_topology.regionOf(each.backend) == region) {
                 there.push_back(each);
             }
         }
         for (const auto& [backend, upstream] : m_backends) {
-            if (m_plan.regionOf(backend) == region && m_node.admits(backend)) {
+            if (m_topology.regionOf(backend) == region && m_node.isUsable(backend)) {
                 open += upstream.inFlight;
-                room += m_node.limitOf(upstream, moment.now);
+                room += m_node.inFlightLimit(upstream, moment.now);
             }
         }
         if (!there.empty()
@@ -151,7 +151,7 @@ std::vector<Candidate> Picker::ofNearestRegion(const Moment& moment, NodeId agen
 }
 
 /// Leaves out backends where the request has failed or is being tried, as long as there are others.
-void Picker::leaveOutAvoided(const Ask& ask, Candidates& list) const
+void Picker::removeAvoided(const Ask& ask, Candidates& list) const
 {
     auto avoid = ask.avoid;
     if (ask.attempt > 1) {
@@ -173,13 +173,13 @@ void Picker::thinOutSlowStarters(const Moment& moment, Candidates& list) const
     keepIfAny(list, [&](const Candidate& each) {
         const auto& upstream = m_backends.at(each.backend);
         return !upstream.startedSlowlyAt
-            || moment.dice.chance(std::max(minSlowStartShare, m_node.rampOf(upstream, moment.now)));
+            || moment.dice.chance(std::max(minSlowStartShare, m_node.slowStartRamp(upstream, moment.now)));
     });
 }
 
 /// Algorithms that ignore the cost choose among backends that cost at most this many times the
 /// median.
-void Picker::leaveOutCostly(Candidates& list) const
+void Picker::removeCostly(Candidates& list) const
 {
     const auto strategy = parameters().strategy;
     if (strategy != Strategy::Performance && strategy != Strategy::Load) {
@@ -206,7 +206,7 @@ double Picker::costOf(const Upstream& upstream, Instant now) const
         // Finagle's peak EWMA: latency times waiting requests. A backend without measurements
         // counts as the fastest, so that it gets measured.
         const auto latency =
-            std::max<std::int64_t>(Health(m_node).decayed(upstream, now).count(), 1);
+            std::max<std::int64_t>(Health(m_node).decayedLatency(upstream, now).count(), 1);
         return static_cast<double>(latency) * open;
     }
     case Strategy::Load: {
@@ -225,7 +225,7 @@ const MaglevTable& Picker::maglev()
 {
     std::vector<NodeId> up;
     for (const auto& [backend, upstream] : m_backends) {
-        if (m_node.admits(backend) && m_node.weightOf(backend) > 0) {
+        if (m_node.isUsable(backend) && m_node.weightOf(backend) > 0) {
             up.push_back(backend);
         }
     }
@@ -237,7 +237,7 @@ const MaglevTable& Picker::maglev()
     return m_maglev->second;
 }
 
-std::uint64_t Picker::picks() const
+std::uint64_t Picker::totalPicks() const
 {
     std::uint64_t all = 0;
     for (const auto& [each, upstream] : m_backends) {
@@ -248,7 +248,7 @@ std::uint64_t Picker::picks() const
 
 void Picker::countPick(NodeId backend)
 {
-    const auto part = 1.0 / static_cast<double>(std::min(picks() + 1, sharesOf));
+    const auto part = 1.0 / static_cast<double>(std::min(totalPicks() + 1, sharesOf));
     for (auto& [each, upstream] : m_backends) {
         upstream.share += ((each == backend ? 1.0 : 0.0) - upstream.share) * part;
     }

@@ -11,20 +11,20 @@ public:
     using RoleView::RoleView;
 
     [[nodiscard]] NodeId pick(const Moment&, NodeId agent, const Ask&, Out&);
-    void restartTurns();
+    void restartRoundRobin();
     void countPick(NodeId backend);
 
 private:
     [[nodiscard]] std::vector<Candidate> candidates(const Moment&, NodeId agent) const;
-    [[nodiscard]] std::vector<Candidate> ofNearestRegion(const Moment&, NodeId agent,
+    [[nodiscard]] std::vector<Candidate> filterByRegion(const Moment&, NodeId agent,
                                                          std::vector<Candidate>) const;
-    void leaveOutAvoided(const Ask&, std::vector<Candidate>&) const;
+    void removeAvoided(const Ask&, std::vector<Candidate>&) const;
     void thinOutSlowStarters(const Moment&, std::vector<Candidate>&) const;
-    void leaveOutCostly(std::vector<Candidate>&) const;
+    void removeCostly(std::vector<Candidate>&) const;
     [[nodiscard]] double costOf(const Upstream&, Instant now) const;
     [[nodiscard]] const MaglevTable& maglev();
     [[nodiscard]] NodeId pickInRegion(const std::vector<Candidate>&, Dice&, Out&);
-    [[nodiscard]] std::uint64_t picks() const;
+    [[nodiscard]] std::uint64_t totalPicks() const;
 
     PerNode<Upstream>& m_backends = m_node.m_backends;
     const LoadBalancer::Jobs& m_forwarded = m_node.m_errands;

@@ -7,7 +7,7 @@
 
 namespace lightcone::protocols::load_balancer {
 
-Plan::Plan(const Parameters& parameters)
+Topology::Topology(const Parameters& parameters)
 {
     std::uint32_t number = 0;
     const auto fill = [&](std::vector<NodeId>& nodes, std::uint32_t count) {
@@ -27,7 +27,7 @@ Plan::Plan(const Parameters& parameters)
     assignRegions(parameters);
 }
 
-void Plan::assignRegions(const Parameters& parameters)
+void Topology::assignRegions(const Parameters& parameters)
 {
     for (const auto& region : splitAtBlanks(parameters.regions)) {
         const auto known = std::find(regions.begin(), regions.end(), region);
@@ -47,7 +47,7 @@ void Plan::assignRegions(const Parameters& parameters)
         for (const auto& each : *distances) {
             if ((each.from == regions[a] && each.to == regions[b])
                 || (each.from == regions[b] && each.to == regions[a])) {
-                return each.far;
+                return each.delay;
             }
         }
         return Duration::zero();
@@ -65,7 +65,7 @@ void Plan::assignRegions(const Parameters& parameters)
     }
 }
 
-Tier Plan::tierOf(NodeId node) const
+Tier Topology::tierOf(NodeId node) const
 {
     const auto number = node.value;
     return number <= agents.size()                   ? Tier::Agents
@@ -73,7 +73,7 @@ Tier Plan::tierOf(NodeId node) const
                                                      : Tier::Backends;
 }
 
-std::size_t Plan::indexInTier(NodeId node) const
+std::size_t Topology::indexInTier(NodeId node) const
 {
     switch (tierOf(node)) {
     case Tier::Agents:
@@ -86,20 +86,20 @@ std::size_t Plan::indexInTier(NodeId node) const
     return node.value - 1 - agents.size() - balancers.size();
 }
 
-std::string Plan::nameOf(NodeId node) const
+std::string Topology::nameOf(NodeId node) const
 {
     const auto tier = tierOf(node);
     const auto* prefix = tier == Tier::Agents ? "a" : tier == Tier::Balancers ? "lb" : "b";
     return fmt::format("{}{}", prefix, indexInTier(node) + 1);
 }
 
-NodeId Plan::homeOf(NodeId client) const
+NodeId Topology::homeAgentOf(NodeId client) const
 {
     const auto number = isClient(client) ? client.value - firstClient - 1 : 0;
     return agents[number % agents.size()];
 }
 
-std::size_t Plan::regionOf(NodeId node) const
+std::size_t Topology::regionOf(NodeId node) const
 {
     if (regions.empty()) {
         return 0;

@@ -15,7 +15,7 @@ enum class Tier : std::uint8_t { Agents, Balancers, Backends };
 
 /// The role and region of each node, from the parameters: agents first, then balancers, then
 /// backends.
-struct Plan
+struct Topology
 {
     std::vector<NodeId> agents;
     std::vector<NodeId> balancers;
@@ -25,7 +25,7 @@ struct Plan
     Ring ring; ///< empty if the algorithm needs none
 
     /// The parameters must be valid.
-    explicit Plan(const Parameters&);
+    explicit Topology(const Parameters&);
 
     [[nodiscard]] Tier tierOf(NodeId node) const;
 
@@ -36,13 +36,13 @@ struct Plan
     [[nodiscard]] std::string nameOf(NodeId node) const;
 
     /// The agent that receives a client's requests.
-    [[nodiscard]] NodeId homeOf(NodeId client) const;
+    [[nodiscard]] NodeId homeAgentOf(NodeId client) const;
 
     /// The index of a node's region; 0 without regions.
     [[nodiscard]] std::size_t regionOf(NodeId node) const;
 
     /// All regions by their distance from that one, itself first; ties in the listed order.
-    [[nodiscard]] const std::vector<std::size_t>& nearestTo(std::size_t region) const
+    [[nodiscard]] const std::vector<std::size_t>& regionsByDistance(std::size_t region) const
     {
         return m_nearest[region];
     }

@@ -25,12 +25,12 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Tier::Agents)) {
+        if (!step.isInTier(Tier::Agents)) {
             return std::nullopt;
         }
         if (!m_agents.contains(step.node()) || step.restarted()) {
             // At the first observation, the agent's state tells what happened before.
-            m_agents[step.node()] = Agent{openAt(step), endedAt(step)};
+            m_agents[step.node()] = AgentRequests{openAt(step), endedAt(step)};
             return std::nullopt;
         }
         auto& known = m_agents[step.node()];
@@ -66,7 +66,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_agents); }
 
 private:
-    struct Agent
+    struct AgentRequests
     {
         RequestSet open{};
         boost::container::flat_map<RequestId, bool> ended{};
@@ -75,7 +75,7 @@ private:
     static boost::container::flat_map<RequestId, bool> endedAt(const Step& step)
     {
         boost::container::flat_map<RequestId, bool> ended;
-        for (const auto& each : step.machine().ended()) {
+        for (const auto& each : step.machine().endedRequests()) {
             ended[each.request] = static_cast<bool>(each.backend);
         }
         return ended;
@@ -84,13 +84,13 @@ private:
     static RequestSet openAt(const Step& step)
     {
         RequestSet open;
-        for (const auto& [serial, each] : step.machine().open()) {
+        for (const auto& [serial, each] : step.machine().openRequests()) {
             open.insert(each.request);
         }
         return open;
     }
 
-    static Verdict checkRepetition(const Step& step, const Agent& known, RequestId request,
+    static Verdict checkRepetition(const Step& step, const AgentRequests& known, RequestId request,
                                    bool done)
     {
         const auto before = known.ended.find(request);
@@ -105,14 +105,14 @@ private:
     }
 
     /// Limits the remembered results to about those that the agent itself keeps.
-    static void forgetOld(const Step& step, Agent& known)
+    static void forgetOld(const Step& step, AgentRequests& known)
     {
-        if (known.ended.size() > 2 * step.machine().ended().size() + 1) {
+        if (known.ended.size() > 2 * step.machine().endedRequests().size() + 1) {
             known.ended = endedAt(step);
         }
     }
 
-    PerNode<Agent> m_agents;
+    PerNode<AgentRequests> m_agents;
 };
 
 /// Counts the attempts of an agent after the first ones.
@@ -122,7 +122,7 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Tier::Agents)) {
+        if (!step.isInTier(Tier::Agents)) {
             return std::nullopt;
         }
         auto& sent = m_agents[step.node()];
@@ -144,12 +144,12 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_agents); }
 
 private:
-    struct Sent
+    struct AttemptCounts
     {
         std::uint64_t first = 0;
         std::uint64_t further = 0;
     };
-    PerNode<Sent> m_agents;
+    PerNode<AttemptCounts> m_agents;
 };
 
 class InFlightWithinLimits
@@ -158,10 +158,10 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (step.isOf(Tier::Balancers)) {
+        if (step.isInTier(Tier::Balancers)) {
             return checkBalancer(step);
         }
-        if (!step.isOf(Tier::Backends)) {
+        if (!step.isInTier(Tier::Backends)) {
             return std::nullopt;
         }
         const auto& machine = step.machine();
@@ -211,7 +211,7 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Tier::Balancers)) {
+        if (!step.isInTier(Tier::Balancers)) {
             return std::nullopt;
         }
         const auto& now = step.machine().configuration();
@@ -243,7 +243,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_seen, m_versions); }
 
 private:
-    struct Seen
+    struct ObservedWeights
     {
         std::uint64_t version = ~std::uint64_t{0};
         std::vector<std::uint32_t> weights{};
@@ -261,7 +261,7 @@ private:
         return fmt::format("{}", fmt::join(weights, " "));
     }
 
-    PerNode<Seen> m_seen;
+    PerNode<ObservedWeights> m_seen;
     boost::container::flat_map<std::uint64_t, std::vector<std::uint32_t>> m_versions;
 };
 

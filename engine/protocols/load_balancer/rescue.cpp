@@ -43,9 +43,9 @@ private:
     /// The others do not repeat a version that this node has confirmed.
     void takeConfiguration(const LoadBalancer& machine, node::Opening& opening) const
     {
-        const auto& backends = machine.plan().backends;
+        const auto& backends = machine.topology().backends;
         auto newest = machine.configuration();
-        for (const auto peer : machine.plan().balancers) {
+        for (const auto peer : machine.topology().balancers) {
             if (peer == machine.self()) {
                 continue;
             }
@@ -75,7 +75,7 @@ public:
                                                 NodeId self) const override
     {
         using Kind = node::Replacement::Kind;
-        const Plan plan(*static_cast<const Parameters*>(setup.typed.get()));
+        const Topology plan(*static_cast<const Parameters*>(setup.typed.get()));
         if (plan.tierOf(self) != Tier::Balancers) {
             return {Kind::Works, "stores no data, so nothing is lost"};
         }

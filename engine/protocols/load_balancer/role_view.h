@@ -20,12 +20,12 @@ public:
 protected:
     [[nodiscard]] NodeId self() const { return m_node.self(); }
     [[nodiscard]] const Parameters& parameters() const { return m_node.parameters(); }
-    [[nodiscard]] bool recovers() const { return node::recoversFromOverload(parameters().release); }
-    [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
+    [[nodiscard]] bool handlesOverload() const { return node::recoversFromOverload(parameters().release); }
+    [[nodiscard]] bool hasBug(Mistake mistake) const { return parameters().mistake == mistake; }
     [[nodiscard]] Tier tier() const { return m_node.tier(); }
 
     LoadBalancer& m_node;
-    const Plan& m_plan = m_node.plan();
+    const Topology& m_topology = m_node.topology();
 };
 
 } // namespace lightcone::protocols::load_balancer

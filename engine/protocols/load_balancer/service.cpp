@@ -12,7 +12,7 @@ Duration times(Duration duration, double factor)
 
 } // namespace
 
-Duration drawService(const Parameters& parameters, Dice& dice)
+Duration drawServiceTime(const Parameters& parameters, Dice& dice)
 {
     constexpr Duration longest = std::chrono::hours(24);
     const auto mean = parameters.serviceTime;

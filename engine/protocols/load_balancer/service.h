@@ -7,6 +7,6 @@ namespace lightcone::protocols::load_balancer {
 
 /// The service time of the next request on a warm, healthy backend. The mean is serviceTime for
 /// every distribution.
-Duration drawService(const Parameters&, Dice&);
+Duration drawServiceTime(const Parameters&, Dice&);
 
 } // namespace lightcone::protocols::load_balancer

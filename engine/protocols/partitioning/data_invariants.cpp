@@ -23,28 +23,28 @@ public:
         if (observation.event == std::exchange(m_lastChecked, observation.event) || !step.there()) {
             return verdict;
         }
-        m_answers.observe(step, observation.event);
+        m_history.observe(step, observation.event);
         step.forEachSent<Done>([&](NodeId, const Done& done) {
-            const auto* asked = m_answers.find(done.request);
+            const auto* asked = m_history.find(done.request);
             if (asked == nullptr || !asked->operation || verdict) {
                 return;
             }
-            const auto claim = claimOf(*asked->operation, done.result);
+            const auto claim = observedValueOf(*asked->operation, done.result);
             const auto& key = kv::keyOf(*asked->operation);
-            const auto& history = m_answers.history(key);
+            const auto& history = m_history.history(key);
             if (claim && !history.allows(*claim, asked->begun)) {
                 verdict = fmt::format("{} answers that {} holds {}, but {} was acknowledged",
-                                      step.name(), key, claim->text(), history.known(asked->begun));
+                                      step.name(), key, claim->text(), history.valueBefore(asked->begun));
             }
         });
         return verdict;
     }
 
-    void addTo(Hasher& hasher) const { node::addFingerprint(hasher, m_answers); }
-    [[nodiscard]] const std::vector<node::Loss>& losses() const { return m_answers.losses(); }
+    void addTo(Hasher& hasher) const { node::addFingerprint(hasher, m_history); }
+    [[nodiscard]] const std::vector<node::Loss>& losses() const { return m_history.losses(); }
 
 private:
-    Answers m_answers;
+    ClientHistory m_history;
     EventId m_lastChecked{}; ///< a step counts once
 };
 
@@ -61,9 +61,9 @@ public:
         if (!step.there()) {
             return verdict;
         }
-        m_answers.observe(step);
+        m_history.observe(step);
         step.forEachReply<Found>([&](RequestId id, const Found& found) {
-            const auto* asked = m_answers.find(id);
+            const auto* asked = m_history.find(id);
             if (asked != nullptr && asked->query && !verdict) {
                 verdict = checkScan(step, *asked, found);
             }
@@ -71,10 +71,10 @@ public:
         return verdict;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_answers); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_history); }
 
 private:
-    Verdict checkScan(const Step& step, const Answers::Asked& asked, const Found& found) const
+    Verdict checkScan(const Step& step, const ClientHistory::Invocation& asked, const Found& found) const
     {
         const auto cell =
             std::ranges::adjacent_find(found.cells, std::greater_equal<>(), &Cell::key);
@@ -82,21 +82,21 @@ private:
             return fmt::format("{}'s scan has {} {}", step.name(), cell->key,
                                cell->key == std::next(cell)->key ? "twice" : "out of order");
         }
-        for (const auto& [key, history] : m_answers.keys()) {
-            if (!asksFor(*asked.query, key)) {
+        for (const auto& [key, history] : m_history.keys()) {
+            if (!queryIncludes(*asked.query, key)) {
                 continue;
             }
-            const auto claim = claimOf(found, key);
+            const auto claim = observedValueOf(found, key);
             if (!history.allows(claim, asked.begun)) {
                 return fmt::format("{}'s scan says that {} holds {}, but {} was acknowledged "
                                    "before it began",
-                                   step.name(), key, claim.text(), history.known(asked.begun));
+                                   step.name(), key, claim.text(), history.valueBefore(asked.begun));
             }
         }
         return std::nullopt;
     }
 
-    Answers m_answers;
+    ClientHistory m_history;
 };
 
 /// A write counts once, even if its shard moves away and comes back.
@@ -124,7 +124,7 @@ public:
             });
         });
         step.forEachWritten<Execute>([&](const Execute& write) {
-            const Executed now{step.node(), write.shard,
+            const Execution now{step.node(), write.shard,
                                step.machine().holdings().shards.at(write.shard).epoch,
                                kv::keyOf(write.operation)};
             const auto [known, isNew] = m_executed.emplace(write.request, now);
@@ -144,7 +144,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_executed); }
 
 private:
-    struct Executed
+    struct Execution
     {
         NodeId node{};
         ShardId shard = 0;
@@ -184,7 +184,7 @@ private:
         });
     }
 
-    std::map<RequestId, Executed> m_executed;
+    std::map<RequestId, Execution> m_executed;
 };
 
 /// The new owner has everything that the old one had when it handed over the shard.
@@ -235,7 +235,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_handed); }
 
 private:
-    struct Handed
+    struct HandedOverShard
     {
         Epoch number = 0;
         kv::Entries entries{};
@@ -264,7 +264,7 @@ private:
         return std::nullopt;
     }
 
-    std::map<ShardId, Handed> m_handed;
+    std::map<ShardId, HandedOverShard> m_handed;
 };
 
 } // namespace

@@ -301,7 +301,7 @@ const Change* Directory::changeOf(ShardId shard) const
     return nullptr;
 }
 
-void perform(const Write& write, Directory& directory, Holdings& holdings)
+void applyWrite(const Write& write, Directory& directory, Holdings& holdings)
 {
     std::visit(
         [&](const auto& held) {

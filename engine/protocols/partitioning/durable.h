@@ -261,14 +261,14 @@ using Write = std::variant<FoundStore, Execute, BeginAttempt, KeepPiece, Adopt, 
                            WishJoin, BeginChange, HandOver, EndChange, Answer>;
 
 /// The effect of a write on a node's memory and on its disk.
-void perform(const Write& write, Directory& directory, Holdings& holdings);
+void applyWrite(const Write& write, Directory& directory, Holdings& holdings);
 
 struct Durable
 {
     Directory directory{}; ///< only on the map service
     Holdings holdings{}; ///< only on a storage node
 
-    void apply(const Write& write) { perform(write, directory, holdings); }
+    void apply(const Write& write) { applyWrite(write, directory, holdings); }
 };
 BOOST_DESCRIBE_STRUCT(Durable, (), (directory, holdings))
 

@@ -21,29 +21,29 @@ KeyHistory::Value valueAfter(const kv::Operation& operation)
 
 } // namespace
 
-std::optional<Claim> claimOf(const kv::Operation& operation, const kv::Result& result)
+std::optional<ObservedValue> observedValueOf(const kv::Operation& operation, const kv::Result& result)
 {
     switch (result.outcome) {
     case kv::Outcome::Found:
     case kv::Outcome::Mismatch:
-        return Claim{false, result.value};
+        return ObservedValue{false, result.value};
     case kv::Outcome::NotFound:
-        return Claim{};
+        return ObservedValue{};
     case kv::Outcome::Done:
         if (const auto* swap = std::get_if<kv::Cas>(&operation)) {
-            return Claim{false, swap->expected};
+            return ObservedValue{false, swap->expected};
         }
-        return std::holds_alternative<kv::Delete>(operation) ? std::optional(Claim{true, {}})
+        return std::holds_alternative<kv::Delete>(operation) ? std::optional(ObservedValue{true, {}})
                                                              : std::nullopt;
     default:
         return std::nullopt;
     }
 }
 
-Claim claimOf(const Found& found, const std::string& key)
+ObservedValue observedValueOf(const Found& found, const std::string& key)
 {
     const auto cell = std::ranges::lower_bound(found.cells, key, {}, &Cell::key);
-    return cell != found.cells.end() && cell->key == key ? Claim{false, cell->value} : Claim{};
+    return cell != found.cells.end() && cell->key == key ? ObservedValue{false, cell->value} : ObservedValue{};
 }
 
 void KeyHistory::write(RequestId request, Value value, Tick begun)
@@ -68,7 +68,7 @@ void KeyHistory::acknowledge(RequestId request, Tick now)
 }
 
 /// The versions that an operation may have seen if it began at `begun`.
-KeyHistory::Indexes KeyHistory::candidates(const Claim& claim, Tick begun) const
+KeyHistory::Indexes KeyHistory::candidates(const ObservedValue& value, Tick begun) const
 {
     Indexes found;
     for (std::size_t i = 0; i < m_versions.size(); ++i) {
@@ -76,7 +76,7 @@ KeyHistory::Indexes KeyHistory::candidates(const Claim& claim, Tick begun) const
         const auto newest = std::max(version.begun, begun);
         // A later version usually hides this one, so the newest are tried first.
         const bool fits =
-            claim.fits(version.value)
+            value.matches(version.value)
             && std::none_of(m_versions.rbegin(), m_versions.rend(), [&](const Version& other) {
                    return &other != &version && other.ended < newest && version.ended < other.begun;
                });
@@ -87,17 +87,17 @@ KeyHistory::Indexes KeyHistory::candidates(const Claim& claim, Tick begun) const
     return found;
 }
 
-bool KeyHistory::allows(const Claim& claim, Tick begun) const
+bool KeyHistory::allows(const ObservedValue& value, Tick begun) const
 {
     const bool isKnown = std::ranges::any_of(
-        m_versions, [&](const Version& version) { return claim.fits(version.value); });
+        m_versions, [&](const Version& version) { return value.matches(version.value); });
     // Removed versions cannot be judged.
-    return isKnown ? !candidates(claim, begun).empty() : m_forgets;
+    return isKnown ? !candidates(value, begun).empty() : m_forgets;
 }
 
-void KeyHistory::read(const Claim& claim, Tick begun, Tick now)
+void KeyHistory::read(const ObservedValue& value, Tick begun, Tick now)
 {
-    const auto found = candidates(claim, begun);
+    const auto found = candidates(value, begun);
     if (found.size() != 1) {
         return; // The same value was written several times, so nobody can tell which write it was.
     }
@@ -106,7 +106,7 @@ void KeyHistory::read(const Claim& claim, Tick begun, Tick now)
     version.begun = std::max(version.begun, begun);
 }
 
-std::string KeyHistory::known(Tick begun) const
+std::string KeyHistory::valueBefore(Tick begun) const
 {
     const Version* newest = nullptr;
     for (const auto& version : m_versions) {
@@ -116,7 +116,7 @@ std::string KeyHistory::known(Tick begun) const
     return newest == nullptr ? "nothing" : newest->value.value_or("nothing");
 }
 
-std::vector<RequestId> KeyHistory::lacks(const Value& value) const
+std::vector<RequestId> KeyHistory::missingWrites(const Value& value) const
 {
     std::optional<Tick> latest; // at which this value may have been written
     for (const auto& version : m_versions) {
@@ -133,7 +133,7 @@ std::vector<RequestId> KeyHistory::lacks(const Value& value) const
     return writes;
 }
 
-void KeyHistory::beginAgain(Value value, Tick now)
+void KeyHistory::resetAfterLoss(Value value, Tick now)
 {
     for (auto& version : m_versions) {
         version.request = {}; // The clients' sessions are lost too, so a retry counts again.
@@ -141,7 +141,7 @@ void KeyHistory::beginAgain(Value value, Tick now)
     m_versions.push_back({{}, std::move(value), now, now});
 }
 
-bool asksFor(const Query& query, const std::string& key)
+bool queryIncludes(const Query& query, const std::string& key)
 {
     const auto row = rowOf(key);
     const bool inside =
@@ -149,39 +149,39 @@ bool asksFor(const Query& query, const std::string& key)
     return inside && (query.columns.empty() || query.columns.contains(std::string(columnOf(key))));
 }
 
-void Answers::observe(const Step& step, EventId event)
+void ClientHistory::observe(const Step& step, EventId event)
 {
     ++m_now;
-    noteAsked(step);
-    noteExecuted(step);
-    noteAnswered(step);
+    recordInvocations(step);
+    recordExecutions(step);
+    recordResponses(step);
     forgetLost(step, event);
 }
 
-const Answers::Asked* Answers::find(RequestId id) const
+const ClientHistory::Invocation* ClientHistory::find(RequestId id) const
 {
-    const auto found = m_asked.find(id.client);
-    return found != m_asked.end() && found->second.sequence == id.sequence ? &found->second
+    const auto found = m_invocations.find(id.client);
+    return found != m_invocations.end() && found->second.sequence == id.sequence ? &found->second
                                                                            : nullptr;
 }
 
-const KeyHistory& Answers::history(const std::string& key) const
+const KeyHistory& ClientHistory::history(const std::string& key) const
 {
     static const KeyHistory untouched;
     const auto found = m_keys.find(key);
     return found == m_keys.end() ? untouched : found->second;
 }
 
-void Answers::noteAsked(const Step& step)
+void ClientHistory::recordInvocations(const Step& step)
 {
     step.forEachSent<Do>([&](NodeId, const Do& ask) {
-        auto& asked = m_asked[ask.request.client];
+        auto& asked = m_invocations[ask.request.client];
         if (asked.sequence < ask.request.sequence) {
             asked = {ask.request.sequence, m_now, ask.operation, {}};
         }
     });
     step.forEachSent<Gather>([&](NodeId, const Gather& gather) {
-        auto& asked = m_asked[gather.request.client];
+        auto& asked = m_invocations[gather.request.client];
         if (asked.sequence < gather.request.sequence) {
             asked = {
                 gather.request.sequence, m_now, {}, Query{gather.from, gather.to, gather.columns}};
@@ -189,7 +189,7 @@ void Answers::noteAsked(const Step& step)
     });
 }
 
-void Answers::noteExecuted(const Step& step)
+void ClientHistory::recordExecutions(const Step& step)
 {
     boost::container::small_vector<RequestId, 4> changed;
     step.forEachSent<Done>([&](NodeId, const Done& done) {
@@ -209,7 +209,7 @@ void Answers::noteExecuted(const Step& step)
     });
 }
 
-void Answers::noteAnswered(const Step& step)
+void ClientHistory::recordResponses(const Step& step)
 {
     step.forEachReply<kv::Result>([&](RequestId id, const kv::Result& result) {
         const auto* asked = find(id);
@@ -218,7 +218,7 @@ void Answers::noteAnswered(const Step& step)
         }
         auto& history = m_keys[kv::keyOf(*asked->operation)];
         history.acknowledge(id, m_now);
-        if (const auto claim = claimOf(*asked->operation, result)) {
+        if (const auto claim = observedValueOf(*asked->operation, result)) {
             history.read(*claim, asked->begun, m_now);
         }
     });
@@ -228,15 +228,15 @@ void Answers::noteAnswered(const Step& step)
             return;
         }
         for (auto& [key, history] : m_keys) {
-            if (asksFor(*asked->query, key)) {
-                history.read(claimOf(found, key), asked->begun, m_now);
+            if (queryIncludes(*asked->query, key)) {
+                history.read(observedValueOf(found, key), asked->begun, m_now);
             }
         }
     });
 }
 
 /// The data of a lost node is void, and clients are told.
-void Answers::forgetLost(const Step& step, EventId event)
+void ClientHistory::forgetLost(const Step& step, EventId event)
 {
     step.forEachWritten<TakeOver>([&](const TakeOver& write) {
         auto& newest = m_granted[write.grant.shard];
@@ -252,10 +252,10 @@ void Answers::forgetLost(const Step& step, EventId event)
             if (const auto point = machine.placement().pointOf(key); span.contains(*point)) {
                 const auto* kept = shard.entries.find(key);
                 const auto value = kept == nullptr ? KeyHistory::Value() : *kept;
-                for (const auto request : history.lacks(value)) {
+                for (const auto request : history.missingWrites(value)) {
                     lost.push_back({request, key});
                 }
-                history.beginAgain(value, m_now);
+                history.resetAfterLoss(value, m_now);
             }
         }
         if (!lost.empty()) {

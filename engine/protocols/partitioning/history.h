@@ -18,12 +18,12 @@ namespace lightcone::protocols::partitioning {
 using Tick = std::uint64_t;
 
 /// The value of a key according to an answer.
-struct Claim
+struct ObservedValue
 {
     bool anything = false; ///< some value, which is not known
     std::optional<std::string> value{}; ///< none: the key was absent
 
-    [[nodiscard]] bool fits(const std::optional<std::string>& held) const
+    [[nodiscard]] bool matches(const std::optional<std::string>& held) const
     {
         return anything ? held.has_value() : held == value;
     }
@@ -34,7 +34,7 @@ struct Claim
 };
 
 /// What the answer says about the key's value before the operation; none for a Put.
-std::optional<Claim> claimOf(const kv::Operation&, const kv::Result&);
+std::optional<ObservedValue> observedValueOf(const kv::Operation&, const kv::Result&);
 
 /// The values of one key, and when operations wrote and read them. Answers are correct if some
 /// order of the values explains them. One value certainly precedes another if an operation on it
@@ -52,19 +52,19 @@ public:
     void acknowledge(RequestId request, Tick now);
 
     /// Whether an operation that began at `begun` may have seen this value.
-    [[nodiscard]] bool allows(const Claim& claim, Tick begun) const;
+    [[nodiscard]] bool allows(const ObservedValue& value, Tick begun) const;
 
     /// An operation that saw this value was answered.
-    void read(const Claim& claim, Tick begun, Tick now);
+    void read(const ObservedValue& value, Tick begun, Tick now);
 
     /// The value that the key is known to have had before `begun`, for messages.
-    [[nodiscard]] std::string known(Tick begun) const;
+    [[nodiscard]] std::string valueBefore(Tick begun) const;
 
     /// The executed writes that the key certainly lacks if it has this value now.
-    [[nodiscard]] std::vector<RequestId> lacks(const Value& value) const;
+    [[nodiscard]] std::vector<RequestId> missingWrites(const Value& value) const;
 
     /// A node was lost together with its writes: from now on the key has this value.
-    void beginAgain(Value value, Tick now);
+    void resetAfterLoss(Value value, Tick now);
 
     [[nodiscard]] auto remembered() const { return std::tie(m_versions, m_forgets); }
 
@@ -80,17 +80,17 @@ private:
     };
 
     using Indexes = boost::container::small_vector<std::size_t, 4>;
-    [[nodiscard]] Indexes candidates(const Claim& claim, Tick begun) const;
+    [[nodiscard]] Indexes candidates(const ObservedValue& value, Tick begun) const;
 
     std::vector<Version> m_versions{{{}, {}, 0, 0}};
     bool m_forgets = false; ///< the oldest versions were removed
 };
 
 /// The operations of a run's clients, as routers and storage nodes show them.
-class Answers
+class ClientHistory
 {
 public:
-    struct Asked
+    struct Invocation
     {
         std::uint32_t sequence = 0;
         Tick begun = 0;
@@ -101,7 +101,7 @@ public:
     void observe(const Step& step, EventId event = {});
 
     /// A client's newest operation; nullptr for an older one.
-    [[nodiscard]] const Asked* find(RequestId id) const;
+    [[nodiscard]] const Invocation* find(RequestId id) const;
     [[nodiscard]] const KeyHistory& history(const std::string& key) const;
     [[nodiscard]] const std::map<std::string, KeyHistory>& keys() const { return m_keys; }
 
@@ -110,26 +110,26 @@ public:
 
     [[nodiscard]] auto remembered() const
     {
-        return std::tie(m_now, m_asked, m_keys, m_granted, m_losses);
+        return std::tie(m_now, m_invocations, m_keys, m_granted, m_losses);
     }
 
 private:
-    void noteAsked(const Step& step);
-    void noteExecuted(const Step& step);
-    void noteAnswered(const Step& step);
+    void recordInvocations(const Step& step);
+    void recordExecutions(const Step& step);
+    void recordResponses(const Step& step);
     void forgetLost(const Step& step, EventId event);
 
     Tick m_now = 0;
-    std::map<NodeId, Asked> m_asked; ///< by client, the newest
+    std::map<NodeId, Invocation> m_invocations; ///< by client, the newest
     std::map<std::string, KeyHistory> m_keys;
     std::map<ShardId, Epoch> m_granted; ///< the newest change that replaced a lost owner
     node::Losses m_losses;
 };
 
 /// What a scan says about a key. The cells must be sorted by key.
-Claim claimOf(const Found& found, const std::string& key);
+ObservedValue observedValueOf(const Found& found, const std::string& key);
 
 /// Whether a scan or a projection includes that key.
-bool asksFor(const Query& query, const std::string& key);
+bool queryIncludes(const Query& query, const std::string& key);
 
 } // namespace lightcone::protocols::partitioning

@@ -11,15 +11,15 @@
 
 namespace lightcone::protocols::partitioning {
 
-SpanView SpanView::with(SpanView other) const
+SpanView SpanView::intersection(SpanView other) const
 {
     const bool endsLater = end.empty() || (!other.end.empty() && precedes(other.end, end));
     return {precedes(begin, other.begin) ? other.begin : begin, endsLater ? other.end : end};
 }
 
-Span Span::with(const Span& other) const
+Span Span::intersection(const Span& other) const
 {
-    const auto both = view().with(other.view());
+    const auto both = view().intersection(other.view());
     return {Point(both.begin), Point(both.end)};
 }
 
@@ -59,7 +59,7 @@ const Place* find(const Places& places, std::string_view point)
     return place.view().contains(point) ? &place : nullptr;
 }
 
-bool learn(Places& places, const Place& fresh)
+bool mergeIntoMap(Places& places, const Place& fresh)
 {
     const auto same = std::lower_bound(
         places.begin(), places.end(), fresh.begin,

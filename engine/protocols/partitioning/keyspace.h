@@ -46,7 +46,7 @@ struct SpanView
             && (other.end.empty() || precedes(begin, other.end));
     }
     /// The intersection of the two spans.
-    [[nodiscard]] SpanView with(SpanView other) const;
+    [[nodiscard]] SpanView intersection(SpanView other) const;
 };
 
 /// An interval of points without its end; an empty end means no end.
@@ -58,7 +58,7 @@ struct Span
     [[nodiscard]] SpanView view() const { return {begin, end}; }
     [[nodiscard]] bool contains(std::string_view point) const { return view().contains(point); }
     [[nodiscard]] bool overlaps(const Span& other) const { return view().overlaps(other.view()); }
-    [[nodiscard]] Span with(const Span& other) const;
+    [[nodiscard]] Span intersection(const Span& other) const;
     friend bool operator==(const Span&, const Span&) = default;
 };
 BOOST_DESCRIBE_STRUCT(Span, (), (begin, end))
@@ -92,7 +92,7 @@ using Places = std::vector<Place>;
 const Place* find(const Places& places, std::string_view point);
 
 /// Applies `fresh` to the spans where it is newer than `places`. Returns whether there were any.
-bool learn(Places& places, const Place& fresh);
+bool mergeIntoMap(Places& places, const Place& fresh);
 
 /// The part of a key before its first dot; the column follows.
 std::string_view rowOf(std::string_view key);

@@ -20,7 +20,7 @@ void MapService::start(const Moment& moment, Out& out)
         m_leases[each.first] = leaseEnd(moment);
     }
     out.applies("startsMap", m_version, m_directory.changes.size());
-    driveAll(moment, out);
+    resendOrders(moment, out);
 }
 
 /// The latest time, on this node's clock, at which a lease ends if it is renewed now.
@@ -66,11 +66,11 @@ void MapService::onMessage(const Moment& moment, NodeId from, const Report& news
         m_known[place.shard] = {load->keys, static_cast<std::uint64_t>(perSecond)};
         Rebalancer(m_node).addToAverage(*load, news.over);
     }
-    if (countSilence(moment, from)) {
-        pump(out);
+    if (updateSuspicion(moment, from)) {
+        startPlannedMoves(out);
     }
     Rebalancer(m_node).sumLoads();
-    Rebalancer(m_node).considerShape(moment, out);
+    Rebalancer(m_node).considerRebalancing(moment, out);
 }
 
 std::size_t MapService::movesInProgress() const
@@ -82,10 +82,10 @@ std::size_t MapService::movesInProgress() const
 }
 
 /// Begins planned moves while there is capacity.
-void MapService::pump(Out& out)
+void MapService::startPlannedMoves(Out& out)
 {
-    pumpJoins(out);
-    avoidSilent(out);
+    startPlannedMerges(out);
+    retargetMoves(out);
     const auto wishes = m_directory.wishes;
     for (const auto& [shard, to] : wishes) {
         if (movesInProgress() >= parameters().concurrentMoves) {
@@ -108,12 +108,12 @@ void MapService::pump(Out& out)
         move.from = place->owner;
         move.to = to;
         out.applies("ordersMove", shard, move.from, to);
-        begin(std::move(move), out);
+        beginChange(std::move(move), out);
     }
     m_load = m_directory.changes.size() + m_directory.wishes.size();
 }
 
-void MapService::pumpJoins(Out& out)
+void MapService::startPlannedMerges(Out& out)
 {
     const auto joins = m_directory.joins;
     for (const auto shard : joins) {
@@ -142,11 +142,11 @@ void MapService::pumpJoins(Out& out)
         merge.shard = shard;
         merge.other = right->shard;
         merge.from = left->owner;
-        begin(std::move(merge), out);
+        beginChange(std::move(merge), out);
     }
 }
 
-void MapService::begin(Change change, Out& out)
+void MapService::beginChange(Change change, Out& out)
 {
     change.number = m_directory.version + 1;
     switch (change.kind) {
@@ -170,18 +170,18 @@ void MapService::begin(Change change, Out& out)
         out.infers(subjects::change(change.number), "", subjects::plan(change.shard));
     }
     commit(BeginChange{change}, out);
-    drive(change, out);
+    sendOrder(change, out);
     out.arm(Timer::Drive, parameters().retry);
 }
 
 /// Tells the responsible node what to do.
-void MapService::drive(const Change& change, Out& out)
+void MapService::sendOrder(const Change& change, Out& out)
 {
     const auto number = change.number;
     switch (change.kind) {
     case ChangeKind::Move:
         if (change.step == ChangeStep::Working) {
-            if (isUnwanted(change)) {
+            if (shouldCancel(change)) {
                 // The move must go on if the owner cannot cancel it, so it gets both orders.
                 out.send(change.from, Released{number, change.shard});
             }
@@ -204,12 +204,12 @@ void MapService::drive(const Change& change, Out& out)
     }
 }
 
-void MapService::driveAll(const Moment& moment, Out& out)
+void MapService::resendOrders(const Moment& moment, Out& out)
 {
-    replaceLost(moment, out);
+    reassignLostShards(moment, out);
     for (const auto& [number, change] : m_directory.changes) {
         out.applies("repeatsOrder", change.shard, number);
-        drive(change, out);
+        sendOrder(change, out);
     }
     const bool waitsForLeases = std::ranges::any_of(m_directory.places, [&](const Place& place) {
         const auto owner = m_directory.stores.find(place.owner);
@@ -218,11 +218,11 @@ void MapService::driveAll(const Moment& moment, Out& out)
     if (!m_directory.changes.empty() || waitsForLeases) {
         out.arm(Timer::Drive, parameters().retry);
     }
-    pump(out); // Planned changes may have waited for those of a lost node.
+    startPlannedMoves(out); // Planned changes may have waited for those of a lost node.
 }
 
 /// The new owner has the shard.
-void MapService::handOver(Epoch number, std::uint64_t keys, Out& out)
+void MapService::commitHandOver(Epoch number, std::uint64_t keys, Out& out)
 {
     const auto found = m_directory.changes.find(number);
     if (found == m_directory.changes.end() || found->second.step != ChangeStep::Working) {
@@ -234,15 +234,15 @@ void MapService::handOver(Epoch number, std::uint64_t keys, Out& out)
     out.applies("publishesOwner", change.shard, change.to, m_directory.version);
     out.note("version {}: shard {} is {}'s", m_directory.version, change.shard, nameOf(change.to));
     if (change.kind == ChangeKind::Move) {
-        drive(m_directory.changes.at(number), out);
+        sendOrder(m_directory.changes.at(number), out);
     }
     Rebalancer(m_node).sumLoads();
-    pump(out);
+    startPlannedMoves(out);
 }
 
 void MapService::onMessage(const Moment&, NodeId, const Handed& news, Out& out)
 {
-    handOver(news.number, news.keys, out);
+    commitHandOver(news.number, news.keys, out);
 }
 
 void MapService::onMessage(const Moment&, NodeId, const Released& news, Out& out)
@@ -251,7 +251,7 @@ void MapService::onMessage(const Moment&, NodeId, const Released& news, Out& out
     if (found != m_directory.changes.end() && found->second.step == ChangeStep::Releasing) {
         out.applies("endsMove");
         commit(EndChange{news.number, true, {}}, out);
-        pump(out);
+        startPlannedMoves(out);
     }
 }
 
@@ -264,7 +264,7 @@ void MapService::onMessage(const Moment& moment, NodeId, const Reshaped& news, O
     }
     const auto change = found->second;
     if (change.kind == ChangeKind::Move) {
-        endCancelled(moment, change, out);
+        endCancelledMove(moment, change, out);
         return;
     }
     commit(EndChange{news.number, news.done, news.at}, out);
@@ -276,8 +276,8 @@ void MapService::onMessage(const Moment& moment, NodeId, const Reshaped& news, O
         m_averages.erase(change.other);
     }
     // Wait before the next change: the known load belongs to the old shape.
-    Rebalancer(m_node).keepQuiet(moment, change.shard);
-    Rebalancer(m_node).keepQuiet(moment, change.other);
+    Rebalancer(m_node).startCooldown(moment, change.shard);
+    Rebalancer(m_node).startCooldown(moment, change.other);
     if (!news.done) {
         out.note("shard {} stays as it is", change.shard);
     } else if (change.kind == ChangeKind::Split) {
@@ -287,23 +287,23 @@ void MapService::onMessage(const Moment& moment, NodeId, const Reshaped& news, O
         out.note("version {}: shard {} is a part of shard {}", m_directory.version, change.other,
                  change.shard);
     }
-    pump(out);
+    startPlannedMoves(out);
 }
 
 /// Lost nodes whose leases have ended no longer serve: their shards go to other nodes.
-void MapService::replaceLost(const Moment& moment, Out& out)
+void MapService::reassignLostShards(const Moment& moment, Out& out)
 {
     const auto stores = m_directory.stores;
     for (const auto& [node, store] : stores) {
         const auto lease = m_leases.find(node);
         const bool over = lease == m_leases.end() || lease->second <= moment.now;
         if (store.membership == Membership::Lost && over) {
-            replaceLost(node, out);
+            reassignLostShards(node, out);
         }
     }
 }
 
-void MapService::replaceLost(NodeId lost, Out& out)
+void MapService::reassignLostShards(NodeId lost, Out& out)
 {
     const auto changes = m_directory.changes;
     for (const auto& [number, change] : changes) {
@@ -317,20 +317,20 @@ void MapService::replaceLost(NodeId lost, Out& out)
         if (change.kind == ChangeKind::Move && change.step == ChangeStep::Working) {
             // The shard goes to the remaining one of the two nodes.
             const auto* place = m_directory.findShard(change.shard);
-            grant(*place, lost, takes ? change.from : change.to, out);
+            grantShard(*place, lost, takes ? change.from : change.to, out);
         }
     }
     const auto places = m_directory.places;
     for (const auto& place : places) {
         if (place.owner == lost && m_directory.changeOf(place.shard) == nullptr) {
             const auto wish = m_directory.wishes.find(place.shard);
-            grant(place, lost,
-                  wish != m_directory.wishes.end() ? wish->second : planner().refugeOf(place), out);
+            grantShard(place, lost,
+                  wish != m_directory.wishes.end() ? wish->second : planner().fallbackOwnerOf(place), out);
         }
     }
 }
 
-void MapService::grant(const Place& place, NodeId lost, NodeId to, Out& out)
+void MapService::grantShard(const Place& place, NodeId lost, NodeId to, Out& out)
 {
     Change change;
     change.kind = ChangeKind::Grant;
@@ -338,17 +338,17 @@ void MapService::grant(const Place& place, NodeId lost, NodeId to, Out& out)
     change.from = place.owner;
     change.to = to;
     out.applies("grantsLost", place.shard, lost, to);
-    begin(std::move(change), out);
+    beginChange(std::move(change), out);
     out.infers(subjects::change(m_directory.version), "", subjects::lease(lost));
 }
 
-bool MapService::isUnwanted(const Change& move) const
+bool MapService::shouldCancel(const Change& move) const
 {
     return parameters().cancelsMoves
         && (m_directory.wishes.contains(move.shard) || planner().isSilent(move.to));
 }
 
-void MapService::endCancelled(const Moment& moment, const Change& move, Out& out)
+void MapService::endCancelledMove(const Moment& moment, const Change& move, Out& out)
 {
     const bool isWantedAgain = !m_directory.wishes.contains(move.shard);
     out.applies("endsCancelled", move.shard, move.to);
@@ -358,15 +358,15 @@ void MapService::endCancelled(const Moment& moment, const Change& move, Out& out
     if (isWantedAgain) {
         commit(SetWishes{{{move.shard, move.from, move.to}}}, out);
     } else {
-        giveUpMerge(move.shard, out);
-        Rebalancer(m_node).keepQuiet(moment, move.shard);
+        cancelMerge(move.shard, out);
+        Rebalancer(m_node).startCooldown(moment, move.shard);
     }
     out.send(move.to, NewMap{m_directory.version, m_directory.places});
-    pump(out);
+    startPlannedMoves(out);
 }
 
 /// A merge with the shard to the left would begin the same move again.
-void MapService::giveUpMerge(ShardId right, Out& out)
+void MapService::cancelMerge(ShardId right, Out& out)
 {
     const auto& places = m_directory.places;
     const auto place = std::ranges::find(places, right, &Place::shard);
@@ -377,7 +377,7 @@ void MapService::giveUpMerge(ShardId right, Out& out)
 
 /// Time counts only while reports arrive: a map service that was paused or cut off suspects nobody.
 /// Returns whether a node has become silent, or is back.
-bool MapService::countSilence(const Moment& moment, NodeId reporter)
+bool MapService::updateSuspicion(const Moment& moment, NodeId reporter)
 {
     if (parameters().silentAfter == 0) {
         return false;
@@ -395,14 +395,14 @@ bool MapService::countSilence(const Moment& moment, NodeId reporter)
 }
 
 /// Shards of drained and lost nodes do not wait for a silent target, if there is another.
-void MapService::avoidSilent(Out& out)
+void MapService::retargetMoves(Out& out)
 {
     for (const auto& place : m_directory.places) {
-        const auto target = planner().goesTo(place);
+        const auto target = planner().destinationOf(place);
         if (!planner().isSilent(target) || isActive(m_directory.stores, place.owner)) {
             continue;
         }
-        if (const auto refuge = planner().refugeOf(place); refuge && !planner().isSilent(refuge)) {
+        if (const auto refuge = planner().fallbackOwnerOf(place); refuge && !planner().isSilent(refuge)) {
             out.note("{} does not report: shard {} goes to {} instead", nameOf(target), place.shard,
                      nameOf(refuge));
             out.applies("avoidsSilent", place.shard, target, refuge);

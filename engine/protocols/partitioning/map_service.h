@@ -17,24 +17,24 @@ public:
     void onMessage(const Moment&, NodeId, const Handed&, Out&);
     void onMessage(const Moment&, NodeId, const Released&, Out&);
     void onMessage(const Moment&, NodeId, const Reshaped&, Out&);
-    void handOver(Epoch number, std::uint64_t keys, Out&);
-    void begin(Change, Out&);
-    void driveAll(const Moment&, Out&);
-    void pump(Out&);
-    void giveUpMerge(ShardId right, Out&);
+    void commitHandOver(Epoch number, std::uint64_t keys, Out&);
+    void beginChange(Change, Out&);
+    void resendOrders(const Moment&, Out&);
+    void startPlannedMoves(Out&);
+    void cancelMerge(ShardId right, Out&);
 
 private:
-    [[nodiscard]] bool isUnwanted(const Change&) const;
-    void endCancelled(const Moment&, const Change&, Out&);
+    [[nodiscard]] bool shouldCancel(const Change&) const;
+    void endCancelledMove(const Moment&, const Change&, Out&);
     [[nodiscard]] Instant leaseEnd(const Moment&) const;
-    void drive(const Change&, Out&);
-    void pumpJoins(Out&);
-    void replaceLost(const Moment&, Out&);
-    void replaceLost(NodeId, Out&);
-    void grant(const Place&, NodeId lost, NodeId to, Out&);
+    void sendOrder(const Change&, Out&);
+    void startPlannedMerges(Out&);
+    void reassignLostShards(const Moment&, Out&);
+    void reassignLostShards(NodeId, Out&);
+    void grantShard(const Place&, NodeId lost, NodeId to, Out&);
     [[nodiscard]] std::size_t movesInProgress() const;
-    bool countSilence(const Moment&, NodeId reporter);
-    void avoidSilent(Out&);
+    bool updateSuspicion(const Moment&, NodeId reporter);
+    void retargetMoves(Out&);
     [[nodiscard]] Planner planner() const { return Planner(m_node); }
 
     const Role& m_role = m_node.m_role;

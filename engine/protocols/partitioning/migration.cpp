@@ -115,7 +115,7 @@ void Migration::nextPiece(ShardId id, Out& out)
     const bool closes = going.dirty.size() <= parameters().chunk || going.rounds >= maxCatchUpRounds;
     if (going.phase == Phase::CatchingUp && closes) {
         going.cells = takeCells(going.dirty, entries, going.dirty.size());
-        if (!makes(Mistake::OldOwnerServes)
+        if (!hasBug(Mistake::OldOwnerServes)
             && m_holdings.shards.at(id).standing == Standing::Owned) {
             out.applies("freezes", id, going.to);
             commit(Freeze{id, going.number, going.to}, out);
@@ -152,10 +152,10 @@ void Migration::sendPiece(ShardId id, Out& out)
 
 /// A large piece may still be on its way, and a second copy would hold up all that follow. So a
 /// probe goes after it instead.
-void Migration::repeatPiece(ShardId id, Out& out)
+void Migration::resendPiece(ShardId id, Out& out)
 {
     const auto going = m_outgoing.find(id);
-    if (going != m_outgoing.end() && recovers()
+    if (going != m_outgoing.end() && handlesOverload()
         && pieceBytes(going->second, m_holdings.shards.at(id)) > kv::Feed::little) {
         auto& probes = m_probes[id];
         const auto unanswered = ++probes.sent - probes.beforeAnswer;
@@ -174,7 +174,7 @@ void Migration::repeatPiece(ShardId id, Out& out)
 }
 
 /// Links keep their order: if the probe was sent after the piece, that or its answer is lost.
-void Migration::onProbeAnswer(const Copied& answer, Out& out)
+void Migration::onProbeResponse(const Copied& answer, Out& out)
 {
     auto& probes = m_probes[answer.shard];
     probes.areAnswered = true;
@@ -194,7 +194,7 @@ void Migration::stopSending(ShardId id, Out& out)
 }
 
 /// A key was written while its shard is being copied.
-void Migration::noteWrite(ShardId id, const std::string& key)
+void Migration::recordDirtyKey(ShardId id, const std::string& key)
 {
     const auto going = m_outgoing.find(id);
     if (going == m_outgoing.end()) {
@@ -211,10 +211,10 @@ void Migration::onMessage(const Moment& moment, NodeId from, const Copy& piece, 
     const auto held = m_holdings.shards.find(piece.shard);
     if (held != m_holdings.shards.end() && held->second.epoch >= piece.number) {
         out.applies("reportsChange");
-        sayAdopted(from, piece.shard, piece.number, out);
+        sendAdopted(from, piece.shard, piece.number, out);
         return;
     }
-    if (piece.attempt == 0 && recovers()) {
+    if (piece.attempt == 0 && handlesOverload()) {
         out.applies("answersProbe");
         out.send(from, Copied{piece.number, piece.shard, 0, piece.piece});
         return;
@@ -234,7 +234,7 @@ void Migration::onMessage(const Moment& moment, NodeId from, const Copy& piece, 
         return;
     }
     if (piece.piece == next && piece.last) {
-        adopt(moment, from, piece, out);
+        adoptShard(moment, from, piece, out);
         return;
     }
     if (piece.piece == next) {
@@ -244,18 +244,18 @@ void Migration::onMessage(const Moment& moment, NodeId from, const Copy& piece, 
     out.send(from, Copied{piece.number, piece.shard, piece.attempt, piece.piece});
 }
 
-void Migration::adopt(const Moment& moment, NodeId from, const Copy& piece, Out& out)
+void Migration::adoptShard(const Moment& moment, NodeId from, const Copy& piece, Out& out)
 {
     out.applies("adopts");
     commit(Adopt{piece}, out);
     out.disarm(Timer::Discard, piece.shard);
     out.note("owns shard {} with {} keys from now on", piece.shard,
              m_holdings.shards.at(piece.shard).entries.size());
-    sayAdopted(from, piece.shard, piece.number, out);
-    StorageNode(m_node).serveHeld(moment, piece.shard, out);
+    sendAdopted(from, piece.shard, piece.number, out);
+    StorageNode(m_node).serveHeldRequests(moment, piece.shard, out);
 }
 
-void Migration::sayAdopted(NodeId from, ShardId id, Epoch number, Out& out)
+void Migration::sendAdopted(NodeId from, ShardId id, Epoch number, Out& out)
 {
     const Adopted news{number, id, m_holdings.shards.at(id).entries.size()};
     if (from != mapService()) {
@@ -274,8 +274,8 @@ void Migration::onMessage(const Moment&, NodeId from, const Copied& answer, Out&
     auto& going = found->second;
     const bool isOfMove = going.to == from && going.number == answer.number;
     const bool fits = isOfMove && going.attempt == answer.attempt && going.piece == answer.piece;
-    if (isOfMove && answer.attempt == 0 && recovers()) {
-        onProbeAnswer(answer, out);
+    if (isOfMove && answer.attempt == 0 && handlesOverload()) {
+        onProbeResponse(answer, out);
     } else if (fits && going.phase != Phase::HandingOver) {
         if (const auto probes = m_probes.find(answer.shard); probes != m_probes.end()) {
             probes->second.beforePiece = probes->second.beforeAnswer = probes->second.sent;
@@ -293,13 +293,13 @@ void Migration::onMessage(const Moment&, NodeId from, const Adopted& news, Out& 
     const auto going = m_outgoing.find(news.shard);
     if (going != m_outgoing.end() && going->second.number == news.number) {
         out.send(mapService(), Handed{news.number, news.shard, news.keys});
-        retire(news.shard, news.number, from, out);
+        retireShard(news.shard, news.number, from, out);
     } else {
         out.ignoresBecause("the move is over already");
     }
 }
 
-void Migration::retire(ShardId id, Epoch number, NodeId to, Out& out)
+void Migration::retireShard(ShardId id, Epoch number, NodeId to, Out& out)
 {
     stopSending(id, out);
     m_asked.erase(id);
@@ -308,7 +308,7 @@ void Migration::retire(ShardId id, Epoch number, NodeId to, Out& out)
     out.arm(Timer::Discard, parameters().retention, id);
 }
 
-void Migration::discard(ShardId id, Out& out)
+void Migration::discardShard(ShardId id, Out& out)
 {
     const auto shard = m_holdings.shards.find(id);
     if (shard != m_holdings.shards.end() && shard->second.standing == Standing::Retired) {
@@ -327,7 +327,7 @@ void Migration::onMessage(const Moment&, NodeId from, const Release& order, Out&
     const auto& shard = found->second;
     const auto going = m_outgoing.find(order.shard);
     if (going != m_outgoing.end() && going->second.number == order.number) {
-        retire(order.shard, order.number, going->second.to, out);
+        retireShard(order.shard, order.number, going->second.to, out);
     }
     // If the shard has since come back or moved on, the order is old and already executed.
     if (shard.handed >= order.number || shard.epoch > order.number) {
@@ -341,7 +341,7 @@ void Migration::onMessage(const Moment& moment, NodeId from, const Grant& grant,
     const auto found = m_holdings.shards.find(grant.shard);
     if (found != m_holdings.shards.end() && found->second.epoch >= grant.number) {
         out.applies("reportsChange");
-        sayAdopted(from, grant.shard, grant.number, out);
+        sendAdopted(from, grant.shard, grant.number, out);
         return;
     }
     stopSending(grant.shard, out);
@@ -351,8 +351,8 @@ void Migration::onMessage(const Moment& moment, NodeId from, const Grant& grant,
     out.applies("takesOver", m_holdings.shards.at(grant.shard).entries.size());
     out.note("takes shard {} over with {} keys: its owner is lost", grant.shard,
              m_holdings.shards.at(grant.shard).entries.size());
-    sayAdopted(from, grant.shard, grant.number, out);
-    StorageNode(m_node).serveHeld(moment, grant.shard, out);
+    sendAdopted(from, grant.shard, grant.number, out);
+    StorageNode(m_node).serveHeldRequests(moment, grant.shard, out);
 }
 
 /// Only the owner can cancel a move, because only it knows whether the handover has begun. It

@@ -18,20 +18,20 @@ public:
     void onMessage(const Moment&, NodeId, const Release&, Out&);
     void onMessage(const Moment&, NodeId, const Grant&, Out&);
     void beginAttempt(ShardId, Epoch number, NodeId to, Out&);
-    void repeatPiece(ShardId, Out&);
-    void discard(ShardId, Out&);
-    void noteWrite(ShardId, const std::string& key);
+    void resendPiece(ShardId, Out&);
+    void discardShard(ShardId, Out&);
+    void recordDirtyKey(ShardId, const std::string& key);
     void cancelMove(const Released&, Out&);
     void discardCancelled(const NewMap&, Out&);
 
 private:
     void nextPiece(ShardId, Out&);
     void sendPiece(ShardId, Out&);
-    void onProbeAnswer(const Copied&, Out&);
+    void onProbeResponse(const Copied&, Out&);
     void stopSending(ShardId, Out&);
-    void retire(ShardId, Epoch number, NodeId to, Out&);
-    void adopt(const Moment&, NodeId from, const Copy&, Out&);
-    void sayAdopted(NodeId from, ShardId, Epoch number, Out&);
+    void retireShard(ShardId, Epoch number, NodeId to, Out&);
+    void adoptShard(const Moment&, NodeId from, const Copy&, Out&);
+    void sendAdopted(NodeId from, ShardId, Epoch number, Out&);
 
     const Holdings& m_holdings = m_node.m_holdings;
     std::map<ShardId, Outgoing>& m_outgoing = m_node.m_outgoing;

@@ -9,7 +9,7 @@
 namespace lightcone::protocols::partitioning {
 
 /// Whether this request of the operator was already decided.
-bool Operators::repeatAnswer(RequestId id, Out& out) const
+bool OperatorHandler::repeatResponse(RequestId id, Out& out) const
 {
     const auto known = m_directory.answered.find(id.client);
     if (known == m_directory.answered.end() || known->second.sequence < id.sequence) {
@@ -22,13 +22,13 @@ bool Operators::repeatAnswer(RequestId id, Out& out) const
     return true;
 }
 
-void Operators::answer(RequestId id, const Planned& planned, Out& out)
+void OperatorHandler::commitAndReply(RequestId id, const Planned& planned, Out& out)
 {
     commit(Answer{id, planned}, out);
     out.reply(id, planned);
 }
 
-bool Operators::isStore(RequestId id, NodeId node, Out& out) const
+bool OperatorHandler::requireStore(RequestId id, NodeId node, Out& out) const
 {
     const auto stores = storeIds(parameters());
     if (std::ranges::find(stores, node) == stores.end()) {
@@ -48,7 +48,7 @@ bool Operators::isStore(RequestId id, NodeId node, Out& out) const
     return true;
 }
 
-std::size_t Operators::activeStores(NodeId without) const
+std::size_t OperatorHandler::activeStores(NodeId without) const
 {
     return static_cast<std::size_t>(
         std::ranges::count_if(m_directory.stores, [&](const auto& each) {
@@ -56,7 +56,7 @@ std::size_t Operators::activeStores(NodeId without) const
         }));
 }
 
-void Operators::recordWishes(const std::vector<Wish>& wishes, Out& out)
+void OperatorHandler::recordPlannedMoves(const std::vector<Wish>& wishes, Out& out)
 {
     if (!wishes.empty()) {
         commit(SetWishes{wishes}, out);
@@ -66,20 +66,20 @@ void Operators::recordWishes(const std::vector<Wish>& wishes, Out& out)
     }
 }
 
-void Operators::resize(RequestId id, NodeId node, Store store, Out& out)
+void OperatorHandler::changeMembership(RequestId id, NodeId node, Store store, Out& out)
 {
     auto after = m_directory.stores;
     after[node] = store;
-    const auto wishes = planner().wishesFor(after, node);
+    const auto wishes = planner().movesForResize(after, node);
     Resize news;
     news.node = node;
     news.joins = store.membership == Membership::Active;
     news.shards = wishes.size();
     for (const auto& wish : wishes) {
-        news.share += planner().measureOf(*m_directory.findShard(wish.shard));
+        news.share += planner().keySpaceShareOf(*m_directory.findShard(wish.shard));
     }
     news.least = planner().minShareToMove(after, node);
-    news.monotone = parameters().strategy != Strategy::Modulo || makes(Mistake::ModuloSoldAsCheap);
+    news.monotone = parameters().strategy != Strategy::Modulo || hasBug(Mistake::ModuloSoldAsCheap);
     if (parameters().strategy != Strategy::Modulo) {
         out.applies(news.joins ? "fillsNode" : "emptiesNode", node, wishes.size(),
                     m_directory.places.size());
@@ -88,20 +88,20 @@ void Operators::resize(RequestId id, NodeId node, Store store, Out& out)
         out.applies("reshuffles", node, wishes.size(), m_directory.places.size());
     }
     commit(SetStore{node, store, news}, out);
-    recordWishes(wishes, out);
+    recordPlannedMoves(wishes, out);
     const char* deed = news.joins              ? "joins"
         : store.membership == Membership::Lost ? "is lost"
                                                : "is drained";
     out.note("version {}: {} {}, {} of {} shards move", m_directory.version, nameOf(node), deed,
              wishes.size(), m_directory.places.size());
-    answer(id, {m_directory.version, wishes.size(), news.share, news.least}, out);
+    commitAndReply(id, {m_directory.version, wishes.size(), news.share, news.least}, out);
     Rebalancer(m_node).sumLoads();
-    MapService(m_node).pump(out);
+    MapService(m_node).startPlannedMoves(out);
 }
 
-void Operators::operate(const Moment& moment, RequestId id, const Add& order, Out& out)
+void OperatorHandler::handleRequest(const Moment& moment, RequestId id, const Add& order, Out& out)
 {
-    if (!isStore(id, order.node, out)) {
+    if (!requireStore(id, order.node, out)) {
         return;
     }
     const auto known = m_directory.stores.find(order.node);
@@ -112,12 +112,12 @@ void Operators::operate(const Moment& moment, RequestId id, const Add& order, Ou
     }
     // A node that was being drained may still serve under its lease.
     m_leases.try_emplace(order.node, moment.now);
-    resize(id, order.node, {m_placement.weights().at(order.node), Membership::Active}, out);
+    changeMembership(id, order.node, {m_placement.weights().at(order.node), Membership::Active}, out);
 }
 
-void Operators::operate(const Moment&, RequestId id, const Drain& order, Out& out)
+void OperatorHandler::handleRequest(const Moment&, RequestId id, const Drain& order, Out& out)
 {
-    if (!isStore(id, order.node, out)) {
+    if (!requireStore(id, order.node, out)) {
         return;
     }
     const auto known = m_directory.stores.find(order.node);
@@ -131,10 +131,10 @@ void Operators::operate(const Moment&, RequestId id, const Drain& order, Out& ou
         out.refuse(id, fmt::format("{} is the last storage node", nameOf(order.node)));
         return;
     }
-    resize(id, order.node, {known->second.weight, Membership::Draining}, out);
+    changeMembership(id, order.node, {known->second.weight, Membership::Draining}, out);
 }
 
-void Operators::operate(const Moment&, RequestId id, const Lose& order, Out& out)
+void OperatorHandler::handleRequest(const Moment&, RequestId id, const Lose& order, Out& out)
 {
     if (parameters().lease == Duration(0)) {
         out.applies("refusesLoss", order.node);
@@ -144,7 +144,7 @@ void Operators::operate(const Moment&, RequestId id, const Lose& order, Out& out
                                nameOf(order.node)));
         return;
     }
-    if (!isStore(id, order.node, out)) {
+    if (!requireStore(id, order.node, out)) {
         return;
     }
     const auto known = m_directory.stores.find(order.node);
@@ -157,24 +157,24 @@ void Operators::operate(const Moment&, RequestId id, const Lose& order, Out& out
         return;
     }
     out.learns(subjects::lease(order.node), "lost");
-    resize(id, order.node, {known->second.weight, Membership::Lost}, out);
+    changeMembership(id, order.node, {known->second.weight, Membership::Lost}, out);
     out.arm(Timer::Drive, parameters().retry);
 }
 
 /// Moves that the operator requested explicitly.
-void Operators::plan(RequestId id, const std::vector<Wish>& wishes, Out& out)
+void OperatorHandler::planMoves(RequestId id, const std::vector<Wish>& wishes, Out& out)
 {
     double share = 0;
     for (const auto& wish : wishes) {
-        share += planner().measureOf(*m_directory.findShard(wish.shard));
+        share += planner().keySpaceShareOf(*m_directory.findShard(wish.shard));
     }
     out.applies("plansMoves", wishes.size());
-    recordWishes(wishes, out);
-    answer(id, {m_directory.version, wishes.size(), share, 0}, out);
-    MapService(m_node).pump(out);
+    recordPlannedMoves(wishes, out);
+    commitAndReply(id, {m_directory.version, wishes.size(), share, 0}, out);
+    MapService(m_node).startPlannedMoves(out);
 }
 
-void Operators::operate(const Moment&, RequestId id, const Move& order, Out& out)
+void OperatorHandler::handleRequest(const Moment&, RequestId id, const Move& order, Out& out)
 {
     const auto* place = m_directory.findShard(order.shard);
     if (place == nullptr) {
@@ -184,7 +184,7 @@ void Operators::operate(const Moment&, RequestId id, const Move& order, Out& out
             fmt::format("there is no shard {}: the newest is {}", order.shard, m_directory.newest));
         return;
     }
-    if (!isStore(id, order.to, out)) {
+    if (!requireStore(id, order.to, out)) {
         return;
     }
     const auto store = m_directory.stores.find(order.to);
@@ -193,16 +193,16 @@ void Operators::operate(const Moment&, RequestId id, const Move& order, Out& out
         out.refuse(id, fmt::format("{} takes no shards: add it first", nameOf(order.to)));
         return;
     }
-    const auto was = planner().goesTo(*place);
+    const auto was = planner().destinationOf(*place);
     if (was != order.to && planner().isSilent(was)) {
-        MapService(m_node).giveUpMerge(order.shard, out);
+        MapService(m_node).cancelMerge(order.shard, out);
     }
-    plan(id,
+    planMoves(id,
          was == order.to ? std::vector<Wish>{} : std::vector<Wish>{{order.shard, was, order.to}},
          out);
 }
 
-void Operators::operate(const Moment&, RequestId id, const Split& order, Out& out)
+void OperatorHandler::handleRequest(const Moment&, RequestId id, const Split& order, Out& out)
 {
     const auto* place = m_directory.findShard(order.shard);
     if (parameters().strategy != Strategy::Range || place == nullptr) {
@@ -233,12 +233,12 @@ void Operators::operate(const Moment&, RequestId id, const Split& order, Out& ou
     split.from = place->owner;
     split.at = order.at.value_or("");
     out.applies("ordersSplit", place->owner);
-    MapService(m_node).begin(std::move(split), out);
+    MapService(m_node).beginChange(std::move(split), out);
     out.learns(subjects::change(m_directory.version), "ordered");
-    answer(id, {m_directory.version, 0, 0, 0}, out);
+    commitAndReply(id, {m_directory.version, 0, 0, 0}, out);
 }
 
-void Operators::operate(const Moment&, RequestId id, const Merge& order, Out& out)
+void OperatorHandler::handleRequest(const Moment&, RequestId id, const Merge& order, Out& out)
 {
     const auto* place = m_directory.findShard(order.shard);
     if (parameters().strategy != Strategy::Range) {
@@ -256,25 +256,25 @@ void Operators::operate(const Moment&, RequestId id, const Merge& order, Out& ou
         out.applies("plansMerge");
         commit(WishJoin{order.shard, true}, out);
         out.learns(subjects::plan(order.shard), "ordered");
-        MapService(m_node).pump(out);
-        answer(id, {m_directory.version, 0, 0, 0}, out);
+        MapService(m_node).startPlannedMoves(out);
+        commitAndReply(id, {m_directory.version, 0, 0, 0}, out);
     }
 }
 
-void Operators::operate(const Moment&, RequestId id, const Rebalance&, Out& out)
+void OperatorHandler::handleRequest(const Moment&, RequestId id, const Rebalance&, Out& out)
 {
     std::vector<Wish> wishes;
     if (isHashed(parameters().strategy)) {
         for (const auto& place : m_directory.places) {
             const auto owner = m_placement.ownerOf(place, m_directory.stores);
-            if (owner && planner().goesTo(place) != owner) {
-                wishes.push_back({place.shard, planner().goesTo(place), owner});
+            if (owner && planner().destinationOf(place) != owner) {
+                wishes.push_back({place.shard, planner().destinationOf(place), owner});
             }
         }
     } else {
-        wishes = planner().evenly(m_directory.stores, Planner::Spread::All);
+        wishes = planner().balancingMoves(m_directory.stores, Planner::BalanceMode::All);
     }
-    plan(id, wishes, out);
+    planMoves(id, wishes, out);
 }
 
 } // namespace lightcone::protocols::partitioning

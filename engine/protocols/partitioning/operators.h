@@ -7,26 +7,26 @@ namespace lightcone::protocols::partitioning {
 
 /// On the map service: the requests of operators. The answer contains the decision; the moves
 /// follow.
-class Operators : public RoleView
+class OperatorHandler : public RoleView
 {
 public:
     using RoleView::RoleView;
 
-    void operate(const Moment&, RequestId, const Add&, Out&);
-    void operate(const Moment&, RequestId, const Drain&, Out&);
-    void operate(const Moment&, RequestId, const Lose&, Out&);
-    void operate(const Moment&, RequestId, const Move&, Out&);
-    void operate(const Moment&, RequestId, const Split&, Out&);
-    void operate(const Moment&, RequestId, const Merge&, Out&);
-    void operate(const Moment&, RequestId, const Rebalance&, Out&);
-    [[nodiscard]] bool repeatAnswer(RequestId, Out&) const;
+    void handleRequest(const Moment&, RequestId, const Add&, Out&);
+    void handleRequest(const Moment&, RequestId, const Drain&, Out&);
+    void handleRequest(const Moment&, RequestId, const Lose&, Out&);
+    void handleRequest(const Moment&, RequestId, const Move&, Out&);
+    void handleRequest(const Moment&, RequestId, const Split&, Out&);
+    void handleRequest(const Moment&, RequestId, const Merge&, Out&);
+    void handleRequest(const Moment&, RequestId, const Rebalance&, Out&);
+    [[nodiscard]] bool repeatResponse(RequestId, Out&) const;
 
 private:
-    void answer(RequestId, const Planned&, Out&);
-    void resize(RequestId, NodeId, Store, Out&);
-    void recordWishes(const std::vector<Wish>&, Out&);
-    void plan(RequestId, const std::vector<Wish>&, Out&);
-    [[nodiscard]] bool isStore(RequestId, NodeId, Out&) const;
+    void commitAndReply(RequestId, const Planned&, Out&);
+    void changeMembership(RequestId, NodeId, Store, Out&);
+    void recordPlannedMoves(const std::vector<Wish>&, Out&);
+    void planMoves(RequestId, const std::vector<Wish>&, Out&);
+    [[nodiscard]] bool requireStore(RequestId, NodeId, Out&) const;
     [[nodiscard]] std::size_t activeStores(NodeId without = {}) const;
     [[nodiscard]] Planner planner() const { return Planner(m_node); }
 

@@ -23,10 +23,10 @@ public:
             return verdict;
         }
         if (step.restarted()) {
-            recollect(step);
+            rollBackToDisk(step);
         }
         if (m_looked.insert(step.node()).second) {
-            takeItsWord(step);
+            initFromState(step);
         }
         const auto claim = [&](ShardId shard, Epoch epoch) {
             auto& known = m_claims[shard];
@@ -79,7 +79,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_claims, m_looked); }
 
 private:
-    struct Claim
+    struct OwnerRecord
     {
         Epoch epoch = 0;
         NodeId node{};
@@ -120,7 +120,7 @@ private:
     }
 
     /// Anything that was not on disk when the node crashed was never visible.
-    void recollect(const Step& step)
+    void rollBackToDisk(const Step& step)
     {
         const auto& shards = step.machine().holdings().shards;
         for (auto& [id, claim] : m_claims) {
@@ -135,7 +135,7 @@ private:
     }
 
     /// At the first observation of a node, its current shards tell what it took over earlier.
-    void takeItsWord(const Step& step)
+    void initFromState(const Step& step)
     {
         for (const auto& [id, shard] : step.machine().holdings().shards) {
             auto& known = m_claims[id];
@@ -145,7 +145,7 @@ private:
         }
     }
 
-    std::map<ShardId, Claim> m_claims;
+    std::map<ShardId, OwnerRecord> m_claims;
     std::set<NodeId> m_looked;
 };
 
@@ -193,13 +193,13 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_known); }
 
 private:
-    struct Known
+    struct NodeVersions
     {
         Epoch version = 0;
         Epoch kept = 0;
         std::map<std::string, Epoch> epochs{}; ///< by key
     };
-    std::map<NodeId, Known> m_known;
+    std::map<NodeId, NodeVersions> m_known;
 };
 
 /// The map gives each key to one storage node.

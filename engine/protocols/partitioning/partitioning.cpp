@@ -14,14 +14,14 @@ namespace lightcone::protocols::partitioning {
 namespace {
 
 template <class T>
-concept IsForOperators = requires(Operators role, const node::Moment& moment, const T& request,
+concept IsForOperators = requires(OperatorHandler role, const node::Moment& moment, const T& request,
                                   Partitioning::Out& out)
 {
-    role.operate(moment, RequestId{}, request, out);
+    role.handleRequest(moment, RequestId{}, request, out);
 };
 
 template <class View, class T>
-concept Handles = requires(View role, const node::Moment& moment, const T& message,
+concept HandlesMessage = requires(View role, const node::Moment& moment, const T& message,
                            Partitioning::Out& out)
 {
     role.onMessage(moment, NodeId{}, message, out);
@@ -57,11 +57,11 @@ void Partitioning::onStart(const Moment& moment, const Durable& disk, Out& out)
 template <class Held>
 void Partitioning::deliver(const Moment& moment, NodeId from, const Held& message, Out& out)
 {
-    if constexpr (Handles<Router, Held>) {
+    if constexpr (HandlesMessage<Router, Held>) {
         Router(*this).onMessage(moment, from, message, out);
-    } else if constexpr (Handles<MapService, Held>) {
+    } else if constexpr (HandlesMessage<MapService, Held>) {
         MapService(*this).onMessage(moment, from, message, out);
-    } else if constexpr (Handles<Migration, Held>) {
+    } else if constexpr (HandlesMessage<Migration, Held>) {
         Migration(*this).onMessage(moment, from, message, out);
     } else {
         StorageNode(*this).onMessage(moment, from, message, out);
@@ -81,7 +81,7 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Message& m
     } else if (released != nullptr && m_role == Role::Storage) {
         Migration(*this).cancelMove(*released, out);
     } else if (adopted != nullptr && m_role == Role::MapService) {
-        MapService(*this).handOver(adopted->number, adopted->keys, out);
+        MapService(*this).commitHandOver(adopted->number, adopted->keys, out);
     } else {
         std::visit([&](const auto& held) { deliver(moment, from, held, out); }, message);
     }
@@ -91,19 +91,19 @@ void Partitioning::onTimer(const Moment& moment, Timer timer, std::uint64_t abou
 {
     switch (timer) {
     case Timer::Again:
-        Router(*this).tryAgain(moment, about, out);
+        Router(*this).retryRequest(moment, about, out);
         break;
     case Timer::Drive:
-        MapService(*this).driveAll(moment, out);
+        MapService(*this).resendOrders(moment, out);
         break;
     case Timer::Report:
-        StorageNode(*this).report(moment, out);
+        StorageNode(*this).sendReport(moment, out);
         break;
     case Timer::Resend:
-        Migration(*this).repeatPiece(about, out);
+        Migration(*this).resendPiece(about, out);
         break;
     case Timer::Discard:
-        Migration(*this).discard(about, out);
+        Migration(*this).discardShard(about, out);
         break;
     }
 }
@@ -117,8 +117,8 @@ void Partitioning::onRequest(const Moment& moment, RequestId id, const Request& 
                 if (m_role != Role::MapService) {
                     out.applies("redirects", mapService());
                     out.redirect(id, mapService());
-                } else if (!Operators(*this).repeatAnswer(id, out)) {
-                    Operators(*this).operate(moment, id, held, out);
+                } else if (!OperatorHandler(*this).repeatResponse(id, out)) {
+                    OperatorHandler(*this).handleRequest(moment, id, held, out);
                 }
             } else if (m_role != Role::Router) {
                 // Clients are distributed over the routers.
@@ -126,11 +126,11 @@ void Partitioning::onRequest(const Moment& moment, RequestId id, const Request& 
                 out.applies("redirects", routerId(turn + 1));
                 out.redirect(id, routerId(turn + 1));
             } else if constexpr (std::is_same_v<Held, Scan>) {
-                Router(*this).gather(moment, id, Query{held.from, held.to, held.columns},
+                Router(*this).startQuery(moment, id, Query{held.from, held.to, held.columns},
                                      m_placement->spansOfRows(held.from, held.to, held.columns),
                                      out);
             } else if constexpr (std::is_same_v<Held, Project>) {
-                Router(*this).gather(moment, id, Query{held.row, std::nullopt, held.columns},
+                Router(*this).startQuery(moment, id, Query{held.row, std::nullopt, held.columns},
                                      m_placement->pointsOfRow(held.row, held.columns), out);
             } else {
                 Router(*this).route(moment, id, held, out);
@@ -141,7 +141,7 @@ void Partitioning::onRequest(const Moment& moment, RequestId id, const Request& 
 
 void Partitioning::commit(Write write, Out& out)
 {
-    perform(write, m_directory, m_holdings);
+    applyWrite(write, m_directory, m_holdings);
     m_version = std::max(m_version, m_directory.version);
     out.write(std::move(write));
 }

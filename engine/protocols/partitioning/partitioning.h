@@ -59,8 +59,8 @@ public:
     /// The newest known version of the map.
     [[nodiscard]] Epoch version() const { return m_version; }
     [[nodiscard]] const Places& shardMap() const { return m_places; }
-    [[nodiscard]] const std::map<RequestId, Ask>& asks() const { return m_asks; }
-    [[nodiscard]] const Touching& touching() const { return m_touching; }
+    [[nodiscard]] const std::map<RequestId, Ask>& pendingRequests() const { return m_asks; }
+    [[nodiscard]] const Touching& fanOut() const { return m_touching; }
     [[nodiscard]] const Directory& directory() const { return m_directory; }
     [[nodiscard]] const Holdings& holdings() const { return m_holdings; }
     [[nodiscard]] const std::map<ShardId, Outgoing>& outgoing() const { return m_outgoing; }
@@ -73,7 +73,7 @@ private:
     friend class StorageNode;
     friend class Migration;
     friend class MapService;
-    friend class Operators;
+    friend class OperatorHandler;
     friend class Rebalancer;
     friend class Planner;
 

@@ -187,11 +187,11 @@ NodeId Placement::ownerOf(const Place& place, const Stores& stores) const
 {
     switch (m_parameters.strategy) {
     case Strategy::Modulo:
-        return byRemainder(place, stores);
+        return moduloOwner(place, stores);
     case Strategy::Consistent:
-        return nextToken(place, stores);
+        return ringOwner(place, stores);
     case Strategy::Rendezvous:
-        return highestScore(place, stores);
+        return rendezvousOwner(place, stores);
     case Strategy::Range:
     case Strategy::Column:
         break;
@@ -199,7 +199,7 @@ NodeId Placement::ownerOf(const Place& place, const Stores& stores) const
     return {};
 }
 
-NodeId Placement::nextToken(const Place& place, const Stores& stores) const
+NodeId Placement::ringOwner(const Place& place, const Stores& stores) const
 {
     const auto first =
         std::lower_bound(m_tokens.begin(), m_tokens.end(), place.end,
@@ -214,7 +214,7 @@ NodeId Placement::nextToken(const Place& place, const Stores& stores) const
     return {};
 }
 
-NodeId Placement::highestScore(const Place& place, const Stores& stores)
+NodeId Placement::rendezvousOwner(const Place& place, const Stores& stores)
 {
     NodeId best;
     double highest = -1;
@@ -228,7 +228,7 @@ NodeId Placement::highestScore(const Place& place, const Stores& stores)
     return best;
 }
 
-NodeId Placement::byRemainder(const Place& place, const Stores& stores)
+NodeId Placement::moduloOwner(const Place& place, const Stores& stores)
 {
     std::vector<NodeId> active;
     for (const auto& [node, store] : stores) {

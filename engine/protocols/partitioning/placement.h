@@ -72,9 +72,9 @@ private:
     };
 
     [[nodiscard]] std::vector<std::size_t> groupsWith(const std::set<std::string>& columns) const;
-    [[nodiscard]] NodeId nextToken(const Place&, const Stores&) const;
-    [[nodiscard]] static NodeId highestScore(const Place&, const Stores&);
-    [[nodiscard]] static NodeId byRemainder(const Place&, const Stores&);
+    [[nodiscard]] NodeId ringOwner(const Place&, const Stores&) const;
+    [[nodiscard]] static NodeId rendezvousOwner(const Place&, const Stores&);
+    [[nodiscard]] static NodeId moduloOwner(const Place&, const Stores&);
 
     Parameters m_parameters;
     Weights m_weights;

@@ -38,11 +38,11 @@ bool Planner::isPostponed(ShardId shard) const
     const auto* place = m_directory.findShard(shard);
     const auto* change = m_directory.changeOf(shard);
     return (change != nullptr && isStalled(*change))
-        || (place != nullptr && (isSilent(place->owner) || isSilent(goesTo(*place))));
+        || (place != nullptr && (isSilent(place->owner) || isSilent(destinationOf(*place))));
 }
 
 /// The active stores that report. If none does, all active ones.
-Stores Planner::takers(const Stores& stores) const
+Stores Planner::eligibleStores(const Stores& stores) const
 {
     Stores active;
     Stores heard;
@@ -58,14 +58,14 @@ Stores Planner::takers(const Stores& stores) const
 }
 
 /// The node for a shard that cannot stay with its owner.
-NodeId Planner::refugeOf(const Place& place) const
+NodeId Planner::fallbackOwnerOf(const Place& place) const
 {
-    const auto stores = takers(m_directory.stores);
+    const auto stores = eligibleStores(m_directory.stores);
     return isHashed(parameters().strategy) ? m_placement.ownerOf(place, stores)
                                            : emptiestStore(stores);
 }
 
-NodeId Planner::goesTo(const Place& place) const
+NodeId Planner::destinationOf(const Place& place) const
 {
     const auto wish = m_directory.wishes.find(place.shard);
     return wish != m_directory.wishes.end() ? wish->second
@@ -74,16 +74,16 @@ NodeId Planner::goesTo(const Place& place) const
 }
 
 /// The shards that move if these are the nodes.
-std::vector<Wish> Planner::wishesFor(const Stores& after, NodeId changed) const
+std::vector<Wish> Planner::movesForResize(const Stores& after, NodeId changed) const
 {
     const auto member = after.find(changed);
     const bool joins = member->second.membership == Membership::Active;
     if (!isHashed(parameters().strategy)) {
-        return evenly(after, joins ? Spread::ToOne : Spread::Displaced, changed);
+        return balancingMoves(after, joins ? BalanceMode::ToOne : BalanceMode::Displaced, changed);
     }
     std::vector<Wish> wishes;
     for (const auto& place : m_directory.places) {
-        const auto was = goesTo(place);
+        const auto was = destinationOf(place);
         const auto owner = m_placement.ownerOf(place, after);
         // A shard that an operator has placed stays there, unless that node leaves.
         const bool placed = m_placement.ownerOf(place, m_directory.stores) != was;
@@ -102,7 +102,7 @@ double Planner::minShareToMove(const Stores& after, NodeId changed) const
     if (member->second.membership != Membership::Active) {
         double held = 0;
         for (const auto& place : m_directory.places) {
-            held += goesTo(place) == changed ? measureOf(place) : 0;
+            held += destinationOf(place) == changed ? keySpaceShareOf(place) : 0;
         }
         return held;
     }
@@ -139,7 +139,7 @@ bool Planner::isSkewLasting() const
     std::map<NodeId, double> loads;
     double maximum = 0;
     double all = 0;
-    for (const auto& shard : weighed(Spread::Lasting)) {
+    for (const auto& shard : weightedShards(BalanceMode::Lasting)) {
         if (isSilent(shard.owner)) {
             continue;
         }
@@ -150,11 +150,11 @@ bool Planner::isSkewLasting() const
         maximum = std::max(maximum, loads[shard.owner]);
         all += shard.weight;
     }
-    return maximum * static_cast<double>(takers(m_directory.stores).size()) >= maxSkew * all;
+    return maximum * static_cast<double>(eligibleStores(m_directory.stores).size()) >= maxSkew * all;
 }
 
 /// A shard's share of the whole: of the ring, or of the keys if points have no measure.
-double Planner::measureOf(const Place& place) const
+double Planner::keySpaceShareOf(const Place& place) const
 {
     if (isHashed(parameters().strategy)) {
         return place.share;
@@ -172,13 +172,13 @@ double Planner::measureOf(const Place& place) const
 }
 
 /// Weighs shards by requests; without requests by keys. An empty shard has a small weight.
-std::vector<Planner::Weighed> Planner::weighed(Spread spread) const
+std::vector<Planner::WeightedShard> Planner::weightedShards(BalanceMode spread) const
 {
     const bool busy =
         std::ranges::any_of(m_known, [](const auto& each) { return each.second.rate > 0; });
-    std::vector<Weighed> shards;
+    std::vector<WeightedShard> shards;
     for (const auto& place : m_directory.places) {
-        if (spread == Spread::Lasting) {
+        if (spread == BalanceMode::Lasting) {
             // A shard whose move is postponed still loads its owner.
             if (m_directory.changeOf(place.shard) == nullptr) {
                 const auto average = averageOf(place.shard);
@@ -190,20 +190,20 @@ std::vector<Planner::Weighed> Planner::weighed(Spread spread) const
         const auto found = m_known.find(place.shard);
         const auto known = found == m_known.end() ? KnownLoad{} : found->second;
         const auto weight = static_cast<double>(busy ? known.rate : known.keys);
-        shards.push_back({place.shard, goesTo(place), weight + 0.01, 0});
+        shards.push_back({place.shard, destinationOf(place), weight + 0.01, 0});
     }
     return shards;
 }
 
 /// The heaviest shard of `from` that surely weighs less than the gap; nullptr if there is none.
-Planner::Weighed* Planner::bestToMove(std::vector<Weighed>& shards, NodeId from, NodeId to,
+Planner::WeightedShard* Planner::bestToMove(std::vector<WeightedShard>& shards, NodeId from, NodeId to,
                                       double gap)
 {
     double variance = 0;
     for (const auto& shard : shards) {
         variance += shard.owner == from || shard.owner == to ? shard.variance : 0;
     }
-    Weighed* best = nullptr;
+    WeightedShard* best = nullptr;
     for (auto& shard : shards) {
         const bool better = shard.owner == from
             && exceedsNoise(gap - shard.weight, variance - shard.variance)
@@ -217,14 +217,14 @@ Planner::Weighed* Planner::bestToMove(std::vector<Weighed>& shards, NodeId from,
 /// asks for it, the heaviest useful shards move from the fullest store to the emptiest or the
 /// joining one. This repeats until no move improves the balance. Silent stores neither give nor
 /// take.
-std::vector<Wish> Planner::evenly(const Stores& stores, Spread spread, NodeId joins) const
+std::vector<Wish> Planner::balancingMoves(const Stores& stores, BalanceMode spread, NodeId joins) const
 {
-    auto shards = weighed(spread);
+    auto shards = weightedShards(spread);
     std::map<NodeId, double> loads;
-    for (const auto& [node, store] : takers(stores)) {
+    for (const auto& [node, store] : eligibleStores(stores)) {
         loads[node] = 0;
     }
-    if (spread == Spread::ToOne) {
+    if (spread == BalanceMode::ToOne) {
         loads[joins] = 0;
     }
     const auto takes = [&](NodeId node) { return loads.contains(node); };
@@ -232,7 +232,7 @@ std::vector<Wish> Planner::evenly(const Stores& stores, Spread spread, NodeId jo
     const auto lightest = [&] {
         return std::ranges::min_element(loads, {}, [](const auto& each) { return each.second; });
     };
-    const auto send = [&](Weighed& shard, NodeId to) {
+    const auto send = [&](WeightedShard& shard, NodeId to) {
         auto& wish = wishes[shard.shard];
         wish.shard = shard.shard;
         wish.was = wish.was ? wish.was : shard.owner;
@@ -246,16 +246,16 @@ std::vector<Wish> Planner::evenly(const Stores& stores, Spread spread, NodeId jo
         }
     }
     for (auto& shard : shards) {
-        if (!isActive(stores, shard.owner) && spread != Spread::Lasting) {
+        if (!isActive(stores, shard.owner) && spread != BalanceMode::Lasting) {
             send(shard, lightest()->first);
         }
     }
-    for (std::size_t round = 0; spread != Spread::Displaced && round < shards.size(); ++round) {
+    for (std::size_t round = 0; spread != BalanceMode::Displaced && round < shards.size(); ++round) {
         const auto heavy =
             std::ranges::max_element(loads, {}, [](const auto& each) { return each.second; });
-        const auto light = spread == Spread::ToOne ? loads.find(joins) : lightest();
+        const auto light = spread == BalanceMode::ToOne ? loads.find(joins) : lightest();
         const auto gap = heavy->second - light->second;
-        const auto slack = spread == Spread::Lasting ? minGain * heavy->second : 0;
+        const auto slack = spread == BalanceMode::Lasting ? minGain * heavy->second : 0;
         auto* best = bestToMove(shards, heavy->first, light->first, gap - slack);
         if (best == nullptr) {
             break;
@@ -281,7 +281,7 @@ NodeId Planner::emptiestStore(const Stores& stores) const
         }
     }
     for (const auto& place : m_directory.places) {
-        if (const auto found = shards.find(goesTo(place)); found != shards.end()) {
+        if (const auto found = shards.find(destinationOf(place)); found != shards.end()) {
             ++found->second;
         }
     }
@@ -296,7 +296,7 @@ double Planner::gainOf(const std::vector<Wish>& wishes) const
 {
     std::map<NodeId, double> loads;
     double all = 0;
-    for (const auto& shard : weighed(Spread::Lasting)) {
+    for (const auto& shard : weightedShards(BalanceMode::Lasting)) {
         loads[shard.owner] += shard.weight;
         all += isSilent(shard.owner) ? 0 : shard.weight;
     }
@@ -307,20 +307,20 @@ double Planner::gainOf(const std::vector<Wish>& wishes) const
         gain += 2 * rate * (loads[wish.was] - loads[wish.to]);
         loads[wish.to] += rate;
     }
-    const auto mean = all / static_cast<double>(takers(m_directory.stores).size());
+    const auto mean = all / static_cast<double>(eligibleStores(m_directory.stores).size());
     return all > 0 ? gain / (mean * mean) : 0;
 }
 
 /// The averages decide whether shards move. The newest reports choose them, if that is about as
 /// good.
-std::vector<Wish> Planner::lastingMoves() const
+std::vector<Wish> Planner::movesForLastingSkew() const
 {
-    const auto lasting = evenly(m_directory.stores, Spread::Lasting);
+    const auto lasting = balancingMoves(m_directory.stores, BalanceMode::Lasting);
     const auto gain = gainOf(lasting);
     if (gain < minGain) {
         return {};
     }
-    const auto newest = evenly(m_directory.stores, Spread::All);
+    const auto newest = balancingMoves(m_directory.stores, BalanceMode::All);
     // More moves must gain more.
     const auto needed = newest.size() > lasting.size() ? 1 + minGain : 1 - minGain;
     return gainOf(newest) >= needed * gain ? newest : lasting;

@@ -18,14 +18,14 @@ public:
     static constexpr double maxSkew = 1.5;
 
     /// The weight of a shard, and its owner.
-    struct Weighed
+    struct WeightedShard
     {
         ShardId shard;
         NodeId owner;
         double weight;
         double variance; ///< of the weight
     };
-    enum class Spread : std::uint8_t {
+    enum class BalanceMode : std::uint8_t {
         Displaced, ///< only shards that must leave their node
         ToOne,
         All,
@@ -40,22 +40,22 @@ public:
     [[nodiscard]] bool isSilent(NodeId) const;
     [[nodiscard]] bool isStalled(const Change&) const;
     [[nodiscard]] bool isPostponed(ShardId) const;
-    [[nodiscard]] NodeId refugeOf(const Place&) const;
-    [[nodiscard]] std::vector<Wish> wishesFor(const Stores& after, NodeId changed) const;
+    [[nodiscard]] NodeId fallbackOwnerOf(const Place&) const;
+    [[nodiscard]] std::vector<Wish> movesForResize(const Stores& after, NodeId changed) const;
     [[nodiscard]] double minShareToMove(const Stores& after, NodeId changed) const;
     [[nodiscard]] AverageLoad averageOf(ShardId) const;
     [[nodiscard]] bool isHot(ShardId, std::uint64_t rate) const;
     [[nodiscard]] bool isSkewLasting() const;
-    [[nodiscard]] std::vector<Wish> lastingMoves() const;
-    [[nodiscard]] std::vector<Wish> evenly(const Stores& stores, Spread, NodeId joins = {}) const;
-    [[nodiscard]] double measureOf(const Place&) const;
-    [[nodiscard]] NodeId goesTo(const Place&) const;
+    [[nodiscard]] std::vector<Wish> movesForLastingSkew() const;
+    [[nodiscard]] std::vector<Wish> balancingMoves(const Stores& stores, BalanceMode, NodeId joins = {}) const;
+    [[nodiscard]] double keySpaceShareOf(const Place&) const;
+    [[nodiscard]] NodeId destinationOf(const Place&) const;
 
 private:
-    [[nodiscard]] Stores takers(const Stores&) const;
+    [[nodiscard]] Stores eligibleStores(const Stores&) const;
     [[nodiscard]] double gainOf(const std::vector<Wish>&) const;
-    static Weighed* bestToMove(std::vector<Weighed>&, NodeId from, NodeId to, double gap);
-    [[nodiscard]] std::vector<Weighed> weighed(Spread) const;
+    static WeightedShard* bestToMove(std::vector<WeightedShard>&, NodeId from, NodeId to, double gap);
+    [[nodiscard]] std::vector<WeightedShard> weightedShards(BalanceMode) const;
     [[nodiscard]] NodeId emptiestStore(const Stores& stores) const;
 
     [[nodiscard]] const Parameters& parameters() const { return m_node.parameters(); }

@@ -50,7 +50,7 @@ void Rebalancer::sumLoads()
     m_loads = std::move(loads);
 }
 
-void Rebalancer::keepQuiet(const Moment& moment, ShardId shard)
+void Rebalancer::startCooldown(const Moment& moment, ShardId shard)
 {
     m_quiet[shard] = moment.now + quietReports * parameters().report;
 }
@@ -67,7 +67,7 @@ void Rebalancer::addToAverage(const ShardLoad& load, Duration over)
     average.seconds = average.seconds * kept + inSeconds(over);
 }
 
-void Rebalancer::considerShape(const Moment& moment, Out& out)
+void Rebalancer::considerRebalancing(const Moment& moment, Out& out)
 {
     const auto& bounds = parameters();
     const bool reshapes = bounds.splitKeys != 0 || bounds.splitLoad != 0 || bounds.mergeKeys != 0;
@@ -83,7 +83,7 @@ void Rebalancer::considerShape(const Moment& moment, Out& out)
     }
 }
 
-bool Rebalancer::isQuiet(const Moment& moment, ShardId shard) const
+bool Rebalancer::isInCooldown(const Moment& moment, ShardId shard) const
 {
     const auto quiet = m_quiet.find(shard);
     return quiet != m_quiet.end() && moment.now < quiet->second;
@@ -92,7 +92,7 @@ bool Rebalancer::isQuiet(const Moment& moment, ShardId shard) const
 void Rebalancer::considerSplit(const Moment& moment, const Place& place, Out& out)
 {
     const auto known = m_known.find(place.shard);
-    if (known == m_known.end() || isQuiet(moment, place.shard)
+    if (known == m_known.end() || isInCooldown(moment, place.shard)
         || m_directory.changeOf(place.shard) != nullptr || planner().isSilent(place.owner)
         || (m_directory.wishes.contains(place.shard) && !planner().isPostponed(place.shard))) {
         return;
@@ -111,7 +111,7 @@ void Rebalancer::considerSplit(const Moment& moment, const Place& place, Out& ou
     split.shard = place.shard;
     split.other = m_directory.newest + 1;
     split.from = place.owner;
-    MapService(m_node).begin(std::move(split), out);
+    MapService(m_node).beginChange(std::move(split), out);
 }
 
 void Rebalancer::considerMerge(const Moment& moment, const Place& left, const Place& right,
@@ -128,7 +128,7 @@ void Rebalancer::considerMerge(const Moment& moment, const Place& left, const Pl
                  planner().averageOf(left.shard).rate() + planner().averageOf(right.shard).rate());
     const bool quiet = bounds.splitLoad == 0 || 2 * rate < bounds.splitLoad;
     const auto busy = [&](ShardId shard) {
-        return isQuiet(moment, shard) || m_directory.changeOf(shard) != nullptr
+        return isInCooldown(moment, shard) || m_directory.changeOf(shard) != nullptr
             || m_directory.wishes.contains(shard) || m_directory.joins.contains(shard);
     };
     if (a->second.keys + b->second.keys > bounds.mergeKeys || !quiet || busy(left.shard)
@@ -140,7 +140,7 @@ void Rebalancer::considerMerge(const Moment& moment, const Place& left, const Pl
     out.applies("mergesSmall", left.shard, right.shard, a->second.keys + b->second.keys);
     commit(WishJoin{left.shard, true}, out);
     out.infers(subjects::plan(left.shard), "");
-    MapService(m_node).pump(out);
+    MapService(m_node).startPlannedMoves(out);
 }
 
 void Rebalancer::considerMoves(const Moment& moment, Out& out)
@@ -158,8 +158,8 @@ void Rebalancer::considerMoves(const Moment& moment, Out& out)
     if (!rests || (averages && !planner().isSkewLasting())) {
         return;
     }
-    const auto wishes = averages ? planner().lastingMoves()
-                                 : planner().evenly(m_directory.stores, Planner::Spread::All);
+    const auto wishes = averages ? planner().movesForLastingSkew()
+                                 : planner().balancingMoves(m_directory.stores, Planner::BalanceMode::All);
     if (!wishes.empty()) {
         m_balancedAt = moment.now;
         out.note("one node is asked {:.1f} times as much as the mean: {} shards move", m_skew,
@@ -169,7 +169,7 @@ void Rebalancer::considerMoves(const Moment& moment, Out& out)
         for (const auto& wish : wishes) {
             out.infers(subjects::plan(wish.shard), "");
         }
-        MapService(m_node).pump(out);
+        MapService(m_node).startPlannedMoves(out);
     }
 }
 

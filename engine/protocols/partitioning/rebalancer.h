@@ -11,15 +11,15 @@ class Rebalancer : public RoleView
 public:
     using RoleView::RoleView;
 
-    void keepQuiet(const Moment&, ShardId);
+    void startCooldown(const Moment&, ShardId);
     void sumLoads();
     void addToAverage(const ShardLoad&, Duration over);
-    void considerShape(const Moment&, Out&);
+    void considerRebalancing(const Moment&, Out&);
 
 private:
     void considerSplit(const Moment&, const Place&, Out&);
     void considerMerge(const Moment&, const Place&, const Place&, Out&);
-    [[nodiscard]] bool isQuiet(const Moment&, ShardId) const;
+    [[nodiscard]] bool isInCooldown(const Moment&, ShardId) const;
     void considerMoves(const Moment&, Out&);
     [[nodiscard]] Planner planner() const { return Planner(m_node); }
 

@@ -30,7 +30,7 @@ Ownership mergeOwnership(const Partitioning& map, const node::Positions& peers)
         all.maxShard = std::max(all.maxShard, theirs.maxShard);
         for (const auto& place : theirs.places) {
             if (place.owner == peer) {
-                learn(all.places, place);
+                mergeIntoMap(all.places, place);
             } else {
                 hearsay.push_back(place);
             }
@@ -41,7 +41,7 @@ Ownership mergeOwnership(const Partitioning& map, const node::Positions& peers)
         if (std::ranges::any_of(all.places, [&](const Place& known) {
                 return known.epoch < place.epoch && known.view().overlaps(place.view());
             })) {
-            learn(all.places, place);
+            mergeIntoMap(all.places, place);
         }
     }
     std::set<ShardId> used;

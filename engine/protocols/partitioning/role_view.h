@@ -20,8 +20,8 @@ public:
 protected:
     [[nodiscard]] NodeId self() const { return m_node.self(); }
     [[nodiscard]] const Parameters& parameters() const { return m_node.parameters(); }
-    [[nodiscard]] bool recovers() const { return node::recoversFromOverload(parameters().release); }
-    [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
+    [[nodiscard]] bool handlesOverload() const { return node::recoversFromOverload(parameters().release); }
+    [[nodiscard]] bool hasBug(Mistake mistake) const { return parameters().mistake == mistake; }
     [[nodiscard]] NodeId mapService() const { return m_node.mapService(); }
     [[nodiscard]] std::string nameOf(NodeId node) const { return m_node.nameOf(node); }
 

@@ -30,35 +30,35 @@ constexpr std::size_t usualShards = 8; ///< of one node in a scan
 void Router::start(const Moment& moment, Out& out)
 {
     out.applies("startsRouter");
-    askMap(moment, out);
+    requestMap(moment, out);
 }
 
 /// The retries of a few requests overload nothing.
-bool Router::isCrowded() const
+bool Router::isOverloaded() const
 {
-    return (!m_repeats.to.empty() || m_asks.size() * tryBytes > kv::Feed::little) && recovers();
+    return (!m_repeats.to.empty() || m_asks.size() * tryBytes > kv::Feed::little) && handlesOverload();
 }
 
-void Router::askMap(const Moment& moment, Out& out)
+void Router::requestMap(const Moment& moment, Out& out)
 {
-    if (isCrowded() && m_mapAskedAt <= moment.now
+    if (isOverloaded() && m_mapAskedAt <= moment.now
         && moment.now < m_mapAskedAt + parameters().retry) {
         out.applies("sharesFetch");
         return;
     }
-    if (recovers()) {
+    if (handlesOverload()) {
         m_mapAskedAt = moment.now;
     }
     out.send(mapService(), AskMap{m_version});
 }
 
-Ask& Router::newAsk(const Moment& moment, RequestId id)
+Ask& Router::addPendingRequest(const Moment& moment, RequestId id)
 {
     auto& ask = m_asks[id];
     ask.number = ++m_asksBegun;
     ask.begun = moment.now;
     m_load = m_asks.size();
-    if (moment.deadline.at && recovers()) {
+    if (moment.deadline.at && handlesOverload()) {
         m_deadlines[ask.number] = moment.deadline;
     }
     return ask;
@@ -91,12 +91,12 @@ void Router::route(const Moment& moment, RequestId id, kv::Operation operation, 
     if (m_asks.contains(id)) {
         return; // A retry waits for the same answer.
     }
-    auto& ask = newAsk(moment, id);
+    auto& ask = addPendingRequest(moment, id);
     ask.operation = std::move(operation);
     dispatch(moment, id, ask, out);
 }
 
-void Router::gather(const Moment& moment, RequestId id, Query query, Spans spans, Out& out)
+void Router::startQuery(const Moment& moment, RequestId id, Query query, Spans spans, Out& out)
 {
     if (spans.empty()) {
         out.applies("refusesQuery");
@@ -113,7 +113,7 @@ void Router::gather(const Moment& moment, RequestId id, Query query, Spans spans
     if (m_asks.contains(id)) {
         return;
     }
-    auto& ask = newAsk(moment, id);
+    auto& ask = addPendingRequest(moment, id);
     ask.query = std::move(query);
     ask.missing = std::move(spans);
     dispatch(moment, id, ask, out);
@@ -133,11 +133,11 @@ void Router::dispatch(const Moment& moment, RequestId id, Ask& ask, Out& out)
         ask.waits = true;
         out.waits(id, "map", mapService());
         out.applies("waitsForMap");
-        askMap(moment, out);
+        requestMap(moment, out);
         return;
     }
-    const auto epoch = makes(Mistake::NoVersionCheck) ? 0 : place->epoch;
-    if (out.isMarking() && !makes(Mistake::NoVersionCheck)) {
+    const auto epoch = hasBug(Mistake::NoVersionCheck) ? 0 : place->epoch;
+    if (out.isMarking() && !hasBug(Mistake::NoVersionCheck)) {
         out.applies("routes", place->owner, place->shard, epoch);
     }
     send(moment, ask, place->owner, Do{id, self(), place->shard, epoch, *ask.operation}, out);
@@ -151,7 +151,7 @@ void Router::sendGathers(const Moment& moment, RequestId id, Ask& ask, Out& out)
     for (const auto& span : ask.missing) {
         for (const auto& place : m_shardMap) {
             if (place.view().overlaps(span.view())) {
-                const auto common = place.view().with(span.view());
+                const auto common = place.view().intersection(span.view());
                 auto& part = parts[place.owner];
                 if (part.empty()) {
                     part.reserve(usualShards);
@@ -173,7 +173,7 @@ void Router::sendGathers(const Moment& moment, RequestId id, Ask& ask, Out& out)
         ask.waits = true;
         out.waits(id, "map", mapService());
         out.applies("waitsForMap");
-        askMap(moment, out);
+        requestMap(moment, out);
     } else if (out.isMarking()) {
         std::vector<NodeId> owners;
         for (const auto& [node, spans] : parts) {
@@ -185,7 +185,7 @@ void Router::sendGathers(const Moment& moment, RequestId id, Ask& ask, Out& out)
 
 void Router::send(const Moment& moment, const Ask& ask, NodeId owner, Message&& message, Out& out)
 {
-    if (recovers()) {
+    if (handlesOverload()) {
         const auto bytes = tryBytes + (ask.operation ? kv::bytesOf(*ask.operation) : 0);
         m_repeats.send(ask.number, owner, moment.now, {m_asks.size(), bytes}, ask.tries > 0);
     }
@@ -194,7 +194,7 @@ void Router::send(const Moment& moment, const Ask& ask, NodeId owner, Message&& 
 
 void Router::armRetry(const Ask& ask, Out& out) const
 {
-    const auto maximum = ask.query ? maxDoublings : isCrowded() ? maxOverloadDoublings : 0;
+    const auto maximum = ask.query ? maxDoublings : isOverloaded() ? maxOverloadDoublings : 0;
     out.arm(Timer::Again, kv::backedOff(parameters().retry, std::min(ask.tries, maximum)), ask.number);
 }
 
@@ -212,7 +212,7 @@ bool Router::admitRetry(const Moment& moment, const Ask& ask)
     return m_repeats.admit(ask.number, moment.now, parameters().retry);
 }
 
-void Router::tryAgain(const Moment& moment, std::uint64_t number, Out& out)
+void Router::retryRequest(const Moment& moment, std::uint64_t number, Out& out)
 {
     const auto found = std::ranges::find_if(
         m_asks, [&](const auto& each) { return each.second.number == number; });
@@ -239,7 +239,7 @@ void Router::tryAgain(const Moment& moment, std::uint64_t number, Out& out)
         return;
     }
     out.applies("triesAgain", ask.tries);
-    askMap(moment, out);
+    requestMap(moment, out);
     dispatch(moment, id, ask, out);
 }
 
@@ -248,7 +248,7 @@ void Router::onMessage(const Moment& moment, NodeId, const NewMap& map, Out& out
     const bool newer = map.version > m_version;
     bool learned = false;
     for (const auto& place : map.places) {
-        learned = learn(m_shardMap, place) || learned;
+        learned = mergeIntoMap(m_shardMap, place) || learned;
     }
     if (newer) {
         out.note("has the map of version {}", map.version);
@@ -277,7 +277,7 @@ void Router::onMessage(const Moment& moment, NodeId from, const Done& done, Out&
     }
     m_repeats.answer(found->second.number, from);
     found->second.nodes = {from};
-    count(moment, from, found->second);
+    recordFanOut(moment, from, found->second);
     out.disarm(Timer::Again, found->second.number);
     out.applies("answersClient");
     out.reply(done.request, done.result);
@@ -322,7 +322,7 @@ void Router::onMessage(const Moment& moment, NodeId from, const Gathered& part, 
         bytes += scanBytesOf(key, value);
         whole.cells.push_back({key, std::move(value)});
     }
-    count(moment, from, ask);
+    recordFanOut(moment, from, ask);
     if (ask.nodes.size() > 1) {
         out.note("has asked {} nodes; {} was the last to answer, after {}", ask.nodes.size(),
                  nameOf(from), toText(moment.now - ask.begun));
@@ -346,7 +346,7 @@ void Router::onMessage(const Moment& moment, NodeId from, const Moved& moved, Ou
     m_repeats.hear(from, moment.now);
     bool learned = false;
     for (const auto& place : moved.places) {
-        learned = learn(m_shardMap, place) || learned;
+        learned = mergeIntoMap(m_shardMap, place) || learned;
     }
     if (learned) {
         out.applies("followsHint");
@@ -366,20 +366,20 @@ void Router::onMessage(const Moment& moment, NodeId from, const Moved& moved, Ou
         out.learns(moved.request, "");
         out.backsOff(moved.request, "again");
         out.applies("waitsForMap");
-        askMap(moment, out);
+        requestMap(moment, out);
     }
 }
 
 void Router::ignoreLate(NodeId from, std::size_t bytes, Out& out)
 {
     out.ignoresBecause("the request is over already");
-    if (recovers()) {
+    if (handlesOverload()) {
         out.applies("dropsLateAnswer");
         m_repeats.hearDuplicate(from, bytes);
     }
 }
 
-void Router::count(const Moment& moment, NodeId last, const Ask& ask)
+void Router::recordFanOut(const Moment& moment, NodeId last, const Ask& ask)
 {
     ++(ask.nodes.size() > 1 ? m_touching.several : m_touching.one);
     m_touching.nodes = ask.nodes.size();

@@ -16,22 +16,22 @@ public:
     void onMessage(const Moment&, NodeId, const Gathered&, Out&);
     void onMessage(const Moment&, NodeId, const Moved&, Out&);
     void route(const Moment&, RequestId, kv::Operation, Out&);
-    void gather(const Moment&, RequestId, Query, Spans, Out&);
-    void tryAgain(const Moment&, std::uint64_t number, Out&);
+    void startQuery(const Moment&, RequestId, Query, Spans, Out&);
+    void retryRequest(const Moment&, std::uint64_t number, Out&);
 
 private:
-    Ask& newAsk(const Moment&, RequestId);
+    Ask& addPendingRequest(const Moment&, RequestId);
     void dispatch(const Moment&, RequestId, Ask&, Out&);
     void sendGathers(const Moment&, RequestId, Ask&, Out&);
     void send(const Moment&, const Ask&, NodeId owner, Message&&, Out&);
     void armRetry(const Ask&, Out&) const;
     bool admitRetry(const Moment&, const Ask&);
-    void askMap(const Moment&, Out&);
+    void requestMap(const Moment&, Out&);
     void remove(std::map<RequestId, Ask>::iterator);
     [[nodiscard]] node::Deadline deadlineOf(const Ask&) const;
-    [[nodiscard]] bool isCrowded() const;
+    [[nodiscard]] bool isOverloaded() const;
     void ignoreLate(NodeId from, std::size_t bytes, Out&);
-    void count(const Moment&, NodeId last, const Ask&);
+    void recordFanOut(const Moment&, NodeId last, const Ask&);
 
     Epoch& m_version = m_node.m_version;
     std::uint64_t& m_load = m_node.m_load;

@@ -40,7 +40,7 @@ kv::Result performed(kv::Entries& entries, const kv::Operation& operation)
 
 } // namespace
 
-std::optional<kv::Result> Shard::repeated(RequestId id) const
+std::optional<kv::Result> Shard::cachedResult(RequestId id) const
 {
     const auto session = sessions.find(id.client);
     if (session == sessions.end() || id.sequence > session->second.sequence) {

@@ -61,7 +61,7 @@ struct Shard
     [[nodiscard]] bool hasData() const { return standing != Standing::Gone; }
 
     /// The result of a write that this client has already received; nothing for a new write.
-    [[nodiscard]] std::optional<kv::Result> repeated(RequestId id) const;
+    [[nodiscard]] std::optional<kv::Result> cachedResult(RequestId id) const;
 
     /// Executes a new write of a client.
     void execute(RequestId id, const kv::Operation& operation);

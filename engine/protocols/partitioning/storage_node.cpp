@@ -20,13 +20,13 @@ constexpr unsigned roundBits = 32;
 
 void StorageNode::start(const Moment& moment, Out& out)
 {
-    foundStore(out);
+    initStore(out);
     m_reportedAt = moment.now;
-    report(moment, out);
+    sendReport(moment, out);
     out.applies("startsStore");
 }
 
-void StorageNode::foundStore(Out& out)
+void StorageNode::initStore(Out& out)
 {
     if (!m_holdings.founded) {
         Places mine;
@@ -77,7 +77,7 @@ bool StorageNode::serves(const Moment& moment, ShardId id, Epoch epoch,
         return false;
     }
     const auto& shard = found->second;
-    if (makes(Mistake::NoVersionCheck)) {
+    if (hasBug(Mistake::NoVersionCheck)) {
         return shard.hasData() && shard.view().contains(point);
     }
     return shard.standing == Standing::Owned && shard.epoch == epoch && shard.view().contains(point)
@@ -113,7 +113,7 @@ void StorageNode::onMessage(const Moment& moment, NodeId from, const Do& ask, Ou
         m_held.push_back(ask);
         return;
     }
-    sayMoved(moment, ask.router, ask.request, {{*point, *point + '\0'}}, out);
+    sendMoved(moment, ask.router, ask.request, {{*point, *point + '\0'}}, out);
     if (from != ask.router && from != self() && arriving == m_holdings.incoming.end()
         && mayServe(moment)) {
         // The old owner has passed it on, but no piece of the shard has come.
@@ -127,29 +127,29 @@ void StorageNode::serve(ShardId id, const Do& ask, Out& out)
     countRequest(id, *m_placement.pointOf(key));
     const auto& shard = m_holdings.shards.at(id);
     if (kv::isRead(ask.operation)) {
-        if (out.isMarking() && !makes(Mistake::NoVersionCheck)) {
+        if (out.isMarking() && !hasBug(Mistake::NoVersionCheck)) {
             out.applies("reads", id, shard.epoch);
         }
         out.send(ask.router, Done{ask.request, id, shard.epoch, shard.read(key)});
         return;
     }
-    if (!shard.repeated(ask.request)) {
+    if (!shard.cachedResult(ask.request)) {
         if (out.isMarking() && shard.standing == Standing::Owned) {
             out.applies("writes", id);
         }
         commit(Execute{id, ask.request, ask.operation}, out);
         out.infers({"effect", node::Subject(ask.request).number}, "executed");
-        Migration(m_node).noteWrite(id, key);
+        Migration(m_node).recordDirtyKey(id, key);
     } else {
         out.applies("repeatsResult");
-        if (out.isMarking() && shard.repeated(ask.request)->outcome == kv::Outcome::Stale) {
+        if (out.isMarking() && shard.cachedResult(ask.request)->outcome == kv::Outcome::Stale) {
             out.infers({"effect", node::Subject(ask.request).number}, "overtaken");
         }
     }
-    out.send(ask.router, Done{ask.request, id, shard.epoch, *shard.repeated(ask.request)});
+    out.send(ask.router, Done{ask.request, id, shard.epoch, *shard.cachedResult(ask.request)});
 }
 
-void StorageNode::serveHeld(const Moment& moment, ShardId id, Out& out)
+void StorageNode::serveHeldRequests(const Moment& moment, ShardId id, Out& out)
 {
     const auto held = std::exchange(m_held, {});
     for (const auto& ask : held) {
@@ -163,7 +163,7 @@ void StorageNode::serveHeld(const Moment& moment, ShardId id, Out& out)
 }
 
 /// Appends the wanted cells of a span and adds up their bytes. Stops above mostScanBytes.
-void StorageNode::collect(const Shard& shard, const Span& span, const Gather& requested, Cells& cells,
+void StorageNode::collectCells(const Shard& shard, const Span& span, const Gather& requested, Cells& cells,
                           std::size_t& bytes) const
 {
     const auto to = requested.to ? *requested.to : requested.from + '\0';
@@ -197,12 +197,12 @@ void StorageNode::onMessage(const Moment& moment, NodeId from, const Gather& ask
             continue;
         }
         const auto& shard = m_holdings.shards.at(place.shard);
-        const auto common = shard.view().with(place.view());
+        const auto common = shard.view().intersection(place.view());
         const auto& span = part.covered.emplace_back(Span{Point(common.begin), Point(common.end)});
-        if (out.isMarking() && !makes(Mistake::NoVersionCheck)) {
+        if (out.isMarking() && !hasBug(Mistake::NoVersionCheck)) {
             out.applies("reads", place.shard, shard.epoch);
         }
-        collect(shard, span, ask, part.cells, bytes);
+        collectCells(shard, span, ask, part.cells, bytes);
         countRequest(place.shard, span.begin);
     }
     if (bytes > maxScanBytes) {
@@ -215,11 +215,11 @@ void StorageNode::onMessage(const Moment& moment, NodeId from, const Gather& ask
         out.send(from, std::move(part));
     }
     if (!elsewhere.empty()) {
-        sayMoved(moment, from, ask.request, elsewhere, out);
+        sendMoved(moment, from, ask.request, elsewhere, out);
     }
 }
 
-std::optional<Place> StorageNode::knowledgeOf(std::string_view point) const
+std::optional<Place> StorageNode::knownLocationOf(std::string_view point) const
 {
     std::optional<Place> best;
     for (const auto& [id, shard] : m_holdings.shards) {
@@ -238,12 +238,12 @@ std::optional<Place> StorageNode::knowledgeOf(std::string_view point) const
     return best;
 }
 
-void StorageNode::sayMoved(const Moment& moment, NodeId router, RequestId request,
+void StorageNode::sendMoved(const Moment& moment, NodeId router, RequestId request,
                            const Spans& spans, Out& out)
 {
     Moved moved{request, {}};
     for (const auto& span : spans) {
-        if (auto place = knowledgeOf(span.begin)) {
+        if (auto place = knownLocationOf(span.begin)) {
             moved.places.push_back(std::move(*place));
         }
     }
@@ -307,7 +307,7 @@ void StorageNode::countRequest(ShardId id, const Point& point)
     asked.recent.push_back(point);
 }
 
-void StorageNode::report(const Moment& moment, Out& out)
+void StorageNode::sendReport(const Moment& moment, Out& out)
 {
     Report news;
     news.round = ++m_round;
@@ -350,7 +350,7 @@ void StorageNode::onMessage(const Moment& moment, NodeId, const Heard& heard, Ou
     m_reports.erase(m_reports.begin(), std::next(sent));
 }
 
-Point StorageNode::middleOf(ShardId id) const
+Point StorageNode::splitPointOf(ShardId id) const
 {
     const auto& shard = m_holdings.shards.at(id);
     std::vector<Point> points;
@@ -394,7 +394,7 @@ void StorageNode::onMessage(const Moment&, NodeId from, const SplitShard& order,
         out.ignoresBecause("the order is outdated");
         return;
     }
-    auto at = order.at.empty() ? middleOf(order.shard) : order.at;
+    auto at = order.at.empty() ? splitPointOf(order.shard) : order.at;
     if (at <= shard.begin || !shard.view().contains(at)) {
         at.clear();
     }

@@ -16,20 +16,20 @@ public:
     void onMessage(const Moment&, NodeId, const Heard&, Out&);
     void onMessage(const Moment&, NodeId, const SplitShard&, Out&);
     void onMessage(const Moment&, NodeId, const MergeShards&, Out&);
-    void serveHeld(const Moment&, ShardId, Out&);
-    void report(const Moment&, Out&);
+    void serveHeldRequests(const Moment&, ShardId, Out&);
+    void sendReport(const Moment&, Out&);
 
 private:
-    void foundStore(Out&);
+    void initStore(Out&);
     void serve(ShardId, const Do&, Out&);
     [[nodiscard]] bool mayServe(const Moment&) const;
     [[nodiscard]] bool serves(const Moment&, ShardId, Epoch, std::string_view point) const;
-    void collect(const Shard&, const Span&, const Gather&, Cells&, std::size_t& bytes) const;
-    void sayMoved(const Moment&, NodeId router, RequestId, const Spans&, Out&);
+    void collectCells(const Shard&, const Span&, const Gather&, Cells&, std::size_t& bytes) const;
+    void sendMoved(const Moment&, NodeId router, RequestId, const Spans&, Out&);
     void markRejection(const Moment&, RequestId, std::string_view point, Out&) const;
-    [[nodiscard]] std::optional<Place> knowledgeOf(std::string_view point) const;
+    [[nodiscard]] std::optional<Place> knownLocationOf(std::string_view point) const;
     void countRequest(ShardId, const Point&);
-    [[nodiscard]] Point middleOf(ShardId) const;
+    [[nodiscard]] Point splitPointOf(ShardId) const;
 
     const Role& m_role = m_node.m_role;
     Epoch& m_version = m_node.m_version;

@@ -9,12 +9,12 @@ namespace lightcone::protocols::paxos {
 /// §2.2, phase 1 (b).
 void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message, Out& out)
 {
-    if (!accepts()) {
+    if (!isAcceptor()) {
         out.ignoresBecause("it is no acceptor");
         return;
     }
     if (message.ballot == preVoteBallot) {
-        answerPreVote(moment, from, message.from, out);
+        handlePreVote(moment, from, message.from, out);
         return;
     }
     if (message.ballot < m_ballot) {
@@ -23,7 +23,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message,
         out.send(from, Nack{message.ballot, m_ballot});
         return;
     }
-    if (keepsFaith(moment, from) || (message.ballot > m_ballot && hasForgottenLease(moment))) {
+    if (isBoundByLease(moment, from) || (message.ballot > m_ballot && hasForgottenLease(moment))) {
         out.applies("honoursLease");
         out.ignoresBecause("a promise could break a leader's lease");
         return;
@@ -35,26 +35,26 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message,
     }
     auto entries =
         first <= lastSlot() ? m_log.slice(first - m_logStart, lastSlot() + 1 - first) : Slots();
-    const auto bytes = recovers() ? bytesIn(entries) : 0;
+    const auto bytes = handlesOverload() ? bytesIn(entries) : 0;
     if (message.ballot > m_ballot) {
-        if (proposesNow()) {
+        if (isProposing()) {
             out.note("gives up ballot {}: promises {} to n{}", m_ballot, message.ballot,
                      from.value);
         }
-        yield(moment, message.ballot, out);
+        stepDown(moment, message.ballot, out);
         countLargeBallot(bytes);
-        armElection(moment, out);
+        resetElectionTimer(moment, out);
     }
-    if (!kv::admitRepeat(m_backoffs, from, moment.now, stretched(parameters().electionTimeoutLow),
+    if (!kv::admitRepeat(m_backoffs, from, moment.now, backedOffTimeout(parameters().electionTimeoutLow),
                          bytes)) {
         out.ignoresBecause("its answer is on the way");
         return;
     }
     // §2.5: the promise must outlast a crash. A repeated request is answered again, because the
     // first answer may be lost.
-    if (!makes(Mistake::ForgetsPromise)) {
+    if (!hasBug(Mistake::ForgetsPromise)) {
         out.applies("promises");
-        pledge(message.ballot, out);
+        persistBallot(message.ballot, out);
     }
     out.note("promises ballot {}", message.ballot);
     out.send(from, Promise{message.ballot, first, std::move(entries), m_chosenIndex});
@@ -77,60 +77,60 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Accept& message, 
         return;
     }
     if (message.ballot > m_ballot) {
-        yield(moment, message.ballot, out);
+        stepDown(moment, message.ballot, out);
     }
-    if (!makes(Mistake::SharedBallots) || !proposesNow()) {
+    if (!hasBug(Mistake::SharedBallots) || !isProposing()) {
         followLeader(moment, from, out);
     }
-    if (out.isMarking() && !makes(Mistake::AcceptsBeforeDurable)) {
+    if (out.isMarking() && !hasBug(Mistake::AcceptsBeforeDurable)) {
         out.applies("accepts");
     }
-    accept(message.first, message.entries, out);
+    acceptProposals(message.first, message.entries, out);
     const auto last = message.first + message.entries.size() - 1;
     Accepted answer{message.ballot, message.first, last, {}};
     if (parameters().learning == Learning::Everyone) {
         answer.entries = message.entries;
-        auto learners = m_plan->learners;
+        auto learners = m_topology->learners;
         learners.insert(from);
         learners.erase(self());
         out.broadcast(learners, answer);
-        if (learns()) {
-            count(moment, self(), answer, out);
+        if (isLearner()) {
+            countAccepted(moment, self(), answer, out);
         }
     } else {
         out.send(from, std::move(answer));
     }
-    learnUpTo(moment, from, message.chosen, Asks::Once, out);
-    if (isSingle()) {
+    learnUpTo(moment, from, message.chosen, LearnRetry::Once, out);
+    if (isSingleDecree()) {
         armCatchUp(out);
     }
 }
 
-void Paxos::accept(Slot first, const Slots& entries, Out& out)
+void Paxos::acceptProposals(Slot first, const Slots& entries, Out& out)
 {
     for (std::size_t i = 0; i < entries.size(); ++i) {
         logRef().put(first + i, entries[i]);
     }
-    out.write(Vote{first, entries, m_chosenIndex}, syncOfVotes());
-    m_onRecord = m_onRecord || syncOfVotes() == node::Sync::Forced;
+    out.write(Vote{first, entries, m_chosenIndex}, voteSyncMode());
+    m_onRecord = m_onRecord || voteSyncMode() == node::Sync::Forced;
 }
 
-void Paxos::pledge(Ballot ballot, Out& out)
+void Paxos::persistBallot(Ballot ballot, Out& out)
 {
     out.write(Pledge{ballot});
     m_onRecord = true;
 }
 
-node::Sync Paxos::syncOfVotes() const
+node::Sync Paxos::voteSyncMode() const
 {
     // A proposer that is not an acceptor keeps its proposals, because it may have to teach them to
     // others.
-    const bool waits = accepts() && !makes(Mistake::AcceptsBeforeDurable);
+    const bool waits = isAcceptor() && !hasBug(Mistake::AcceptsBeforeDurable);
     return waits ? node::Sync::Forced : node::Sync::Lazy;
 }
 
 /// Whether a leader relies on this acceptor not to promise anything to others now.
-bool Paxos::keepsFaith(const Moment& moment, NodeId proposer) const
+bool Paxos::isBoundByLease(const Moment& moment, NodeId proposer) const
 {
     return parameters().reads == ReadMode::Lease && m_heardLeaderAt && proposer != m_leader
         && moment.now >= *m_heardLeaderAt

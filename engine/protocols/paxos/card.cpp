@@ -140,9 +140,9 @@ std::vector<node::MistakeCard> mistakeCards()
     };
 }
 
-std::string roleOf(const Plan& plan, NodeId node)
+std::string roleOf(const Topology& plan, NodeId node)
 {
-    const bool proposes = plan.proposes(node);
+    const bool proposes = plan.isProposer(node);
     const bool accepts = plan.acceptors.contains(node);
     if (proposes && accepts) {
         return {};
@@ -205,14 +205,14 @@ Result<std::vector<node::Member>> Paxos::members(const Parameters& parameters)
     if (auto result = validate(parameters); !result) {
         return result.error();
     }
-    const Plan plan(parameters);
+    const Topology plan(parameters);
     std::vector<node::Member> members;
     for (std::uint32_t number = 1; number <= parameters.nodes; ++number) {
         node::Member member;
         member.id = NodeId(number);
         member.name = fmt::format("n{}", number);
         member.role = roleOf(plan, member.id);
-        member.takesRequests = plan.proposes(member.id);
+        member.takesRequests = plan.isProposer(member.id);
         members.push_back(std::move(member));
     }
     return members;

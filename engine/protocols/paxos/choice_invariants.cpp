@@ -29,7 +29,7 @@ public:
                 }
             },
             [&](const LearnedSlots::Item& item) {
-                if (auto* known = m_known.make(item.slot)) {
+                if (auto* known = m_known.findOrCreate(item.slot)) {
                     *known = true;
                 }
             });
@@ -43,13 +43,13 @@ public:
 private:
     Verdict checkLearned(const Step& step, const LearnedSlots::Item& item)
     {
-        if (!m_plan) {
+        if (!m_topology) {
             auto parameters = step.machine().parameters();
             parameters.mistake = Mistake::None;
-            m_plan = std::make_shared<const Plan>(parameters);
+            m_topology = std::make_shared<const Topology>(parameters);
         }
         NodeSet holders;
-        for (const auto acceptor : m_plan->acceptors) {
+        for (const auto acceptor : m_topology->acceptors) {
             const bool own = acceptor == step.node();
             const auto* disk = step.diskOf(acceptor);
             const auto* entry = own ? step.machine().entryAt(item.slot)
@@ -61,7 +61,7 @@ private:
                 holders.insert(acceptor);
             }
         }
-        if (m_plan->quorums.isPhase2(holders)) {
+        if (m_topology->quorums.isPhase2Quorum(holders)) {
             return std::nullopt;
         }
         std::string who;
@@ -74,7 +74,7 @@ private:
                            who.empty() ? "nobody" : who);
     }
 
-    std::shared_ptr<const Plan> m_plan;
+    std::shared_ptr<const Topology> m_topology;
     PerPlace<LearnedSlots> m_learned;
     BySlot<bool> m_known;
 };
@@ -96,7 +96,7 @@ public:
         m_learned[step.place()].observe(
             step, [](const LearnedSlots::Item&) {},
             [&](const LearnedSlots::Item& item) {
-                auto* slot = m_slots.make(item.slot);
+                auto* slot = m_slots.findOrCreate(item.slot);
                 if (slot == nullptr || slot->chosen.ballot != 0) {
                     return;
                 }
@@ -120,7 +120,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_learned, m_slots); }
 
 private:
-    struct State
+    struct SlotState
     {
         Entry chosen{};
         std::vector<std::pair<NodeId, Entry>> issued{}; ///< while it is open: the newest proposal
@@ -129,7 +129,7 @@ private:
 
     Verdict onIssued(NodeId who, Slot slot, const Entry& entry)
     {
-        auto* state = m_slots.make(slot);
+        auto* state = m_slots.findOrCreate(slot);
         if (state == nullptr) {
             return std::nullopt;
         }
@@ -151,7 +151,7 @@ private:
     /// Later votes on the disk would make lost proposals look as if they had been sent.
     void forgetUnsent(const Step& step)
     {
-        m_slots.forEach([&](Slot slot, State& state) {
+        m_slots.forEach([&](Slot slot, SlotState& state) {
             std::erase_if(state.issued, [&](const auto& each) {
                 return each.first == step.node() && !hasLeft(step, each.first, slot, each.second);
             });
@@ -163,14 +163,14 @@ private:
     {
         const auto* machine = step.machineOf(who);
         const auto* disk = step.diskOf(who);
-        if (machine == nullptr || disk == nullptr || !machine->plan().acceptors.contains(who)) {
+        if (machine == nullptr || disk == nullptr || !machine->topology().acceptors.contains(who)) {
             return true;
         }
         const auto* kept = disk->at(slot);
         return slot < disk->logStart || (kept != nullptr && kept->ballot >= entry.ballot);
     }
 
-    static Verdict compare(Slot slot, const State& state, NodeId who, const Entry& entry)
+    static Verdict compare(Slot slot, const SlotState& state, NodeId who, const Entry& entry)
     {
         if (entry.ballot <= state.chosen.ballot || sameValue(entry, state.chosen)) {
             return std::nullopt;
@@ -182,7 +182,7 @@ private:
     }
 
     PerPlace<LearnedSlots> m_learned;
-    BySlot<State> m_slots;
+    BySlot<SlotState> m_slots;
 };
 
 class Agreement
@@ -198,7 +198,7 @@ public:
         m_learned[step.place()].observe(
             step, [](const LearnedSlots::Item&) {},
             [&](const LearnedSlots::Item& item) {
-                auto* known = m_slots.make(item.slot);
+                auto* known = m_slots.findOrCreate(item.slot);
                 if (known == nullptr) {
                     return;
                 }
@@ -218,14 +218,14 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_learned, m_slots); }
 
 private:
-    struct Known
+    struct LearnedValue
     {
         NodeId by{};
         Entry entry{};
     };
 
     PerPlace<LearnedSlots> m_learned;
-    BySlot<Known> m_slots;
+    BySlot<LearnedValue> m_slots;
 };
 
 class StateMachineSafety
@@ -266,7 +266,7 @@ private:
     {
         const auto* entry = step.machine().entryAt(slot);
         const auto* kept = step.disk().at(slot);
-        auto* first = m_slots.make(slot);
+        auto* first = m_slots.findOrCreate(slot);
         if (entry == nullptr || first == nullptr) {
             return std::nullopt;
         }

@@ -26,33 +26,33 @@ void Paxos::becomeLeader(const Moment& moment, Out& out)
     m_nextSlot = last + 1;
     m_openAtHeartbeat = m_chosenIndex + 1;
     out.note("leads with ballot {}", m_ballot);
-    finishOpenSlots(moment, last, out);
+    proposeOpenSlots(moment, last, out);
     m_found.clear();
     if (m_role == Role::Leader) {
-        proposeWants(moment, out);
-        heartbeat(moment, out);
+        proposePending(moment, out);
+        sendHeartbeats(moment, out);
     }
 }
 
 /// §3: the new leader executes phase 2 for each slot whose value the promises constrain, and fills
 /// the gaps between them with no-ops, so that later slots can be executed.
-void Paxos::finishOpenSlots(const Moment& moment, Slot last, Out& out)
+void Paxos::proposeOpenSlots(const Moment& moment, Slot last, Out& out)
 {
     const auto first = m_chosenIndex + 1;
     if (first > last) {
         return;
     }
-    if (makes(Mistake::SkipsOpenSlots)) {
+    if (hasBug(Mistake::SkipsOpenSlots)) {
         out.note("takes slots {} to {} for empty", first, last);
         for (auto slot = first; slot <= last; ++slot) {
-            if (!knows(slot)) {
+            if (!isChosen(slot)) {
                 const Entry empty{m_ballot, {}, NoOp{}};
                 logRef().put(slot, empty);
-                markChosen(slot);
+                recordChosen(slot);
                 out.write(Lesson{slot, {empty}, m_chosenIndex}, node::Sync::Lazy);
             }
         }
-        settle(moment, out);
+        applyChosen(moment, out);
         return;
     }
     Slots batch;
@@ -64,7 +64,7 @@ void Paxos::finishOpenSlots(const Moment& moment, Slot last, Out& out)
         begin = next;
     };
     for (auto slot = first; slot <= last && m_role == Role::Leader; ++slot) {
-        if (knows(slot)) {
+        if (isChosen(slot)) {
             flush(slot + 1);
             continue;
         }
@@ -85,7 +85,7 @@ void Paxos::finishOpenSlots(const Moment& moment, Slot last, Out& out)
 
 /// §3: the window, α in the paper, limits how far proposals run ahead of the chosen slots.
 /// Open slots hold at most the bytes of one batch, because a promise reports them in one message.
-void Paxos::proposeWants(const Moment& moment, Out& out)
+void Paxos::proposePending(const Moment& moment, Out& out)
 {
     while (m_role == Role::Leader) {
         auto next = std::find_if(m_wants.begin(), m_wants.end(),
@@ -120,7 +120,7 @@ void Paxos::proposeWants(const Moment& moment, Out& out)
 void Paxos::propose(const Moment& moment, Slot first, Slots entries, Out& out)
 {
     const auto last = first + entries.size() - 1;
-    accept(first, entries, out);
+    acceptProposals(first, entries, out);
     if (out.isMarking()) {
         markPhase2(first, last, out);
     }
@@ -128,24 +128,24 @@ void Paxos::propose(const Moment& moment, Slot first, Slots entries, Out& out)
         m_tallies[slot] = Tally{m_ballot, {}, {}};
     }
     Accepted own{m_ballot, first, last, {}};
-    const bool tellsAll = accepts() && parameters().learning == Learning::Everyone;
+    const bool tellsAll = isAcceptor() && parameters().learning == Learning::Everyone;
     m_pace.send(moment.now, last + 1,
                 sendAccept(acceptorsThatKeepUp(), tellsAll ? otherLearners() : NodeSet(), first,
                            entries, out));
-    if (!accepts()) {
+    if (!isAcceptor()) {
         return;
     }
     if (tellsAll) {
         own.entries = std::move(entries);
     }
-    count(moment, self(), own, out);
+    countAccepted(moment, self(), own, out);
 }
 
 /// Sends the proposals of open slots below `upTo` again, to acceptors that have not answered.
-void Paxos::resendOpen(const Moment& moment, Slot upTo, Out& out)
+void Paxos::resendAccepts(const Moment& moment, Slot upTo, Out& out)
 {
     for (const auto acceptor : otherAcceptors()) {
-        const auto end = admitRepeats(moment, acceptor, upTo);
+        const auto end = admitResends(moment, acceptor, upTo);
         Slots batch;
         kv::Batch room(parameters().maxBatch);
         Slot begin = 0;
@@ -156,7 +156,7 @@ void Paxos::resendOpen(const Moment& moment, Slot upTo, Out& out)
             }
         };
         for (const auto& [slot, tally] : m_tallies) {
-            if (slot >= end || !lacks(acceptor, slot, tally)) {
+            if (slot >= end || !isAwaitingAccepted(acceptor, slot, tally)) {
                 continue;
             }
             const auto* entry = entryAt(slot);
@@ -173,7 +173,7 @@ void Paxos::resendOpen(const Moment& moment, Slot upTo, Out& out)
     }
 }
 
-void Paxos::heartbeat(const Moment& moment, Out& out)
+void Paxos::sendHeartbeats(const Moment& moment, Out& out)
 {
     checkQuorum(moment, out);
     if (m_role != Role::Leader) {
@@ -191,9 +191,9 @@ void Paxos::heartbeat(const Moment& moment, Out& out)
     }
     out.broadcast(others(), Heartbeat{m_ballot, m_chosenIndex, m_round});
     // Only proposals that could have been answered by now.
-    resendOpen(moment, m_openAtHeartbeat, out);
+    resendAccepts(moment, m_openAtHeartbeat, out);
     m_openAtHeartbeat = m_nextSlot;
-    dropExpiredWants(moment, out);
+    dropExpiredRequests(moment, out);
     confirmRounds();
 }
 
@@ -201,9 +201,9 @@ void Paxos::heartbeat(const Moment& moment, Out& out)
 /// trying.
 void Paxos::checkQuorum(const Moment& moment, Out& out)
 {
-    const auto timeout = stretched(parameters().electionTimeoutHigh);
+    const auto timeout = backedOffTimeout(parameters().electionTimeoutHigh);
     NodeSet heard;
-    if (accepts()) {
+    if (isAcceptor()) {
         heard.insert(self());
     }
     for (auto& [node, peer] : m_peers) {
@@ -212,11 +212,11 @@ void Paxos::checkQuorum(const Moment& moment, Out& out)
             heard.insert(node);
         }
     }
-    if (!m_plan->quorums.isPhase2(heard)) {
+    if (!m_topology->quorums.isPhase2Quorum(heard)) {
         out.note("no quorum has answered for {}", toText(timeout));
         markSilence(heard, out);
         out.applies("stepsDown", heard.size());
-        yield(moment, m_ballot, out);
+        stepDown(moment, m_ballot, out);
     }
 }
 
@@ -229,27 +229,27 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Heartbeat& messag
         return;
     }
     if (message.ballot > m_ballot) {
-        yield(moment, message.ballot, out);
+        stepDown(moment, message.ballot, out);
     }
-    if (proposesNow()) {
+    if (isProposing()) {
         out.ignoresBecause("it uses the same ballot itself");
         return; // The mistake has already happened.
     }
     out.applies("followsLeader");
     followLeader(moment, from, out);
-    if (accepts()) {
+    if (isAcceptor()) {
         if (parameters().reads == ReadMode::Lease && !m_onRecord) {
             // This node has received neither Prepare nor Accept, but its answer is a promise too.
-            pledge(m_ballot, out);
+            persistBallot(m_ballot, out);
         }
         out.send(from, Alive{message.ballot, message.round});
     }
-    learnUpTo(moment, from, message.chosen, Asks::Again, out);
+    learnUpTo(moment, from, message.chosen, LearnRetry::Again, out);
 }
 
 void Paxos::followLeader(const Moment& moment, NodeId leader, Out& out)
 {
-    if (isSingle()) {
+    if (isSingleDecree()) {
         return;
     }
     m_heardLeaderAt = moment.now;
@@ -260,7 +260,7 @@ void Paxos::followLeader(const Moment& moment, NodeId leader, Out& out)
         out.ends(subjects::leader);
         out.note("follows n{} with ballot {}", leader.value, m_ballot);
     }
-    armElection(moment, out);
+    resetElectionTimer(moment, out);
 }
 
 void Paxos::onMessage(const Moment& moment, NodeId from, const Alive& message, Out& out)
@@ -282,7 +282,7 @@ void Paxos::confirmRounds()
 {
     while (!m_rounds.empty()) {
         NodeSet answered;
-        if (accepts()) {
+        if (isAcceptor()) {
             answered.insert(self());
         }
         for (const auto& [node, peer] : m_peers) {
@@ -290,7 +290,7 @@ void Paxos::confirmRounds()
                 answered.insert(node);
             }
         }
-        if (!m_plan->quorums.isPhase2(answered)) {
+        if (!m_topology->quorums.isPhase2Quorum(answered)) {
             return;
         }
         const auto timeout = static_cast<double>(parameters().electionTimeoutLow.count());
@@ -310,11 +310,11 @@ bool Paxos::holdsLease(const Moment& moment) const
         && m_lastApplied >= m_inherited && m_leaseUntil != Instant{} && moment.now < m_leaseUntil;
 }
 
-void Paxos::armElection(const Moment& moment, Out& out)
+void Paxos::resetElectionTimer(const Moment& moment, Out& out)
 {
-    if (!isSingle() && m_plan->proposes(self()) && m_role != Role::Leader) {
+    if (!isSingleDecree() && m_topology->isProposer(self()) && m_role != Role::Leader) {
         out.arm(Timer::Election,
-                stretched(moment.dice.between(parameters().electionTimeoutLow,
+                backedOffTimeout(moment.dice.between(parameters().electionTimeoutLow,
                                               parameters().electionTimeoutHigh)));
     }
 }

@@ -10,15 +10,15 @@ namespace lightcone::protocols::paxos {
 void Paxos::onMessage(const Moment& moment, NodeId from, const Accepted& message, Out& out)
 {
     if (const auto peer = m_peers.find(from); peer != m_peers.end() && message.ballot == m_ballot) {
-        if (out.isMarking() && knows(message.last)) {
+        if (out.isMarking() && isChosen(message.last)) {
             out.applies("notesAlive");
         }
         peer->second.heardAt = moment.now;
     }
-    const bool own = proposesNow() && message.ballot == m_ballot;
-    if (own || (learns() && !message.entries.empty())) {
-        count(moment, from, message, out);
-    } else if (knows(message.last)) {
+    const bool own = isProposing() && message.ballot == m_ballot;
+    if (own || (isLearner() && !message.entries.empty())) {
+        countAccepted(moment, from, message, out);
+    } else if (isChosen(message.last)) {
         out.ignoresBecause("it knows the chosen value already");
     } else {
         out.ignoresBecause("it has given up ballot {}", message.ballot);
@@ -26,14 +26,14 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Accepted& message
 }
 
 /// §2.2: a quorum of phase 2 chooses a value, if all its acceptances are of one ballot.
-void Paxos::count(const Moment& moment, NodeId acceptor, const Accepted& message, Out& out)
+void Paxos::countAccepted(const Moment& moment, NodeId acceptor, const Accepted& message, Out& out)
 {
     bool news = false;
-    const bool own = proposesNow() && message.ballot == m_ballot;
+    const bool own = isProposing() && message.ballot == m_ballot;
     const auto end =
         own ? std::min(message.last + 1, m_nextSlot) : message.first + message.entries.size();
     for (auto slot = message.first; slot < end; ++slot) {
-        if (knows(slot) || slot < m_logStart) {
+        if (isChosen(slot) || slot < m_logStart) {
             continue;
         }
         auto& tally = m_tallies[slot];
@@ -52,10 +52,10 @@ void Paxos::count(const Moment& moment, NodeId acceptor, const Accepted& message
         if (!here && slot - message.first < message.entries.size()) {
             tally.value = message.entries[slot - message.first];
         }
-        if (isSingle() && m_role == Role::Proposing && message.ballot == m_ballot) {
+        if (isSingleDecree() && m_role == Role::Proposing && message.ballot == m_ballot) {
             m_votes = tally.acceptors;
         }
-        if (!m_plan->quorums.isPhase2(tally.acceptors) || (!here && tally.value.isGap())) {
+        if (!m_topology->quorums.isPhase2Quorum(tally.acceptors) || (!here && tally.value.isGap())) {
             if (acceptor != self()) {
                 out.applies("countsAcceptance", slot, tally.acceptors.size(), acceptor);
             }
@@ -70,18 +70,18 @@ void Paxos::count(const Moment& moment, NodeId acceptor, const Accepted& message
             countBacklogs(*mine, tally);
         }
         out.applies("seesChosen", slot, message.ballot);
-        markChosen(slot);
+        recordChosen(slot);
         news = true;
     }
     if (news) {
-        hearOf(moment, message.ballot, out);
-        settle(moment, out);
+        observeChosenBallot(moment, message.ballot, out);
+        applyChosen(moment, out);
     }
 }
 
-void Paxos::markChosen(Slot slot)
+void Paxos::recordChosen(Slot slot)
 {
-    if (knows(slot)) {
+    if (isChosen(slot)) {
         return;
     }
     m_tallies.erase(slot);
@@ -95,7 +95,7 @@ void Paxos::markChosen(Slot slot)
 /// ballot in that range are chosen, because the leader proposes one value for each slot. The node
 /// requests the values of the other slots. Each answer causes the next question, so only a
 /// heartbeat asks again, in case one of them was lost.
-void Paxos::learnUpTo(const Moment& moment, NodeId leader, Slot chosen, Asks asks, Out& out)
+void Paxos::learnUpTo(const Moment& moment, NodeId leader, Slot chosen, LearnRetry asks, Out& out)
 {
     if (chosen <= m_chosenIndex) {
         return;
@@ -103,19 +103,19 @@ void Paxos::learnUpTo(const Moment& moment, NodeId leader, Slot chosen, Asks ask
     const auto before = m_chosenIndex;
     for (auto slot = m_chosenIndex + 1; slot <= chosen; ++slot) {
         const auto* entry = entryAt(slot);
-        if (entry == nullptr || (entry->ballot != m_ballot && !knows(slot))) {
+        if (entry == nullptr || (entry->ballot != m_ballot && !isChosen(slot))) {
             break;
         }
-        markChosen(slot);
+        recordChosen(slot);
     }
     if (m_chosenIndex > before) {
         out.applies("learnsChosen", m_chosenIndex);
-        settle(moment, out);
+        applyChosen(moment, out);
     }
     if (m_chosenIndex < chosen) {
-        if (asks == Asks::Again || !isCatchingUp()) {
+        if (asks == LearnRetry::Again || !isCatchingUp()) {
             out.applies("asksForChosen", m_chosenIndex + 1);
-            out.send(leader, question());
+            out.send(leader, makeLearnRequest());
         }
         m_heardChosen = std::max(m_heardChosen, chosen);
     }
@@ -123,35 +123,35 @@ void Paxos::learnUpTo(const Moment& moment, NodeId leader, Slot chosen, Asks ask
 
 bool Paxos::isCatchingUp() const
 {
-    return m_chosenIndex < m_heardChosen && !isSingle() && parameters().catchUpWindow != 0;
+    return m_chosenIndex < m_heardChosen && !isSingleDecree() && parameters().catchUpWindow != 0;
 }
 
 /// Executes newly chosen values, answers the waiting clients, and continues work that waited for
 /// room.
-void Paxos::settle(const Moment& moment, Out& out)
+void Paxos::applyChosen(const Moment& moment, Out& out)
 {
     m_tallies.erase(m_tallies.begin(), m_tallies.upper_bound(m_chosenIndex));
-    if (out.isMarking() && !isSingle() && m_lastApplied < m_chosenIndex) {
+    if (out.isMarking() && !isSingleDecree() && m_lastApplied < m_chosenIndex) {
         out.applies("executes", m_chosenIndex);
     }
     while (m_lastApplied < m_chosenIndex) {
-        execute(++m_lastApplied, out);
+        executeSlot(++m_lastApplied, out);
     }
     m_nextSlot = std::max(m_nextSlot, m_chosenIndex + 1);
     if (m_receiving && m_receiving->last <= m_chosenIndex) {
         m_receiving.reset(); // The slots themselves have arrived.
     }
-    if (isSingle()) {
+    if (isSingleDecree()) {
         if (m_chosenIndex > 0) {
             out.disarm(Timer::CatchUp);
             const bool proposed = m_role == Role::Proposing;
-            if (proposesNow()) {
+            if (isProposing()) {
                 out.disarm(Timer::Retry);
                 m_role = idleRole();
             }
-            answerDecision(out);
+            replyWithDecision(out);
             if (proposed && parameters().learning == Learning::Distinguished) {
-                tellLearners(out);
+                notifyLearners(out);
             }
         }
         return;
@@ -159,11 +159,11 @@ void Paxos::settle(const Moment& moment, Out& out)
     considerSnapshot(moment, out);
     if (m_role == Role::Leader) {
         m_pace.confirm(moment.now, m_chosenIndex + 1, parameters().electionTimeoutLow);
-        proposeWants(moment, out);
+        proposePending(moment, out);
     }
 }
 
-void Paxos::execute(Slot slot, Out& out)
+void Paxos::executeSlot(Slot slot, Out& out)
 {
     const auto* entry = entryAt(slot);
     check(entry != nullptr, "what was chosen is here until it has been executed");
@@ -196,7 +196,7 @@ void Paxos::execute(Slot slot, Out& out)
 /// Tells waiting clients the chosen value. While none is known, it answers only clients that asked
 /// before this ballot began: no value was chosen until then. Clients that asked later may know of a
 /// value that was chosen since with a higher ballot.
-void Paxos::answerDecision(Out& out)
+void Paxos::replyWithDecision(Out& out)
 {
     Decision decision;
     const auto* entry = entryAt(1);
@@ -225,13 +225,13 @@ void Paxos::answerDecision(Out& out)
     }
 }
 
-void Paxos::tellLearners(Out& out)
+void Paxos::notifyLearners(Out& out)
 {
     out.applies("tellsLearners");
     out.broadcast(otherLearners(), Chosen{1, {*entryAt(1)}, 1});
 }
 
-Learn Paxos::question() const
+Learn Paxos::makeLearnRequest() const
 {
     return m_receiving ? Learn{m_chosenIndex + 1, m_receiving->last, m_receiving->data.size()}
                        : Learn{m_chosenIndex + 1, 0, 0};
@@ -255,7 +255,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Learn& message, O
         out.applies("holdsAnswer");
         out.ignoresBecause("its answer is on the way");
     } else if (message.from < m_logStart) {
-        sendPiece(moment, from, message, out);
+        sendSnapshotPiece(moment, from, message, out);
     } else {
         sendChosen(moment, from, message.from, out);
     }
@@ -264,7 +264,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Learn& message, O
 /// The transfer to a node that asks. Its question tells what has arrived.
 kv::Feed* Paxos::feedFor(const Moment& moment, NodeId asker, const Learn& question)
 {
-    auto* feed = isSingle() ? nullptr : m_feeds.open(asker, feedLimits());
+    auto* feed = isSingleDecree() ? nullptr : m_feeds.open(asker, feedLimits());
     if (feed == nullptr) {
         return nullptr;
     }
@@ -302,7 +302,7 @@ void Paxos::sendChosen(const Moment& moment, NodeId to, Slot first, Out& out)
 
 void Paxos::onMessage(const Moment& moment, NodeId from, const Chosen& message, Out& out)
 {
-    if (!learns()) {
+    if (!isLearner()) {
         out.ignoresBecause("it is no learner");
         return;
     }
@@ -311,53 +311,53 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Chosen& message, 
         return;
     }
     const auto before = m_chosenIndex;
-    adopt(moment, message.first, message.entries, message.first + message.entries.size() - 1, out);
+    learnChosen(moment, message.first, message.entries, message.first + message.entries.size() - 1, out);
     if (m_chosenIndex == before) {
         out.ignoresBecause("it knows the chosen value already");
         return;
     }
-    settle(moment, out);
+    applyChosen(moment, out);
     if (m_chosenIndex < message.chosen) {
         out.applies("asksForChosen", m_chosenIndex + 1);
-        out.send(from, question());
+        out.send(from, makeLearnRequest());
     }
 }
 
 /// Adopts the chosen values that another node knows, up to a slot.
-void Paxos::adopt(const Moment& moment, Slot first, const Slots& entries, Slot upTo, Out& out)
+void Paxos::learnChosen(const Moment& moment, Slot first, const Slots& entries, Slot upTo, Out& out)
 {
     Slots fresh;
     Ballot newest = 0;
     const auto begin = std::max(first, m_chosenIndex + 1);
     for (auto slot = begin; slot <= upTo && slot - first < entries.size(); ++slot) {
         const auto& entry = entries[slot - first];
-        if (!knows(slot)) {
+        if (!isChosen(slot)) {
             logRef().putChosen(slot, entry);
         }
         fresh.push_back(entry);
         newest = std::max(newest, entry.ballot);
-        markChosen(slot);
+        recordChosen(slot);
     }
     if (!fresh.empty()) {
         out.applies("learnsChosen", m_chosenIndex);
         out.write(Lesson{begin, std::move(fresh), m_chosenIndex}, node::Sync::Lazy);
     }
-    hearOf(moment, newest, out);
+    observeChosenBallot(moment, newest, out);
 }
 
 /// A single decree: the proposer that told the others may have crashed, or its messages were lost.
-void Paxos::askOthers(Out& out)
+void Paxos::broadcastLearn(Out& out)
 {
-    if (isSingle() && learns() && m_chosenIndex == 0) {
+    if (isSingleDecree() && isLearner() && m_chosenIndex == 0) {
         out.applies("asksAround");
-        out.broadcast(others(), question());
+        out.broadcast(others(), makeLearnRequest());
         armCatchUp(out);
     }
 }
 
 void Paxos::armCatchUp(Out& out)
 {
-    if (learns() && m_chosenIndex == 0) {
+    if (isLearner() && m_chosenIndex == 0) {
         out.arm(Timer::CatchUp, parameters().catchUp);
     }
 }

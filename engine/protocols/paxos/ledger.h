@@ -29,7 +29,7 @@ public:
     }
 
     /// nullptr if it was already removed.
-    T* make(Slot slot)
+    T* findOrCreate(Slot slot)
     {
         if (slot < m_start) {
             return nullptr;
@@ -99,13 +99,13 @@ public:
         for (auto slot = std::max(m_seen + 1, machine.logStart()); slot <= machine.chosenIndex();
              ++slot) {
             if (!m_ahead.contains(slot)) {
-                take(machine, slot, learned);
+                addLearned(machine, slot, learned);
             }
         }
         m_seen = machine.chosenIndex();
         for (const auto slot : machine.chosenAhead()) {
             if (!m_ahead.contains(slot)) {
-                take(machine, slot, learned);
+                addLearned(machine, slot, learned);
             }
         }
         if (m_ahead != machine.chosenAhead()) {
@@ -124,7 +124,7 @@ public:
 
 private:
     template <class Learned>
-    void take(const Paxos& machine, Slot slot, Learned learned)
+    void addLearned(const Paxos& machine, Slot slot, Learned learned)
     {
         if (const auto* entry = machine.entryAt(slot)) {
             m_waiting.push_back({slot, *entry});

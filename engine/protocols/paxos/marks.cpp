@@ -7,16 +7,16 @@ namespace lightcone::protocols::paxos {
 namespace {
 
 /// The acceptors that have not done their part, and how many of them surely complete a quorum.
-struct Lack
+struct QuorumShortfall
 {
     std::vector<NodeId> peers;
     std::size_t needed = 0;
 };
 
 template <class Function>
-Lack lackOf(const Plan& plan, std::uint32_t quorum, const Function& isDone)
+QuorumShortfall shortfallOf(const Topology& plan, std::uint32_t quorum, const Function& isDone)
 {
-    Lack lack{{plan.acceptors.begin(), plan.acceptors.end()}};
+    QuorumShortfall lack{{plan.acceptors.begin(), plan.acceptors.end()}};
     std::erase_if(lack.peers, isDone);
     lack.needed =
         lack.peers.size() + 1 - std::min(plan.quorums.fewestToBlock(quorum), lack.peers.size());
@@ -27,13 +27,13 @@ Lack lackOf(const Plan& plan, std::uint32_t quorum, const Function& isDone)
 
 node::Subject Paxos::subjectOfBallot() const
 {
-    return isSingle() ? subjects::decree : subjects::leader;
+    return isSingleDecree() ? subjects::decree : subjects::leader;
 }
 
 /// The request of an inherited slot may come again, and get another one.
 node::Subject Paxos::subjectOf(Slot slot) const
 {
-    if (isSingle()) {
+    if (isSingleDecree()) {
         return subjects::decree;
     }
     const auto* entry = slot > m_inherited ? entryAt(slot) : nullptr;
@@ -56,19 +56,19 @@ void Paxos::markTimeout(const Moment& moment, Out& out) const
 /// this step has told it, if anything.
 void Paxos::markLeaderless(std::string_view learned, Out& out) const
 {
-    if (!out.isMarking() || isSingle()) {
+    if (!out.isMarking() || isSingleDecree()) {
         return;
     }
     if (!learned.empty()) {
         out.learns(subjects::leader, learned);
     }
-    const auto& proposers = m_plan->proposers;
-    const auto owner = m_ballot == 0 || makes(Mistake::SharedBallots)
+    const auto& proposers = m_topology->proposers;
+    const auto owner = m_ballot == 0 || hasBug(Mistake::SharedBallots)
         ? self()
         : proposers[static_cast<std::size_t>((m_ballot - 1) % proposers.size())];
     if (owner != self()) {
         out.waits(subjects::leader, "candidate", owner);
-    } else if (m_plan->proposes(self())) {
+    } else if (m_topology->isProposer(self())) {
         out.sleeps(subjects::leader, "election");
     } else {
         out.waits(subjects::leader, "election", proposers, 1);
@@ -78,7 +78,7 @@ void Paxos::markLeaderless(std::string_view learned, Out& out) const
 void Paxos::markPhase1(std::string_view what, Out& out) const
 {
     if (out.isMarking()) {
-        const auto lack = lackOf(*m_plan, m_plan->quorums.phase1Size(),
+        const auto lack = shortfallOf(*m_topology, m_topology->quorums.phase1Size(),
                                  [&](NodeId acceptor) { return acceptor == self(); });
         out.waits(subjectOfBallot(), what, lack.peers, lack.needed, subjects::answer);
     }
@@ -86,7 +86,7 @@ void Paxos::markPhase1(std::string_view what, Out& out) const
 
 void Paxos::markPhase2(Slot first, Slot last, Out& out) const
 {
-    const auto lack = lackOf(*m_plan, m_plan->quorums.phase2Size(),
+    const auto lack = shortfallOf(*m_topology, m_topology->quorums.phase2Size(),
                              [&](NodeId acceptor) { return acceptor == self(); });
     for (auto slot = first; slot <= last; ++slot) {
         out.waits(subjectOf(slot), "accept", lack.peers, lack.needed, subjects::answer);
@@ -96,14 +96,14 @@ void Paxos::markPhase2(Slot first, Slot last, Out& out) const
 /// A slot that is chosen waits for the nearest open one before it, and that for the next in turn.
 void Paxos::markAcceptance(Slot slot, NodeId acceptor, const Tally& tally, Out& out) const
 {
-    if (!m_plan->quorums.isPhase2(tally.acceptors)) {
+    if (!m_topology->quorums.isPhase2Quorum(tally.acceptors)) {
         if (acceptor != self()) {
             out.hears(subjectOf(slot), acceptor);
         }
         return;
     }
     for (auto open = slot; open > m_chosenIndex + 1;) {
-        if (!knows(--open)) {
+        if (!isChosen(--open)) {
             out.waitsBehind(subjectOf(slot), "order", subjectOf(open));
             return;
         }
@@ -113,7 +113,7 @@ void Paxos::markAcceptance(Slot slot, NodeId acceptor, const Tally& tally, Out& 
 void Paxos::markSilence(const NodeSet& heard, Out& out) const
 {
     if (out.isMarking()) {
-        const auto lack = lackOf(*m_plan, m_plan->quorums.phase2Size(),
+        const auto lack = shortfallOf(*m_topology, m_topology->quorums.phase2Size(),
                                  [&](NodeId acceptor) { return heard.contains(acceptor); });
         out.misses(subjects::leader, "quorum", lack.peers, lack.needed,
                    parameters().electionTimeoutHigh);

@@ -7,7 +7,7 @@
 // What keeps proposals and promises from clogging a full link. The papers leave that open.
 namespace lightcone::protocols::paxos {
 
-bool Paxos::recovers() const
+bool Paxos::handlesOverload() const
 {
     return node::recoversFromOverload(parameters().release);
 }
@@ -26,14 +26,14 @@ std::uint64_t Paxos::sendAccept(const NodeSet& to, const NodeSet& learners, Slot
                 Accepted{m_ballot, begin, begin + length - 1, entries.slice(offset, length)});
         }
     };
-    if (!recovers()) {
+    if (!handlesOverload()) {
         sendPart(0, entries.size());
         return 0;
     }
     return m_pace.split(entries, 0, entries.size(), sendPart);
 }
 
-bool Paxos::lacks(NodeId acceptor, Slot slot, const Tally& tally) const
+bool Paxos::isAwaitingAccepted(NodeId acceptor, Slot slot, const Tally& tally) const
 {
     const auto* entry = entryAt(slot);
     return entry != nullptr && tally.ballot == m_ballot && entry->ballot == m_ballot
@@ -42,17 +42,17 @@ bool Paxos::lacks(NodeId acceptor, Slot slot, const Tally& tally) const
 
 /// The slot before which proposals go to this acceptor again now. A link keeps its order, so they
 /// are lost only if it has answered a later heartbeat. Small ones are repeated without that proof.
-Slot Paxos::admitRepeats(const Moment& moment, NodeId acceptor, Slot upTo)
+Slot Paxos::admitResends(const Moment& moment, NodeId acceptor, Slot upTo)
 {
     std::uint64_t bytes = 0;
     for (const auto& [slot, tally] : m_tallies) {
-        bytes += slot < upTo && lacks(acceptor, slot, tally) ? bytesIn(*entryAt(slot)) : 0;
+        bytes += slot < upTo && isAwaitingAccepted(acceptor, slot, tally) ? bytesIn(*entryAt(slot)) : 0;
     }
-    if (bytes <= kv::Feed::little || !recovers()) {
+    if (bytes <= kv::Feed::little || !handlesOverload()) {
         m_overdue.erase(acceptor);
         return upTo;
     }
-    if (isSingle()) { // There are no heartbeats.
+    if (isSingleDecree()) { // There are no heartbeats.
         return kv::admitRepeat(m_backoffs, acceptor, moment.now, parameters().retry, bytes) ? upTo
                                                                                             : 0;
     }
@@ -63,7 +63,7 @@ Slot Paxos::admitRepeats(const Moment& moment, NodeId acceptor, Slot upTo)
     return std::exchange(overdue, {m_nextSlot, m_round + 1}).before;
 }
 
-bool Paxos::lags(const Peer& peer) const
+bool Paxos::isLagging(const Peer& peer) const
 {
     return static_cast<Duration::rep>(m_round - std::min(m_round, peer.round))
         * parameters().heartbeat
@@ -74,9 +74,9 @@ bool Paxos::lags(const Peer& peer) const
 void Paxos::countBacklogs(const Entry& chosen, const Tally& tally)
 {
     for (const auto& [acceptor, peer] : m_peers) {
-        if (!lags(peer)) {
+        if (!isLagging(peer)) {
             m_backlogs.erase(acceptor);
-        } else if (!tally.acceptors.contains(acceptor) && recovers()) {
+        } else if (!tally.acceptors.contains(acceptor) && handlesOverload()) {
             m_backlogs[acceptor] += bytesIn(chosen);
         }
     }
@@ -98,19 +98,19 @@ NodeSet Paxos::acceptorsThatKeepUp() const
 /// So the time-outs double with each such ballot after the first, until there is a leader.
 void Paxos::countLargeBallot(std::uint64_t promisedBytes)
 {
-    if (promisedBytes > kv::Feed::little && recovers()) {
+    if (promisedBytes > kv::Feed::little && handlesOverload()) {
         ++m_largeBallots;
     }
 }
 
-Duration Paxos::stretched(Duration timeout) const
+Duration Paxos::backedOffTimeout(Duration timeout) const
 {
     constexpr std::uint32_t maxBallots = 4;
     return kv::backedOff(timeout, std::clamp(m_largeBallots, 1U, maxBallots) - 1);
 }
 
 /// Drops the commands that wait for the window, and whose clients have given up.
-void Paxos::dropExpiredWants(const Moment& moment, Out& out)
+void Paxos::dropExpiredRequests(const Moment& moment, Out& out)
 {
     // They are proposed in order, so the last rows are those that still wait.
     const auto waiting = std::ranges::count(m_wants, Slot{0}, &Want::slot);

@@ -7,7 +7,7 @@ namespace lightcone::protocols::paxos {
 
 Paxos::Paxos(node::Seat<Paxos> seat)
     : m_seat(std::move(seat))
-    , m_plan(std::make_shared<const Plan>(m_seat.parameters()))
+    , m_topology(std::make_shared<const Topology>(m_seat.parameters()))
 {
 }
 
@@ -29,7 +29,7 @@ void Paxos::onStart(const Moment& moment, const Durable& disk, Out& out)
     m_role = idleRole();
     out.applies("starts", m_ballot);
     markLeaderless("start", out);
-    settle(moment, out);
+    applyChosen(moment, out);
     m_onRecord = disk.ballot != 0;
     if (m_onRecord) {
         // Before its restart, this node may have let a leader rely on it for a while. Without this
@@ -39,8 +39,8 @@ void Paxos::onStart(const Moment& moment, const Durable& disk, Out& out)
             m_leaseUntil = moment.now + parameters().electionTimeoutLow;
         }
     }
-    armElection(moment, out);
-    if (isSingle() && (m_ballot != 0 || m_role == Role::Learner)) {
+    resetElectionTimer(moment, out);
+    if (isSingleDecree() && (m_ballot != 0 || m_role == Role::Learner)) {
         armCatchUp(out);
     }
 }
@@ -54,9 +54,9 @@ void Paxos::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out&
 {
     switch (timer) {
     case Timer::Election:
-        if (keepsFaith(moment, self())) {
+        if (isBoundByLease(moment, self())) {
             out.applies("honoursLease");
-            armElection(moment, out); // Only a timer that a user fires comes this early.
+            resetElectionTimer(moment, out); // Only a timer that a user fires comes this early.
         } else if (m_role != Role::Leader) {
             markTimeout(moment, out);
             out.applies("missesLeader");
@@ -65,7 +65,7 @@ void Paxos::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out&
         break;
     case Timer::Heartbeat:
         if (m_role == Role::Leader) {
-            heartbeat(moment, out);
+            sendHeartbeats(moment, out);
         }
         break;
     case Timer::Retry:
@@ -73,24 +73,24 @@ void Paxos::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out&
             out.applies("repeatsPrepare", m_ballot, m_votes.size());
             sendPrepare(out);
         } else if (m_role == Role::Proposing) {
-            repeatProposal(moment, out);
+            resendProposal(moment, out);
         }
         break;
     case Timer::BackOff:
-        tryAgain(moment, out);
+        retryBallot(moment, out);
         break;
     case Timer::PeerReplaced:
         forgetVotes(NodeId(static_cast<std::uint32_t>(about)), out);
         break;
     case Timer::CatchUp:
-        askOthers(out);
+        broadcastLearn(out);
         break;
     }
 }
 
 void Paxos::onRequest(const Moment& moment, RequestId id, const Request& held, Out& out)
 {
-    std::visit([&](const auto& each) { request(moment, id, each, out); }, held);
+    std::visit([&](const auto& each) { handleRequest(moment, id, each, out); }, held);
 }
 
 const Entry* Paxos::entryAt(Slot slot) const
@@ -101,22 +101,22 @@ const Entry* Paxos::entryAt(Slot slot) const
 
 Role Paxos::idleRole() const
 {
-    if (m_plan->proposes(self())) {
-        return isSingle() ? Role::Proposer : Role::Follower;
+    if (m_topology->isProposer(self())) {
+        return isSingleDecree() ? Role::Proposer : Role::Follower;
     }
-    return accepts() ? Role::Acceptor : Role::Learner;
+    return isAcceptor() ? Role::Acceptor : Role::Learner;
 }
 
 NodeSet Paxos::otherAcceptors() const
 {
-    auto nodes = m_plan->acceptors;
+    auto nodes = m_topology->acceptors;
     nodes.erase(self());
     return nodes;
 }
 
 NodeSet Paxos::otherLearners() const
 {
-    auto nodes = m_plan->learners;
+    auto nodes = m_topology->learners;
     nodes.erase(self());
     return nodes;
 }

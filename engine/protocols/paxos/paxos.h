@@ -67,7 +67,7 @@ public:
 
     [[nodiscard]] NodeId self() const { return m_seat.self; }
     [[nodiscard]] const Parameters& parameters() const { return m_seat.parameters(); }
-    [[nodiscard]] const Plan& plan() const { return *m_plan; }
+    [[nodiscard]] const Topology& topology() const { return *m_topology; }
     [[nodiscard]] Role role() const { return m_role; }
 
     /// The highest number that this node has promised, used or seen.
@@ -87,7 +87,7 @@ public:
     }
     [[nodiscard]] Slot lastApplied() const { return m_lastApplied; }
     [[nodiscard]] Slot nextSlot() const { return m_nextSlot; }
-    [[nodiscard]] const std::vector<Want>& wants() const { return m_wants; }
+    [[nodiscard]] const std::vector<Want>& pendingRequests() const { return m_wants; }
     [[nodiscard]] const kv::Store& store() const { return m_store; }
     [[nodiscard]] const SnapshotPtr& snapshot() const { return m_snapshot; }
     [[nodiscard]] const std::string& readKey() const { return m_readKey; }
@@ -96,7 +96,7 @@ public:
     [[nodiscard]] const Entry* entryAt(Slot slot) const;
 
     /// Whether this node knows the chosen value of that slot.
-    [[nodiscard]] bool knows(Slot slot) const
+    [[nodiscard]] bool isChosen(Slot slot) const
     {
         return slot <= m_chosenIndex || m_chosenAhead.contains(slot);
     }
@@ -111,98 +111,98 @@ private:
     void sendPrepare(Out&);
     void onMessage(const Moment&, NodeId, const Promise&, Out&);
     void forgetVotes(NodeId acceptor, Out&);
-    void gather(Slot first, const Slots& entries);
-    void considerPhase2(const Moment&, Out&);
-    void beginSingle(const Moment&, Out&);
-    void repeatProposal(const Moment&, Out&);
+    void mergePromisedValues(Slot first, const Slots& entries);
+    void beginPhase2IfQuorum(const Moment&, Out&);
+    void proposeDecree(const Moment&, Out&);
+    void resendProposal(const Moment&, Out&);
     void onMessage(const Moment&, NodeId, const Nack&, Out&);
     void backOff(const Moment&, Out&);
-    void tryAgain(const Moment&, Out&);
-    void yield(const Moment&, Ballot higher, Out&);
-    void hearOf(const Moment&, Ballot, Out&);
+    void retryBallot(const Moment&, Out&);
+    void stepDown(const Moment&, Ballot higher, Out&);
+    void observeChosenBallot(const Moment&, Ballot, Out&);
 
     // pre_vote.cpp
     void suspectLeader(const Moment&, Out&);
-    void answerPreVote(const Moment&, NodeId from, Slot firstLacking, Out&);
+    void handlePreVote(const Moment&, NodeId from, Slot firstLacking, Out&);
     [[nodiscard]] bool trustsLeader(const Moment&, NodeId asker) const;
     void countPreVote(const Moment&, NodeId acceptor, Out&);
 
     // acceptor.cpp
     void onMessage(const Moment&, NodeId, const Prepare&, Out&);
     void onMessage(const Moment&, NodeId, const Accept&, Out&);
-    void accept(Slot first, const Slots& entries, Out&);
-    [[nodiscard]] node::Sync syncOfVotes() const;
+    void acceptProposals(Slot first, const Slots& entries, Out&);
+    [[nodiscard]] node::Sync voteSyncMode() const;
     [[nodiscard]] bool hasForgottenLease(const Moment&) const;
-    [[nodiscard]] bool keepsFaith(const Moment&, NodeId proposer) const;
-    void pledge(Ballot, Out&);
+    [[nodiscard]] bool isBoundByLease(const Moment&, NodeId proposer) const;
+    void persistBallot(Ballot, Out&);
 
     // leader.cpp: phase 2 and the leader's life
     void becomeLeader(const Moment&, Out&);
-    void finishOpenSlots(const Moment&, Slot last, Out&);
-    void proposeWants(const Moment&, Out&);
+    void proposeOpenSlots(const Moment&, Slot last, Out&);
+    void proposePending(const Moment&, Out&);
     void propose(const Moment&, Slot first, Slots entries, Out&);
-    void resendOpen(const Moment&, Slot upTo, Out&);
-    void heartbeat(const Moment&, Out&);
+    void resendAccepts(const Moment&, Slot upTo, Out&);
+    void sendHeartbeats(const Moment&, Out&);
     void checkQuorum(const Moment&, Out&);
     void onMessage(const Moment&, NodeId, const Heartbeat&, Out&);
     void onMessage(const Moment&, NodeId, const Alive&, Out&);
     void confirmRounds();
     [[nodiscard]] bool holdsLease(const Moment&) const;
     void followLeader(const Moment&, NodeId leader, Out&);
-    void armElection(const Moment&, Out&);
+    void resetElectionTimer(const Moment&, Out&);
 
     // overload.cpp
-    [[nodiscard]] bool recovers() const;
+    [[nodiscard]] bool handlesOverload() const;
     std::uint64_t sendAccept(const NodeSet& to, const NodeSet& learners, Slot first,
                              const Slots& entries, Out&) const;
-    [[nodiscard]] bool lacks(NodeId acceptor, Slot, const Tally&) const;
-    [[nodiscard]] Slot admitRepeats(const Moment&, NodeId acceptor, Slot upTo);
-    [[nodiscard]] bool lags(const Peer&) const;
+    [[nodiscard]] bool isAwaitingAccepted(NodeId acceptor, Slot, const Tally&) const;
+    [[nodiscard]] Slot admitResends(const Moment&, NodeId acceptor, Slot upTo);
+    [[nodiscard]] bool isLagging(const Peer&) const;
     void countBacklogs(const Entry& chosen, const Tally&);
     [[nodiscard]] NodeSet acceptorsThatKeepUp() const;
     void countLargeBallot(std::uint64_t promisedBytes);
-    [[nodiscard]] Duration stretched(Duration timeout) const;
-    void dropExpiredWants(const Moment&, Out&);
+    [[nodiscard]] Duration backedOffTimeout(Duration timeout) const;
+    void dropExpiredRequests(const Moment&, Out&);
 
     // learner.cpp
     void onMessage(const Moment&, NodeId, const Accepted&, Out&);
-    void count(const Moment&, NodeId acceptor, const Accepted&, Out&);
-    void markChosen(Slot slot);
-    enum class Asks : std::uint8_t { Once, Again };
-    void learnUpTo(const Moment&, NodeId leader, Slot chosen, Asks, Out&);
+    void countAccepted(const Moment&, NodeId acceptor, const Accepted&, Out&);
+    void recordChosen(Slot slot);
+    enum class LearnRetry : std::uint8_t { Once, Again };
+    void learnUpTo(const Moment&, NodeId leader, Slot chosen, LearnRetry, Out&);
     [[nodiscard]] bool isCatchingUp() const;
     [[nodiscard]] kv::Feed* feedFor(const Moment&, NodeId asker, const Learn&);
     void sendChosen(const Moment&, NodeId to, Slot first, Out&);
-    void settle(const Moment&, Out&);
-    void execute(Slot slot, Out&);
-    void answerDecision(Out&);
-    void tellLearners(Out&);
+    void applyChosen(const Moment&, Out&);
+    void executeSlot(Slot slot, Out&);
+    void replyWithDecision(Out&);
+    void notifyLearners(Out&);
     [[nodiscard]] std::size_t chosenBatch(Slot first) const;
     void onMessage(const Moment&, NodeId, const Learn&, Out&);
     void onMessage(const Moment&, NodeId, const Chosen&, Out&);
-    void adopt(const Moment&, Slot first, const Slots& entries, Slot upTo, Out&);
-    void askOthers(Out&);
+    void learnChosen(const Moment&, Slot first, const Slots& entries, Slot upTo, Out&);
+    void broadcastLearn(Out&);
     void armCatchUp(Out&);
-    [[nodiscard]] Learn question() const;
+    [[nodiscard]] Learn makeLearnRequest() const;
 
     // snapshot.cpp
     void considerSnapshot(const Moment&, Out&);
-    void sendPiece(const Moment&, NodeId to, const Learn&, Out&);
+    void sendSnapshotPiece(const Moment&, NodeId to, const Learn&, Out&);
     void onMessage(const Moment&, NodeId, const SnapshotPiece&, Out&);
 
     // requests.cpp
-    void request(const Moment&, RequestId, const kv::Put&, Out&);
-    void request(const Moment&, RequestId, const kv::Get&, Out&);
-    void request(const Moment&, RequestId, const kv::Delete&, Out&);
-    void request(const Moment&, RequestId, const kv::Cas&, Out&);
-    void request(const Moment&, RequestId, const Propose&, Out&);
-    void request(const Moment&, RequestId, const Inquire&, Out&);
-    void request(const Moment&, RequestId, const Campaign&, Out&);
-    [[nodiscard]] bool leads(const Moment&, RequestId, Out&) const;
-    [[nodiscard]] bool isOfMode(Mode, RequestId, Out&) const;
-    void want(const Moment&, RequestId, Command, Out&);
-    void wantDecree(const Moment&, RequestId, Command, Out&);
-    void redirectWants(NodeId leader, Out&);
+    void handleRequest(const Moment&, RequestId, const kv::Put&, Out&);
+    void handleRequest(const Moment&, RequestId, const kv::Get&, Out&);
+    void handleRequest(const Moment&, RequestId, const kv::Delete&, Out&);
+    void handleRequest(const Moment&, RequestId, const kv::Cas&, Out&);
+    void handleRequest(const Moment&, RequestId, const Propose&, Out&);
+    void handleRequest(const Moment&, RequestId, const Inquire&, Out&);
+    void handleRequest(const Moment&, RequestId, const Campaign&, Out&);
+    [[nodiscard]] bool requireLeader(const Moment&, RequestId, Out&) const;
+    [[nodiscard]] bool requireMode(Mode, RequestId, Out&) const;
+    void submitCommand(const Moment&, RequestId, Command, Out&);
+    void submitDecree(const Moment&, RequestId, Command, Out&);
+    void redirectPending(NodeId leader, Out&);
 
     // marks.cpp
     [[nodiscard]] node::Subject subjectOfBallot() const;
@@ -214,11 +214,11 @@ private:
     void markAcceptance(Slot, NodeId acceptor, const Tally&, Out&) const;
     void markSilence(const NodeSet& heard, Out&) const;
 
-    [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
-    [[nodiscard]] bool isSingle() const { return parameters().mode == Mode::Single; }
-    [[nodiscard]] bool accepts() const { return m_plan->acceptors.contains(self()); }
-    [[nodiscard]] bool learns() const { return m_plan->learners.contains(self()); }
-    [[nodiscard]] bool proposesNow() const
+    [[nodiscard]] bool hasBug(Mistake mistake) const { return parameters().mistake == mistake; }
+    [[nodiscard]] bool isSingleDecree() const { return parameters().mode == Mode::Single; }
+    [[nodiscard]] bool isAcceptor() const { return m_topology->acceptors.contains(self()); }
+    [[nodiscard]] bool isLearner() const { return m_topology->learners.contains(self()); }
+    [[nodiscard]] bool isProposing() const
     {
         return m_role == Role::Preparing || m_role == Role::Proposing || m_role == Role::Leader;
     }
@@ -235,7 +235,7 @@ private:
 
     node::Seat<Paxos> m_seat;
     kv::ImageReader m_imageReader{};
-    std::shared_ptr<const Plan> m_plan;
+    std::shared_ptr<const Topology> m_topology;
 
     Role m_role = Role::Follower;
     Ballot m_ballot = 0;

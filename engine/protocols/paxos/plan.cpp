@@ -34,12 +34,12 @@ Quorums::Quorums(const Parameters& parameters, const NodeSet& acceptors)
     }
 }
 
-bool Quorums::isPhase1(const NodeSet& nodes) const
+bool Quorums::isPhase1Quorum(const NodeSet& nodes) const
 {
     return (m_columns == 0 ? count(nodes) : maxInRow(nodes)) >= m_phase1;
 }
 
-bool Quorums::isPhase2(const NodeSet& nodes) const
+bool Quorums::isPhase2Quorum(const NodeSet& nodes) const
 {
     return (m_columns == 0 ? count(nodes) : maxInColumn(nodes)) >= m_phase2;
 }
@@ -82,7 +82,7 @@ std::uint32_t Quorums::maxInColumn(const NodeSet& nodes) const
     return maximum;
 }
 
-Plan::Plan(const Parameters& parameters)
+Topology::Topology(const Parameters& parameters)
 {
     const auto proposing = parseNodes("proposers", parameters.proposers, parameters.nodes);
     const auto accepting = parseNodes("acceptors", parameters.acceptors, parameters.nodes);
@@ -104,7 +104,7 @@ Plan::Plan(const Parameters& parameters)
     quorums = Quorums(parameters, acceptors);
 }
 
-bool Plan::proposes(NodeId node) const
+bool Topology::isProposer(NodeId node) const
 {
     return std::find(proposers.begin(), proposers.end(), node) != proposers.end();
 }

@@ -14,8 +14,8 @@ public:
     Quorums() = default;
     Quorums(const Parameters&, const NodeSet& acceptors);
 
-    [[nodiscard]] bool isPhase1(const NodeSet& nodes) const;
-    [[nodiscard]] bool isPhase2(const NodeSet& nodes) const;
+    [[nodiscard]] bool isPhase1Quorum(const NodeSet& nodes) const;
+    [[nodiscard]] bool isPhase2Quorum(const NodeSet& nodes) const;
 
     /// The minimum size of a quorum.
     [[nodiscard]] std::uint32_t phase1Size() const { return m_phase1; }
@@ -38,7 +38,7 @@ private:
 };
 
 /// The roles of all nodes, from the parameters.
-struct Plan
+struct Topology
 {
     std::vector<NodeId> proposers; ///< in the order of their ballots
     NodeSet acceptors;
@@ -46,9 +46,9 @@ struct Plan
     Quorums quorums;
 
     /// The parameters must be valid.
-    explicit Plan(const Parameters&);
+    explicit Topology(const Parameters&);
 
-    [[nodiscard]] bool proposes(NodeId node) const;
+    [[nodiscard]] bool isProposer(NodeId node) const;
 };
 
 } // namespace lightcone::protocols::paxos

@@ -8,7 +8,7 @@ namespace lightcone::protocols::paxos {
 /// A node that catches up has the least reason to trust its time-out, so it always asks.
 void Paxos::suspectLeader(const Moment& moment, Out& out)
 {
-    if (isSingle() || !(parameters().preVote || isCatchingUp())) {
+    if (isSingleDecree() || !(parameters().preVote || isCatchingUp())) {
         beginBallot(moment, out);
         return;
     }
@@ -18,16 +18,16 @@ void Paxos::suspectLeader(const Moment& moment, Out& out)
     markPhase1("preVotes", out);
     out.applies("asksPreVotes");
     out.broadcast(otherAcceptors(), Prepare{preVoteBallot, m_chosenIndex + 1});
-    armElection(moment, out);
-    if (accepts()) {
+    resetElectionTimer(moment, out);
+    if (isAcceptor()) {
         countPreVote(moment, self(), out);
     }
 }
 
-void Paxos::answerPreVote(const Moment& moment, NodeId from, Slot firstLacking, Out& out)
+void Paxos::handlePreVote(const Moment& moment, NodeId from, Slot firstLacking, Out& out)
 {
     // Such a proposer would give up its ballot to learn first, and keep this one from leading.
-    const bool isFarAhead = m_plan->proposes(self()) && firstLacking <= m_chosenIndex
+    const bool isFarAhead = m_topology->isProposer(self()) && firstLacking <= m_chosenIndex
         && (firstLacking < m_logStart || firstLacking + chosenBatch(firstLacking) <= m_chosenIndex);
     if (m_role == Role::Leader) {
         out.ignoresBecause("it leads itself");
@@ -65,7 +65,7 @@ void Paxos::countPreVote(const Moment& moment, NodeId acceptor, Out& out)
     if (acceptor != self()) {
         out.applies("countsPreVote", acceptor, m_leaderless->size());
     }
-    if (m_plan->quorums.isPhase1(*m_leaderless)) {
+    if (m_topology->quorums.isPhase1Quorum(*m_leaderless)) {
         beginBallot(moment, out);
     } else {
         out.hears(subjects::leader, acceptor);

@@ -75,7 +75,7 @@ public:
                                       nameOf(step.node()), ballot, given.ballot);
             }
         });
-        note(step, machine);
+        recordPromises(step, machine);
         return verdict;
     }
 
@@ -88,7 +88,7 @@ private:
         NodeId to{};
     };
 
-    void note(const Step& step, const Paxos& machine)
+    void recordPromises(const Step& step, const Paxos& machine)
     {
         if (machine.role() != Role::Preparing && machine.role() != Role::Leader
             && machine.role() != Role::Proposing) {
@@ -121,7 +121,7 @@ public:
         if (!step.there()) {
             return verdict;
         }
-        for (const auto& want : step.machine().wants()) {
+        for (const auto& want : step.machine().pendingRequests()) {
             remember(want);
         }
         // A node that is its own quorum answers in the same step.
@@ -233,7 +233,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_proposers); }
 
 private:
-    struct Proposer
+    struct ProposerRecord
     {
         Ballot ballot = 0;
         Slots log{};
@@ -256,7 +256,7 @@ private:
         }
     }
 
-    static void trim(Proposer& proposer, Slot chosen)
+    static void trim(ProposerRecord& proposer, Slot chosen)
     {
         constexpr std::size_t enough = 256;
         if (proposer.issued.size() > enough) {
@@ -264,7 +264,7 @@ private:
         }
     }
 
-    static Verdict checkProposal(const Step& step, Proposer& proposer, Slot slot, const Entry& issued)
+    static Verdict checkProposal(const Step& step, ProposerRecord& proposer, Slot slot, const Entry& issued)
     {
         const Entry* highest = nullptr;
         NodeId holder{};
@@ -277,7 +277,7 @@ private:
             const auto* entry =
                 own ? LogRef{proposer.log, proposer.logStart}.at(slot) : machine->entryAt(slot);
             const bool unclear = !own
-                && (machine->knows(slot) || (entry != nullptr && entry->ballot >= issued.ballot));
+                && (machine->isChosen(slot) || (entry != nullptr && entry->ballot >= issued.ballot));
             if (unclear) {
                 return std::nullopt; // It has moved on since it promised.
             }
@@ -296,7 +296,7 @@ private:
                            textOf(*highest), highest->ballot);
     }
 
-    PerPlace<Proposer> m_proposers;
+    PerPlace<ProposerRecord> m_proposers;
 };
 
 } // namespace

@@ -12,10 +12,10 @@ namespace lightcone::protocols::paxos {
 /// 1 + 2p, …
 Ballot Paxos::nextBallot(Ballot after) const
 {
-    if (makes(Mistake::SharedBallots)) {
+    if (hasBug(Mistake::SharedBallots)) {
         return after + 1;
     }
-    const auto& proposers = m_plan->proposers;
+    const auto& proposers = m_topology->proposers;
     const auto place = static_cast<Ballot>(std::find(proposers.begin(), proposers.end(), self())
                                            - proposers.begin());
     const Ballot step = proposers.size();
@@ -31,7 +31,7 @@ void Paxos::beginBallot(const Moment& moment, Out& out)
     m_leader = {};
     m_votes.clear();
     m_promisedBy.clear();
-    m_quorum = m_plan->quorums.phase1Size();
+    m_quorum = m_topology->quorums.phase1Size();
     m_found.clear();
     m_tallies.clear();
     m_receiving.reset();
@@ -39,23 +39,23 @@ void Paxos::beginBallot(const Moment& moment, Out& out)
     m_wantsAtBallot = m_wants.size();
     out.note("prepares ballot {}", m_ballot);
     markPhase1("promises", out);
-    if (!makes(Mistake::SharedBallots)) {
+    if (!hasBug(Mistake::SharedBallots)) {
         out.applies("prepares", m_ballot);
     }
-    pledge(m_ballot, out);
-    if (accepts()) {
+    persistBallot(m_ballot, out);
+    if (isAcceptor()) {
         // The node's own acceptor promises too. Its messages wait until that is on disk.
         m_votes.insert(self());
         if (m_chosenIndex < lastSlot()) {
             const auto from = std::max(m_chosenIndex + 1, m_logStart);
             const auto own = m_log.slice(from - m_logStart, lastSlot() + 1 - from);
-            gather(from, own);
+            mergePromisedValues(from, own);
             countLargeBallot(bytesIn(own));
         }
     }
     sendPrepare(out);
-    armElection(moment, out);
-    considerPhase2(moment, out);
+    resetElectionTimer(moment, out);
+    beginPhase2IfQuorum(moment, out);
 }
 
 void Paxos::sendPrepare(Out& out)
@@ -81,7 +81,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
         }
         if (!m_leader && m_largeBallots > 1) {
             // Newer answers wait behind this one. Another ballot would only lengthen their queue.
-            armElection(moment, out);
+            resetElectionTimer(moment, out);
         }
         return;
     }
@@ -98,20 +98,20 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
             m_role = idleRole();
             m_votes.clear();
             out.disarm(Timer::Retry);
-            out.send(from, question());
+            out.send(from, makeLearnRequest());
             return;
         }
-        adopt(moment, message.first, message.entries, message.chosen, out);
-        settle(moment, out);
+        learnChosen(moment, message.first, message.entries, message.chosen, out);
+        applyChosen(moment, out);
         if (m_role != Role::Preparing) {
             return; // There is only one value to learn.
         }
         m_found.erase(m_found.begin(), m_found.upper_bound(m_chosenIndex));
     }
-    gather(message.first, message.entries);
+    mergePromisedValues(message.first, message.entries);
     m_votes.insert(from);
     out.applies("countsPromise", m_ballot, m_votes.size());
-    considerPhase2(moment, out);
+    beginPhase2IfQuorum(moment, out);
     if (m_role == Role::Preparing && message.ballot == m_ballot) {
         out.hears(subjectOfBallot(), from);
     }
@@ -120,10 +120,10 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
 /// In a log, its acceptances may count: it promises nothing until their slots are chosen.
 bool Paxos::mustForget(NodeId acceptor) const
 {
-    const auto tally = isSingle() ? m_tallies.find(1) : m_tallies.end();
+    const auto tally = isSingleDecree() ? m_tallies.find(1) : m_tallies.end();
     const bool counts = (m_role == Role::Preparing && m_votes.contains(acceptor))
         || (tally != m_tallies.end() && tally->second.acceptors.contains(acceptor));
-    return counts && !makes(Mistake::CountsLostVotes)
+    return counts && !hasBug(Mistake::CountsLostVotes)
         && node::hasChange(parameters().release, "forgetsLostPromises");
 }
 
@@ -142,12 +142,12 @@ void Paxos::forgetVotes(NodeId acceptor, Out& out)
 }
 
 /// Keeps the highest-numbered proposal for each slot, which may have been chosen (§2.2, P2c).
-void Paxos::gather(Slot first, const Slots& entries)
+void Paxos::mergePromisedValues(Slot first, const Slots& entries)
 {
     for (std::size_t i = 0; i < entries.size(); ++i) {
         const auto slot = first + i;
         const auto& entry = entries[i];
-        if (entry.isGap() || knows(slot)) {
+        if (entry.isGap() || isChosen(slot)) {
             continue;
         }
         auto& found = m_found[slot];
@@ -157,28 +157,28 @@ void Paxos::gather(Slot first, const Slots& entries)
     }
 }
 
-void Paxos::considerPhase2(const Moment& moment, Out& out)
+void Paxos::beginPhase2IfQuorum(const Moment& moment, Out& out)
 {
-    if (m_role != Role::Preparing || !m_plan->quorums.isPhase1(m_votes)) {
+    if (m_role != Role::Preparing || !m_topology->quorums.isPhase1Quorum(m_votes)) {
         return;
     }
-    if (!makes(Mistake::DisjointQuorums)) {
+    if (!hasBug(Mistake::DisjointQuorums)) {
         out.applies("winsBallot", m_ballot);
     }
     m_promisedBy = m_votes;
     out.disarm(Timer::Retry);
-    if (makes(Mistake::IgnoresAccepted)) {
+    if (hasBug(Mistake::IgnoresAccepted)) {
         m_found.clear();
     }
-    if (isSingle()) {
-        beginSingle(moment, out);
+    if (isSingleDecree()) {
+        proposeDecree(moment, out);
     } else {
         becomeLeader(moment, out);
     }
 }
 
 /// §2.2, phase 2 (a): the proposer has a free choice only if no promise reports a value.
-void Paxos::beginSingle(const Moment& moment, Out& out)
+void Paxos::proposeDecree(const Moment& moment, Out& out)
 {
     Entry proposal;
     if (const auto found = m_found.find(1); found != m_found.end()) {
@@ -194,13 +194,13 @@ void Paxos::beginSingle(const Moment& moment, Out& out)
             out.applies("answersNothing", m_ballot);
             m_role = idleRole();
             m_votes.clear();
-            answerDecision(out);
+            replyWithDecision(out);
             armCatchUp(out); // This node may miss the news of a later ballot.
-            tryAgain(moment, out);
+            retryBallot(moment, out);
             return;
         }
         proposal = Entry{0, own->request, own->command};
-        if (!makes(Mistake::IgnoresAccepted)) {
+        if (!hasBug(Mistake::IgnoresAccepted)) {
             out.applies("proposesOwn", m_ballot);
         }
         out.note("is free to propose its own value");
@@ -208,7 +208,7 @@ void Paxos::beginSingle(const Moment& moment, Out& out)
     proposal.ballot = m_ballot;
     m_role = Role::Proposing;
     m_votes.clear();
-    m_quorum = m_plan->quorums.phase2Size();
+    m_quorum = m_topology->quorums.phase2Size();
     m_nextSlot = 2;
     propose(moment, 1, {std::move(proposal)}, out);
     if (m_role == Role::Proposing) {
@@ -218,7 +218,7 @@ void Paxos::beginSingle(const Moment& moment, Out& out)
 
 /// Sends the proposal again. A vote of a higher ballot replaces the tally of this node's ballot, so
 /// the node then gives its ballot up.
-void Paxos::repeatProposal(const Moment& moment, Out& out)
+void Paxos::resendProposal(const Moment& moment, Out& out)
 {
     const auto tally = m_tallies.find(1);
     if (tally != m_tallies.end() && tally->second.ballot > m_ballot) {
@@ -227,10 +227,10 @@ void Paxos::repeatProposal(const Moment& moment, Out& out)
             out.note("gives up ballot {}: n{} has promised {}", m_ballot, acceptors.begin()->value,
                      higher);
         }
-        yield(moment, higher, out);
+        stepDown(moment, higher, out);
         return;
     }
-    resendOpen(moment, m_nextSlot, out);
+    resendAccepts(moment, m_nextSlot, out);
     out.arm(Timer::Retry, parameters().retry);
 }
 
@@ -244,18 +244,18 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Nack& message, Ou
         out.ignoresBecause("it knows of ballot {} already", message.promised);
         return;
     }
-    if (proposesNow()) {
+    if (isProposing()) {
         out.note("gives up ballot {}: n{} has promised {}", m_ballot, from.value, message.promised);
     } else {
         out.applies("notesBallot");
     }
-    yield(moment, message.promised, out);
+    stepDown(moment, message.promised, out);
 }
 
 /// Another proposer uses a higher number, so this node's own ballot has little chance (§2.2).
-void Paxos::yield(const Moment& moment, Ballot higher, Out& out)
+void Paxos::stepDown(const Moment& moment, Ballot higher, Out& out)
 {
-    const bool proposed = proposesNow();
+    const bool proposed = isProposing();
     if (proposed && higher != m_ballot) {
         out.applies("yields", m_ballot, higher);
     }
@@ -264,7 +264,7 @@ void Paxos::yield(const Moment& moment, Ballot higher, Out& out)
     markLeaderless(isNews ? "ballot" : "", out);
     m_leaderless.reset();
     m_leader = {};
-    if (isSingle()) {
+    if (isSingleDecree()) {
         armCatchUp(out);
     }
     if (!proposed) {
@@ -282,29 +282,29 @@ void Paxos::yield(const Moment& moment, Ballot higher, Out& out)
     m_backlogs.clear();
     m_waiting.clear();
     out.disarm(Timer::Retry);
-    if (isSingle()) {
+    if (isSingleDecree()) {
         backOff(moment, out);
         return;
     }
     out.disarm(Timer::Heartbeat);
-    armElection(moment, out);
+    resetElectionTimer(moment, out);
     // The values that it has proposed may or may not be chosen. Clients can safely ask the next
     // leader again, because an operation counts once.
-    redirectWants(NodeId{}, out);
+    redirectPending(NodeId{}, out);
 }
 
 /// A value was chosen with that ballot. A leader with a lower ballot must stop: it would tell its
 /// followers that the slot is chosen, and they would take its own proposal for the chosen value. An
 /// acceptor would accept a late proposal of a lower ballot although it knows the chosen value.
-void Paxos::hearOf(const Moment& moment, Ballot ballot, Out& out)
+void Paxos::observeChosenBallot(const Moment& moment, Ballot ballot, Out& out)
 {
     if (ballot <= m_ballot) {
         return;
     }
-    if (proposesNow() && !isSingle()) {
+    if (isProposing() && !isSingleDecree()) {
         out.note("gives up ballot {}: something was chosen with {}", m_ballot, ballot);
     }
-    yield(moment, ballot, out);
+    stepDown(moment, ballot, out);
 }
 
 /// §2.4: two proposers can reject each other forever. A random pause, which doubles with each
@@ -325,9 +325,9 @@ void Paxos::backOff(const Moment& moment, Out& out)
     out.arm(Timer::BackOff, moment.dice.between(Duration(0), maximum));
 }
 
-void Paxos::tryAgain(const Moment& moment, Out& out)
+void Paxos::retryBallot(const Moment& moment, Out& out)
 {
-    if (isSingle() && !proposesNow() && !m_wants.empty() && m_chosenIndex == 0) {
+    if (isSingleDecree() && !isProposing() && !m_wants.empty() && m_chosenIndex == 0) {
         beginBallot(moment, out);
     }
 }

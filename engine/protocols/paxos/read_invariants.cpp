@@ -15,7 +15,7 @@ bool hasLeft(const Step& step, NodeId node, Slot slot)
 {
     const auto* machine = step.machineOf(node);
     const auto* disk = step.diskOf(node);
-    const bool waits = machine != nullptr && machine->plan().acceptors.contains(node);
+    const bool waits = machine != nullptr && machine->topology().acceptors.contains(node);
     return !waits || slot == 0
         || (disk != nullptr && (slot < disk->logStart || disk->at(slot) != nullptr));
 }
@@ -32,7 +32,7 @@ public:
         if (parameters.reads != ReadMode::Lease && parameters.mistake != Mistake::StaleReads) {
             return std::nullopt;
         }
-        settle(step);
+        recordSentResponses(step);
         auto& place = m_replicas[step.place()];
         if (step.restarted() || !std::exchange(place.looked, true)) {
             place.waiting.clear();
@@ -40,7 +40,7 @@ public:
         }
         noteExecuted(step, place.applied);
         place.applied = machine.lastApplied();
-        step.forEachAnswer([&](RequestId request, node::Answer, const Reply*) { note(request); });
+        step.forEachAnswer([&](RequestId request, node::Answer, const Reply*) { recordRequest(request); });
         Verdict verdict;
         step.forEachReply<kv::Result>([&](RequestId request, const kv::Result& result) {
             const auto command = m_newest.find(request.client);
@@ -67,7 +67,7 @@ private:
         Slot slot = 0;
         std::optional<std::string> value{};
     };
-    struct Waiting
+    struct UnsentResponse
     {
         Slot executed = 0; ///< the slot that must be on the node's disk
         SeenValue response{};
@@ -76,9 +76,9 @@ private:
     {
         bool looked = false;
         Slot applied = 0;
-        std::vector<Waiting> waiting{};
+        std::vector<UnsentResponse> waiting{};
     };
-    struct Executed
+    struct ExecutedCommand
     {
         std::uint32_t sequence = 0;
         SeenValue response{};
@@ -92,7 +92,7 @@ private:
             && result.outcome != kv::Outcome::Expired;
     }
 
-    void note(RequestId request)
+    void recordRequest(RequestId request)
     {
         auto& newest = m_asks[request.client];
         newest = std::max(newest, request.sequence);
@@ -138,11 +138,11 @@ private:
     }
 
     /// Adds the answers that have left in the meantime.
-    void settle(const Step& step)
+    void recordSentResponses(const Step& step)
     {
         for (std::size_t number = 0; number < step.nodes().size(); ++number) {
             auto& waiting = m_replicas[number].waiting;
-            std::erase_if(waiting, [&](const Waiting& each) {
+            std::erase_if(waiting, [&](const UnsentResponse& each) {
                 if (!hasLeft(step, step.nodes()[number].id, each.executed)) {
                     return false;
                 }
@@ -190,7 +190,7 @@ private:
 
     PerPlace<ReplicaProgress> m_replicas;
     std::map<NodeId, std::uint32_t> m_asks; ///< the newest request of each client
-    std::map<NodeId, Executed> m_newest;
+    std::map<NodeId, ExecutedCommand> m_newest;
     std::map<std::string, SeenValue> m_reported;
 };
 
@@ -218,7 +218,7 @@ public:
             }
         });
         if (!m_isReported) {
-            for (const auto& want : step.machine().wants()) {
+            for (const auto& want : step.machine().pendingRequests()) {
                 m_early.insert(want.request);
             }
         }

@@ -6,7 +6,7 @@
 // The requests of clients.
 namespace lightcone::protocols::paxos {
 
-bool Paxos::isOfMode(Mode mode, RequestId id, Out& out) const
+bool Paxos::requireMode(Mode mode, RequestId id, Out& out) const
 {
     if (parameters().mode == mode) {
         return true;
@@ -21,9 +21,9 @@ bool Paxos::isOfMode(Mode mode, RequestId id, Out& out) const
     return false;
 }
 
-bool Paxos::leads(const Moment& moment, RequestId id, Out& out) const
+bool Paxos::requireLeader(const Moment& moment, RequestId id, Out& out) const
 {
-    if (!isOfMode(Mode::Multi, id, out)) {
+    if (!requireMode(Mode::Multi, id, out)) {
         return false;
     }
     if (m_role == Role::Leader) {
@@ -44,16 +44,16 @@ bool Paxos::leads(const Moment& moment, RequestId id, Out& out) const
     return false;
 }
 
-void Paxos::want(const Moment& moment, RequestId id, Command command, Out& out)
+void Paxos::submitCommand(const Moment& moment, RequestId id, Command command, Out& out)
 {
     const bool known = std::any_of(m_wants.begin(), m_wants.end(),
                                    [&](const Want& want) { return want.request == id; });
     if (!known) { // A retry of a running request waits for the same answer.
         m_wants.push_back({id, std::move(command), 0});
         out.ends(id); // It may have turned an earlier try away.
-        proposeWants(moment, out);
+        proposePending(moment, out);
         if (!m_wants.empty() && m_wants.back().slot == 0) {
-            if (recovers()) {
+            if (handlesOverload()) {
                 m_waiting.push_back({id, moment.deadline});
             }
             out.applies("waitsForWindow", m_chosenIndex + 1);
@@ -64,59 +64,59 @@ void Paxos::want(const Moment& moment, RequestId id, Command command, Out& out)
     }
 }
 
-void Paxos::request(const Moment& moment, RequestId id, const kv::Put& put, Out& out)
+void Paxos::handleRequest(const Moment& moment, RequestId id, const kv::Put& put, Out& out)
 {
-    if (leads(moment, id, out)) {
-        want(moment, id, put, out);
+    if (requireLeader(moment, id, out)) {
+        submitCommand(moment, id, put, out);
     }
 }
 
-void Paxos::request(const Moment& moment, RequestId id, const kv::Get& get, Out& out)
+void Paxos::handleRequest(const Moment& moment, RequestId id, const kv::Get& get, Out& out)
 {
-    if (!leads(moment, id, out)) {
+    if (!requireLeader(moment, id, out)) {
         return;
     }
-    if (makes(Mistake::StaleReads) || holdsLease(moment)) {
-        if (!makes(Mistake::StaleReads)) {
+    if (hasBug(Mistake::StaleReads) || holdsLease(moment)) {
+        if (!hasBug(Mistake::StaleReads)) {
             out.applies("readsOnLease");
         }
         m_readKey = get.key;
         out.reply(id, m_store.get(get.key));
     } else {
-        want(moment, id, get, out);
+        submitCommand(moment, id, get, out);
     }
 }
 
-void Paxos::request(const Moment& moment, RequestId id, const kv::Delete& removal, Out& out)
+void Paxos::handleRequest(const Moment& moment, RequestId id, const kv::Delete& removal, Out& out)
 {
-    if (leads(moment, id, out)) {
-        want(moment, id, removal, out);
+    if (requireLeader(moment, id, out)) {
+        submitCommand(moment, id, removal, out);
     }
 }
 
-void Paxos::request(const Moment& moment, RequestId id, const kv::Cas& swap, Out& out)
+void Paxos::handleRequest(const Moment& moment, RequestId id, const kv::Cas& swap, Out& out)
 {
-    if (leads(moment, id, out)) {
-        want(moment, id, swap, out);
+    if (requireLeader(moment, id, out)) {
+        submitCommand(moment, id, swap, out);
     }
 }
 
-void Paxos::request(const Moment& moment, RequestId id, const Propose& proposal, Out& out)
+void Paxos::handleRequest(const Moment& moment, RequestId id, const Propose& proposal, Out& out)
 {
-    wantDecree(moment, id, Decree{proposal.value}, out);
+    submitDecree(moment, id, Decree{proposal.value}, out);
 }
 
-void Paxos::request(const Moment& moment, RequestId id, const Inquire&, Out& out)
+void Paxos::handleRequest(const Moment& moment, RequestId id, const Inquire&, Out& out)
 {
-    wantDecree(moment, id, Gap{}, out);
+    submitDecree(moment, id, Gap{}, out);
 }
 
-void Paxos::wantDecree(const Moment& moment, RequestId id, Command command, Out& out)
+void Paxos::submitDecree(const Moment& moment, RequestId id, Command command, Out& out)
 {
-    if (!isOfMode(Mode::Single, id, out)) {
+    if (!requireMode(Mode::Single, id, out)) {
         return;
     }
-    if (!m_plan->proposes(self())) {
+    if (!m_topology->isProposer(self())) {
         out.infers(id, "noProposer");
         out.applies("knowsNoLeader");
         out.redirect(id, NodeId{});
@@ -133,24 +133,24 @@ void Paxos::wantDecree(const Moment& moment, RequestId id, Command command, Out&
         out.applies("awaitsDecree");
     }
     if (m_chosenIndex > 0) {
-        answerDecision(out);
-    } else if (first && !proposesNow()) {
+        replyWithDecision(out);
+    } else if (first && !isProposing()) {
         beginBallot(moment, out);
     }
 }
 
-void Paxos::request(const Moment& moment, RequestId id, const Campaign&, Out& out)
+void Paxos::handleRequest(const Moment& moment, RequestId id, const Campaign&, Out& out)
 {
-    if (!isOfMode(Mode::Multi, id, out)) {
+    if (!requireMode(Mode::Multi, id, out)) {
         return;
     }
     if (m_role == Role::Leader) {
         out.applies("refusesCampaign");
         out.refuse(id, "leads already");
-    } else if (!m_plan->proposes(self())) {
+    } else if (!m_topology->isProposer(self())) {
         out.applies("refusesCampaign");
         out.refuse(id, "is no proposer, so it cannot lead");
-    } else if (keepsFaith(moment, self())) {
+    } else if (isBoundByLease(moment, self())) {
         out.applies("honoursLease");
         out.refuse(id, "its leader may hold a lease that relies on it");
     } else {
@@ -161,7 +161,7 @@ void Paxos::request(const Moment& moment, RequestId id, const Campaign&, Out& ou
     }
 }
 
-void Paxos::redirectWants(NodeId leader, Out& out)
+void Paxos::redirectPending(NodeId leader, Out& out)
 {
     for (const auto& want : m_wants) {
         out.infers(want.request, "deposed", subjects::leader);

@@ -15,9 +15,9 @@
 namespace lightcone::protocols::paxos {
 namespace {
 
-bool isAnyQuorum(const Plan& plan, const NodeSet& nodes)
+bool isAnyQuorum(const Topology& plan, const NodeSet& nodes)
 {
-    return plan.quorums.isPhase1(nodes) || plan.quorums.isPhase2(nodes);
+    return plan.quorums.isPhase1Quorum(nodes) || plan.quorums.isPhase2Quorum(nodes);
 }
 
 class ProcessRejoin final : public node::Rejoin
@@ -38,7 +38,7 @@ public:
     node::Opening open(const node::Node& stored) override
     {
         const auto& paxos = node::machineOf<Paxos>(stored);
-        const auto& plan = paxos.plan();
+        const auto& plan = paxos.topology();
         NodeSet doubtful;
         node::Opening opening;
         for (std::uint32_t number = 1; number <= paxos.parameters().nodes; ++number) {
@@ -68,7 +68,7 @@ public:
         // If each phase 1 needs this node, it also needs all others, and they have every vote.
         auto others = plan.acceptors;
         others.erase(paxos.self());
-        m_isNeeded = isWitnessed && !plan.quorums.isPhase1(others);
+        m_isNeeded = isWitnessed && !plan.quorums.isPhase1Quorum(others);
         if (peers().highestEpoch() != 0) {
             opening.writes.push_back(node::makePayloadOf<Write>(Pledge{peers().highestEpoch()}));
         }
@@ -119,7 +119,7 @@ private:
     /// The learners of a single decree count acceptances too.
     [[nodiscard]] node::Opening waitForProposers(const Paxos& paxos) const
     {
-        const auto& plan = paxos.plan();
+        const auto& plan = paxos.topology();
         if (!plan.acceptors.contains(paxos.self())) {
             return {};
         }
@@ -162,10 +162,10 @@ private:
     /// The operator has accepted the loss. The proposer that has kept the most should lead.
     void preferLongestLog(const Paxos& paxos)
     {
-        const auto& plan = paxos.plan();
-        Slot longest = plan.proposes(paxos.self()) ? paxos.lastSlot() : 0;
+        const auto& plan = paxos.topology();
+        Slot longest = plan.isProposer(paxos.self()) ? paxos.lastSlot() : 0;
         for (const auto& [peer, position] : peers().byNode) {
-            if (plan.proposes(peer) && position.hasData()) {
+            if (plan.isProposer(peer) && position.hasData()) {
                 longest = std::max(longest, position.last);
             }
         }
@@ -198,8 +198,8 @@ public:
     [[nodiscard]] node::Replacement replacement(const node::Setup& setup,
                                                 NodeId self) const override
     {
-        const Plan plan(*static_cast<const Parameters*>(setup.typed.get()));
-        if (plan.acceptors.contains(self) && plan.quorums.isPhase2({self})) {
+        const Topology plan(*static_cast<const Parameters*>(setup.typed.get()));
+        if (plan.acceptors.contains(self) && plan.quorums.isPhase2Quorum({self})) {
             return {node::Replacement::Kind::Breaks,
                     "is a quorum of phase 2 by itself, so it may have had the only copy of a "
                     "chosen value"};
@@ -216,7 +216,7 @@ public:
         position.leads = paxos.role() == Role::Leader;
         position.epoch = paxos.ballot();
         position.last = position.leads ? paxos.nextSlot() - 1 : paxos.lastSlot();
-        position.members.assign(paxos.plan().acceptors.begin(), paxos.plan().acceptors.end());
+        position.members.assign(paxos.topology().acceptors.begin(), paxos.topology().acceptors.end());
         const auto* proposal = paxos.entryAt(1);
         if (withDetail && paxos.parameters().mode == Mode::Single && proposal != nullptr) {
             position.detail = describe::toBytes(*proposal);
@@ -249,7 +249,7 @@ public:
         const auto& parameters = *static_cast<const Parameters*>(setup.typed.get());
         auto correct = parameters;
         correct.mistake = Mistake::None;
-        const Plan plan(correct);
+        const Topology plan(correct);
         std::string proposers;
         for (const auto proposer : plan.proposers) {
             proposers += fmt::format("{}n{}", proposers.empty() ? "" : " ", proposer.value);
@@ -286,8 +286,8 @@ public:
             return fail("Paxos has fixed members, so it cannot go on with --alone");
         }
         if (paxos.parameters().mode == Mode::Multi
-            && !(paxos.plan().proposes(paxos.self())
-                 && paxos.plan().acceptors.contains(paxos.self()))) {
+            && !(paxos.topology().isProposer(paxos.self())
+                 && paxos.topology().acceptors.contains(paxos.self()))) {
             return fail("only a member that proposes and accepts can pass its log on");
         }
         return std::vector<node::PayloadPtr>();
@@ -298,12 +298,12 @@ public:
     {
         const auto& paxos = node::machineOf<Paxos>(node);
         NodeSet whole;
-        for (const auto acceptor : paxos.plan().acceptors) {
+        for (const auto acceptor : paxos.topology().acceptors) {
             if (acceptor == paxos.self() || peers.isWhole(acceptor)) {
                 whole.insert(acceptor);
             }
         }
-        return paxos.plan().quorums.isPhase1(whole) && paxos.plan().quorums.isPhase2(whole);
+        return paxos.topology().quorums.isPhase1Quorum(whole) && paxos.topology().quorums.isPhase2Quorum(whole);
     }
 
     /// §2.2, P2b: each later proposal has the value that was chosen.

@@ -33,7 +33,7 @@ void Paxos::considerSnapshot(const Moment& moment, Out& out)
     out.write(SaveSnapshot{m_snapshot, keepAfter}, node::Sync::Lazy);
 }
 
-void Paxos::sendPiece(const Moment& moment, NodeId to, const Learn& question, Out& out)
+void Paxos::sendSnapshotPiece(const Moment& moment, NodeId to, const Learn& question, Out& out)
 {
     check(m_snapshot != nullptr, "only what a snapshot covers is discarded");
     // An image stays as long as it helps the node that asks. If it were replaced with each new
@@ -68,7 +68,7 @@ void Paxos::sendPiece(const Moment& moment, NodeId to, const Learn& question, Ou
 
 void Paxos::onMessage(const Moment& moment, NodeId from, const SnapshotPiece& message, Out& out)
 {
-    if (message.last <= m_chosenIndex || isSingle()) {
+    if (message.last <= m_chosenIndex || isSingleDecree()) {
         out.ignoresBecause("it has all that the snapshot covers");
         return;
     }
@@ -90,7 +90,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const SnapshotPiece& me
     m_receiving->data += message.data;
     if (!message.done) {
         out.applies("storesPiece");
-        out.send(from, question());
+        out.send(from, makeLearnRequest());
         return;
     }
     auto store = kv::storeFrom(m_receiving->data);
@@ -112,8 +112,8 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const SnapshotPiece& me
     out.applies("installsSnapshot");
     out.note("installs a snapshot up to slot {}", message.last);
     out.write(SaveSnapshot{m_snapshot, message.last}, node::Sync::Lazy);
-    settle(moment, out);
-    out.send(from, question());
+    applyChosen(moment, out);
+    out.send(from, makeLearnRequest());
 }
 
 } // namespace lightcone::protocols::paxos

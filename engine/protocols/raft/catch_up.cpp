@@ -7,7 +7,7 @@
 namespace lightcone::protocols::raft {
 
 /// A follower is fed from a rejection or a long silence on, until it has been sent every entry.
-void Raft::hearOfFeed(const Moment& moment, NodeId follower, bool hasRejected)
+void Raft::updateFeed(const Moment& moment, NodeId follower, bool hasRejected)
 {
     const bool wasAway =
         moment.now - m_progress[follower].heardAt > parameters().electionTimeoutLow;
@@ -31,7 +31,7 @@ bool Raft::waitsForFeed(NodeId follower)
 std::size_t Raft::probeLength(Index next) const
 {
     if (parameters().catchUpWindow == 0) {
-        return batchFrom(next);
+        return batchSizeFrom(next);
     }
     return kv::portionOf(m_log, next - m_logStart, parameters().maxBatch, kv::Feed::little).count;
 }
@@ -54,7 +54,7 @@ void Raft::heartbeatInSnapshot(const Moment& moment, NodeId follower, Out& out)
     const auto& progress = m_progress[follower];
     const auto* feed = m_feeds.find(follower);
     if (feed == nullptr || !feed->isBusy() || progress.snapshotIndex != m_snapshot->lastIndex) {
-        sendChunk(moment, follower, out);
+        sendSnapshotChunk(moment, follower, out);
         return;
     }
     out.send(follower,
@@ -68,7 +68,7 @@ void Raft::heartbeatInSnapshot(const Moment& moment, NodeId follower, Out& out)
                              m_round});
 }
 
-bool Raft::keepsLog(const Moment& moment)
+bool Raft::postponesCompaction(const Moment& moment)
 {
     return m_feeds.postpone(moment.now, feedLimits(), m_log,
                             {m_logStart, m_lastApplied,

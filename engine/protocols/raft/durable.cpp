@@ -52,13 +52,13 @@ void perform(Durable& disk, const AdoptSnapshot& write)
     disk.receiving.reset();
     disk.snapshot = std::make_shared<const Snapshot>(
         Snapshot{write.lastIndex, write.lastTerm, write.configuration, std::move(*store)});
-    replaceBeginning({disk.log, disk.logStart, disk.discardedTerm}, write.lastIndex,
+    discardForSnapshot({disk.log, disk.logStart, disk.discardedTerm}, write.lastIndex,
                      write.lastTerm);
 }
 
 } // namespace
 
-bool Durable::holds(Index index, Term entryTerm) const
+bool Durable::hasEntry(Index index, Term entryTerm) const
 {
     return index < logStart || (index <= lastIndex() && log[index - logStart].term == entryTerm);
 }
@@ -74,7 +74,7 @@ bool Durable::isLargeCompaction(const Write& write)
     return save != nullptr && save->snapshot && kv::isLarge(save->snapshot->store);
 }
 
-void replaceBeginning(LogRef place, Index lastIndex, Term lastTerm)
+void discardForSnapshot(LogRef place, Index lastIndex, Term lastTerm)
 {
     const auto last = place.logStart - 1 + place.log.size();
     const bool covered = lastIndex < place.logStart;
@@ -92,7 +92,7 @@ void replaceBeginning(LogRef place, Index lastIndex, Term lastTerm)
     place.discardedTerm = lastTerm;
 }
 
-std::size_t firstFrom(const Entries& log, Term term)
+std::size_t lowerBoundOfTerm(const Entries& log, Term term)
 {
     std::size_t low = 0;
     std::size_t high = log.size();

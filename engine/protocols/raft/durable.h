@@ -24,7 +24,7 @@ struct Durable
     [[nodiscard]] Index lastIndex() const { return logStart - 1 + log.size(); }
 
     /// Whether it has this entry. Discarded entries were committed, so a snapshot has them.
-    [[nodiscard]] bool holds(Index index, Term entryTerm) const;
+    [[nodiscard]] bool hasEntry(Index index, Term entryTerm) const;
 
     void apply(const Write& write);
 
@@ -52,11 +52,11 @@ struct LogRef
     Index& logStart;
     Term& discardedTerm;
 };
-void replaceBeginning(LogRef place, Index lastIndex, Term lastTerm);
+void discardForSnapshot(LogRef place, Index lastIndex, Term lastTerm);
 
 /// The position of the first entry of that term or a later one; size() if there is none. Terms
 /// never decrease along a log.
-std::size_t firstFrom(const Entries& log, Term term);
+std::size_t lowerBoundOfTerm(const Entries& log, Term term);
 
 /// Discards the entries up to an index.
 void discardUpTo(LogRef place, Index index);

@@ -20,8 +20,8 @@ void Raft::becomeFollower(const Moment& moment, Term term, NodeId leader, Out& o
     }
     if (wasLeader) {
         out.note("steps down as leader of term {}", m_term);
-        redirectWaiting(leader, out);
-        writeOwn(out); // All entries of a follower are already on the way to its disk.
+        redirectPending(leader, out);
+        persistNewEntries(out); // All entries of a follower are already on the way to its disk.
         m_gathers = false;
         m_nextIndex.clear();
         m_matchIndex.clear();
@@ -36,7 +36,7 @@ void Raft::becomeFollower(const Moment& moment, Term term, NodeId leader, Out& o
     if (term != m_term) {
         m_term = term;
         m_votedFor = vote;
-        writeHardState(out);
+        persistHardState(out);
     }
     m_role = idleRole();
     m_leader = leader;
@@ -48,7 +48,7 @@ void Raft::becomeFollower(const Moment& moment, Term term, NodeId leader, Out& o
         markLeaderless(out);
     }
     if (wasLeader) {
-        armElection(moment, out);
+        resetElectionTimer(moment, out);
     }
 }
 
@@ -60,7 +60,7 @@ void Raft::becomePreCandidate(const Moment& moment, Out& out)
     markCampaign(out);
     m_preVoteTerm = std::max(m_preVoteTerm, m_term + 1);
     out.note("asks whether it could win term {}", m_term + 1);
-    armElection(moment, out);
+    resetElectionTimer(moment, out);
     out.applies("asksPreVotes", m_term + 1);
     out.broadcast(otherVoters(), RequestPreVote{m_preVoteTerm, lastIndex(), lastTerm()});
     countVotes(moment, out);
@@ -75,9 +75,9 @@ void Raft::becomeCandidate(const Moment& moment, bool transfer, Out& out)
     m_votedFor = self();
     m_votes = {self()};
     markCampaign(out);
-    writeHardState(out);
+    persistHardState(out);
     out.note("becomes candidate of term {}", m_term);
-    armElection(moment, out);
+    resetElectionTimer(moment, out);
     out.broadcast(otherVoters(), RequestVote{m_term, lastIndex(), lastTerm(), transfer});
     countVotes(moment, out);
 }
@@ -102,14 +102,14 @@ void Raft::becomeLeader(const Moment& moment, Out& out)
         // §4.3: the next leader completes a change of members that has begun.
         m_change = MemberChange{{}, configuration().voters, {}};
     }
-    beginRound(moment);
+    beginHeartbeatRound(moment);
     // §6.4: once this entry is committed, the leader knows how far its predecessors got.
-    appendOwn(moment, Entry{m_term, {}, NoOp{}}, out);
+    appendEntry(moment, Entry{m_term, {}, NoOp{}}, out);
     broadcastEntries(moment, out);
-    advanceCommit(moment, out);
+    advanceCommitIndex(moment, out);
 }
 
-void Raft::beginElection(const Moment& moment, Out& out)
+void Raft::startElection(const Moment& moment, Out& out)
 {
     if (!mayCampaign()) {
         return;
@@ -119,7 +119,7 @@ void Raft::beginElection(const Moment& moment, Out& out)
         // user fires the timer early.
         out.note("begins no election: its leader may hold a lease that relies on it");
         out.applies("honoursLease");
-        armElection(moment, out);
+        resetElectionTimer(moment, out);
         return;
     }
     if (parameters().preVote) {
@@ -155,7 +155,7 @@ void Raft::suspectLeader(Out& out)
 
 bool Raft::mustForget(NodeId peer) const
 {
-    return m_role == Role::Candidate && m_votes.contains(peer) && !makes(Mistake::CountsLostVotes)
+    return m_role == Role::Candidate && m_votes.contains(peer) && !hasBug(Mistake::CountsLostVotes)
         && node::hasChange(parameters().release, "forgetsLostVotes");
 }
 
@@ -185,12 +185,12 @@ void Raft::countVotes(const Moment& moment, Out& out)
 void Raft::onMessage(const Moment& moment, NodeId from, const RequestPreVote& message, Out& out)
 {
     // §9.6: the conditions of a real vote, without its effects.
-    const bool granted = message.term > m_term && !hearsLeader(moment)
+    const bool granted = message.term > m_term && !hasRecentLeader(moment)
         && isUpToDate(message.lastLogTerm, message.lastLogIndex);
     if (message.term <= m_term) {
         out.applies("deniesPastTerm", m_term);
         out.refusesBecause("it is in term {} already", m_term);
-    } else if (hearsLeader(moment)) {
+    } else if (hasRecentLeader(moment)) {
         if (isLeader()) {
             out.applies("deniesAsLeader", m_term);
             out.refusesBecause("it leads itself");
@@ -200,7 +200,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const RequestPreVote& me
         }
     } else if (!granted) {
         out.applies("deniesOlderLog", lastIndex(), lastTerm());
-        explainBetterLog(message.lastLogTerm, out);
+        explainStaleLog(message.lastLogTerm, out);
     } else {
         out.applies("grantsPreVote");
     }
@@ -227,7 +227,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const PreVote& message, 
     }
 }
 
-void Raft::explainBetterLog(Term lastLogTerm, Out& out) const
+void Raft::explainStaleLog(Term lastLogTerm, Out& out) const
 {
     if (lastLogTerm == lastTerm()) {
         out.refusesBecause("its log is longer, up to {}", lastIndex());
@@ -241,7 +241,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const RequestVote& messa
     const bool upToDate = isUpToDate(message.lastLogTerm, message.lastLogIndex);
     bool granted = false;
     if (message.term > m_term) {
-        if (hearsLeader(moment) && !message.transfer) {
+        if (hasRecentLeader(moment) && !message.transfer) {
             out.applies("staysWithLeader"); // §4.2.3
             out.note("ignores n{}: {}", from.value,
                      isLeader() ? "it leads itself" : "it has just heard from a leader");
@@ -260,20 +260,20 @@ void Raft::onMessage(const Moment& moment, NodeId from, const RequestVote& messa
                 return;
             }
             m_votedFor = from;
-            writeHardState(out);
+            persistHardState(out);
         }
     }
     if (granted) {
         out.note("votes for n{} in term {}", from.value, m_term);
-        if (!makes(Mistake::ForgetsVote)) {
+        if (!hasBug(Mistake::ForgetsVote)) {
             out.applies("grantsVote", m_term);
         }
-        armElection(moment, out);
+        resetElectionTimer(moment, out);
     } else if (message.term == m_term && !upToDate) {
         out.note("rejects n{}: its log is older (last term {}, index {})", from.value,
                  message.lastLogTerm, message.lastLogIndex);
         out.applies("refusesOlderLog", lastIndex(), lastTerm());
-        explainBetterLog(message.lastLogTerm, out);
+        explainStaleLog(message.lastLogTerm, out);
     } else if (message.term == m_term && m_votedFor) {
         out.note("rejects n{}: has voted for n{} in term {}", from.value, m_votedFor.value, m_term);
         out.applies("refusesSecondVote", m_votedFor, m_term);
@@ -305,7 +305,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Vote& message, Out
     }
 }
 
-void Raft::armElection(const Moment& moment, Out& out)
+void Raft::resetElectionTimer(const Moment& moment, Out& out)
 {
     if (mayCampaign()) {
         // §3.4: random, so that candidates rarely split the vote.
@@ -317,12 +317,12 @@ void Raft::armElection(const Moment& moment, Out& out)
     }
 }
 
-void Raft::writeHardState(Out& out)
+void Raft::persistHardState(Out& out)
 {
-    out.write(SetHardState{m_term, makes(Mistake::ForgetsVote) ? NodeId{} : m_votedFor});
+    out.write(SetHardState{m_term, hasBug(Mistake::ForgetsVote) ? NodeId{} : m_votedFor});
 }
 
-bool Raft::hearsLeader(const Moment& moment) const
+bool Raft::hasRecentLeader(const Moment& moment) const
 {
     if (!parameters().checkQuorum) {
         return false;
@@ -336,14 +336,14 @@ bool Raft::hearsLeader(const Moment& moment) const
 /// Whether a leader's lease may depend on this node not voting for others or itself (§6.4.1).
 bool Raft::isBoundByLease(const Moment& moment) const
 {
-    return parameters().readMode == ReadMode::Lease && hearsLeader(moment);
+    return parameters().readMode == ReadMode::Lease && hasRecentLeader(moment);
 }
 
 /// A late answer can raise this node's term after it has renewed a lease. The promise outlasts the
 /// term. Once the new term has a leader, a vote in it cannot elect anybody.
 bool Raft::isBoundByEarlierLease(const Moment& moment) const
 {
-    return isBoundByLease(moment) && !m_leader && !makes(Mistake::LeaseGuardsOnlyHigherTerms)
+    return isBoundByLease(moment) && !m_leader && !hasBug(Mistake::LeaseGuardsOnlyHigherTerms)
         && node::hasChange(parameters().release, "leaseGuardsOwnTerm");
 }
 

@@ -41,7 +41,7 @@ Index settled(const Step& step, Index index)
 
 /// The committed entries, each copied from the first node that committed it. Entries that no node
 /// holds any more are removed.
-class Ledger
+class CommittedLog
 {
 public:
     [[nodiscard]] Index first() const { return m_start; }
@@ -150,7 +150,7 @@ public:
         auto& before = m_seen[step.place()];
         if (machine.role() != Role::Leader) {
             if (before.term != 0) {
-                before = Seen{};
+                before = LeaderLogEnd{};
             }
             return std::nullopt;
         }
@@ -160,7 +160,7 @@ public:
         }
         if (verdict || before.term != machine.term() || before.lastIndex != machine.lastIndex()
             || machine.log().empty() != before.last.empty()) {
-            before = Seen{machine.term(), machine.lastIndex(), last(machine)};
+            before = LeaderLogEnd{machine.term(), machine.lastIndex(), last(machine)};
         }
         return verdict;
     }
@@ -168,7 +168,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_seen); }
 
 private:
-    struct Seen
+    struct LeaderLogEnd
     {
         Term term = 0;
         Index lastIndex = 0;
@@ -181,7 +181,7 @@ private:
         return log.empty() ? Entries() : log.slice(log.size() - 1, 1);
     }
 
-    static Verdict compare(const Step& step, const Seen& before)
+    static Verdict compare(const Step& step, const LeaderLogEnd& before)
     {
         const auto& machine = step.machine();
         const auto who = step.node().value;
@@ -203,7 +203,7 @@ private:
         return verdict;
     }
 
-    PerPlace<Seen> m_seen;
+    PerPlace<LeaderLogEnd> m_seen;
 };
 
 /// By induction: if two logs have the same term at an index, they have the same entry there and the
@@ -242,13 +242,13 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_known, m_start, m_trimAt); }
 
 private:
-    struct Known
+    struct FirstSeenEntry
     {
         Term termBefore = 0; ///< 0 if no node knows it
         Entries entry{};
         NodeId seenAt{};
     };
-    using ByTerm = boost::container::small_vector<Known, 1>;
+    using ByTerm = boost::container::small_vector<FirstSeenEntry, 1>;
 
     Verdict compare(NodeId who, Index index, const Entries& entries, std::size_t at, Term before)
     {
@@ -263,7 +263,7 @@ private:
             m_known.resize(index - m_start + 1);
         }
         auto& known = m_known[index - m_start];
-        const auto found = std::find_if(known.begin(), known.end(), [&](const Known& each) {
+        const auto found = std::find_if(known.begin(), known.end(), [&](const FirstSeenEntry& each) {
             return each.entry[0].term == entry.term;
         });
         if (found == known.end()) {
@@ -322,23 +322,23 @@ public:
         if (!verdict && leads && m_led[step.place()] != machine.term()) {
             m_led[step.place()] = machine.term();
             m_newest = std::max(m_newest, machine.term());
-            verdict = lacks(step.node(), machine, m_ledger.first(), m_ledger.last());
+            verdict = findMissingEntry(step.node(), machine, m_committedLog.first(), m_committedLog.last());
         }
-        m_ledger.trim(step.nodes());
-        while (m_inTerm.size() > m_ledger.last() + 1 - m_ledger.first()) {
+        m_committedLog.trim(step.nodes());
+        while (m_inTerm.size() > m_committedLog.last() + 1 - m_committedLog.first()) {
             m_inTerm.pop_front();
         }
         return verdict;
     }
 
     void afterGap() { m_led = {}; }
-    [[nodiscard]] auto remembered() const { return std::tie(m_ledger, m_inTerm, m_led, m_newest); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_committedLog, m_inTerm, m_led, m_newest); }
 
 private:
     Verdict noteCommitted(const Step& step)
     {
         const auto& machine = step.machine();
-        const auto known = m_ledger.last();
+        const auto known = m_committedLog.last();
         if (machine.commitIndex() <= known) {
             return std::nullopt;
         }
@@ -346,11 +346,11 @@ private:
         if (committed <= known) {
             return std::nullopt;
         }
-        m_ledger.extend(machine, committed);
-        if (m_ledger.first() > known) {
+        m_committedLog.extend(machine, committed);
+        if (m_committedLog.first() > known) {
             m_inTerm.clear(); // the ledger has begun anew
         }
-        m_inTerm.resize(m_ledger.last() + 1 - m_ledger.first(), machine.term());
+        m_inTerm.resize(m_committedLog.last() + 1 - m_committedLog.first(), machine.term());
         if (machine.term() >= m_newest) {
             return std::nullopt;
         }
@@ -361,7 +361,7 @@ private:
             }
             const auto& leader = node::machineOf<Raft>(*other.node);
             if (other.up && leader.role() == Role::Leader && leader.term() > machine.term()) {
-                if (auto verdict = lacks(other.id, leader, known + 1, m_ledger.last())) {
+                if (auto verdict = findMissingEntry(other.id, leader, known + 1, m_committedLog.last())) {
                     return verdict;
                 }
             }
@@ -369,13 +369,13 @@ private:
         return std::nullopt;
     }
 
-    [[nodiscard]] Verdict lacks(NodeId who, const Raft& leader, Index from, Index to) const
+    [[nodiscard]] Verdict findMissingEntry(NodeId who, const Raft& leader, Index from, Index to) const
     {
-        for (auto index = std::max({from, leader.logStart(), m_ledger.first()}); index <= to;
+        for (auto index = std::max({from, leader.logStart(), m_committedLog.first()}); index <= to;
              ++index) {
-            const auto inTerm = m_inTerm[index - m_ledger.first()];
+            const auto inTerm = m_inTerm[index - m_committedLog.first()];
             const auto* entry = leader.entryAt(index);
-            const auto& committed = *m_ledger.at(index);
+            const auto& committed = *m_committedLog.at(index);
             if (inTerm < leader.term() && (entry == nullptr || !same(*entry, committed))) {
                 return fmt::format("n{} leads term {}, and its log has {} at index {}, where term "
                                    "{} committed {}",
@@ -387,7 +387,7 @@ private:
         return std::nullopt;
     }
 
-    Ledger m_ledger;
+    CommittedLog m_committedLog;
     std::deque<Term> m_inTerm; ///< the term in which each entry of the ledger was committed
     PerPlace<Term> m_led;
     Term m_newest = 0; ///< the latest term that had a leader
@@ -416,29 +416,29 @@ public:
         for (auto index = std::max(applied + 1, machine.logStart()); index <= now && !verdict;
              ++index) {
             const auto* mine = machine.entryAt(index);
-            const auto* first = m_ledger.at(index);
+            const auto* first = m_committedLog.at(index);
             if (mine != nullptr && first != nullptr && !same(*mine, *first)) {
                 verdict = fmt::format("n{} executes {} at index {}, where {} was executed before",
                                       step.node().value, textOf(*mine), index, textOf(*first));
             }
         }
         applied = now;
-        m_ledger.extend(machine, std::min(now, machine.lastIndex()));
-        m_ledger.trim(step.nodes());
+        m_committedLog.extend(machine, std::min(now, machine.lastIndex()));
+        m_committedLog.trim(step.nodes());
         return verdict;
     }
 
     void afterGap() { m_applied = {}; }
-    [[nodiscard]] auto remembered() const { return std::tie(m_applied, m_ledger); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_applied, m_committedLog); }
 
 private:
     PerPlace<Index> m_applied;
-    Ledger m_ledger;
+    CommittedLog m_committedLog;
 };
 
 /// The replies of a step to commands that it executed from the log, and to reads that it answered
 /// from its state.
-class Answers
+class StepReplies
 {
 public:
     template <class OnCommand, class OnRead>
@@ -487,16 +487,16 @@ public:
         const auto& machine = step.machine();
         auto& seen = m_seen[step.place()];
         if (step.restarted()) {
-            seen = Seen{};
+            seen = NodeReads{};
         }
         // If a read was already waiting at the first observation, nobody knows what was committed
         // when it arrived.
         const bool isNew = !std::exchange(seen.looked, true);
         Verdict verdict;
-        Answers().forEach(
+        StepReplies().forEach(
             step, seen.applied, [](Index) {},
             [&](RequestId request, const kv::Result& result) {
-                const auto read = take(seen, machine, request);
+                const auto read = takeRead(seen, machine, request);
                 const bool isOld = !isNew && machine.lastApplied() < read.committed;
                 if (isOld && !verdict && !isStillRight(step, read, result)) {
                     verdict = fmt::format("n{} answers a read of c{} from the state after {}, but "
@@ -505,7 +505,7 @@ public:
                                           machine.lastApplied(), read.committed);
                 }
             });
-        if (!std::ranges::equal(seen.reads, machine.reads(), {}, &Waiting::read,
+        if (!std::ranges::equal(seen.reads, machine.reads(), {}, &WaitingRead::read,
                                 &PendingRead::request)) {
             remember(seen, machine.reads(), isNew ? 0 : m_committed);
         }
@@ -519,30 +519,30 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_seen, m_committed); }
 
 private:
-    struct Waiting
+    struct WaitingRead
     {
         RequestId read{};
         std::optional<std::string> key{}; ///< nothing: unknown
         Index committed = 0; ///< by any node when the read arrived
     };
-    struct Seen
+    struct NodeReads
     {
         bool looked = false;
         Index applied = 0;
-        std::vector<Waiting> reads{};
+        std::vector<WaitingRead> reads{};
     };
 
     /// The read that is answered now: one that was waiting, or one that arrived in this step.
-    [[nodiscard]] Waiting take(Seen& seen, const Raft& machine, RequestId read) const
+    [[nodiscard]] WaitingRead takeRead(NodeReads& reads, const Raft& machine, RequestId read) const
     {
-        const auto found = std::find_if(seen.reads.begin(), seen.reads.end(),
-                                        [&](const Waiting& each) { return each.read == read; });
-        if (found != seen.reads.end()) {
+        const auto found = std::find_if(reads.reads.begin(), reads.reads.end(),
+                                        [&](const WaitingRead& each) { return each.read == read; });
+        if (found != reads.reads.end()) {
             auto waited = std::move(*found);
-            seen.reads.erase(found);
+            reads.reads.erase(found);
             return waited;
         }
-        Waiting now{read, {}, m_committed};
+        WaitingRead now{read, {}, m_committed};
         if (const auto& newest = machine.newestRead(); newest && newest->request == read) {
             now.key = newest->key;
         }
@@ -551,7 +551,7 @@ private:
 
     /// Whether an up-to-date node would give the same answer. Up to date means that it has executed
     /// every entry that the read must see. If so, this node lacks only changes of other keys.
-    static bool isStillRight(const Step& step, const Waiting& read, const kv::Result& result)
+    static bool isStillRight(const Step& step, const WaitingRead& read, const kv::Result& result)
     {
         return read.key
             && std::any_of(step.nodes().begin(), step.nodes().end(), [&](const Sight& sight) {
@@ -564,21 +564,21 @@ private:
                });
     }
 
-    static void remember(Seen& seen, const std::vector<PendingRead>& reads, Index committed)
+    static void remember(NodeReads& nodeReads, const std::vector<PendingRead>& reads, Index committed)
     {
-        std::vector<Waiting> waiting;
-        auto known = seen.reads.begin();
+        std::vector<WaitingRead> waiting;
+        auto known = nodeReads.reads.begin();
         for (const auto& read : reads) {
-            while (known != seen.reads.end() && known->read != read.request) {
+            while (known != nodeReads.reads.end() && known->read != read.request) {
                 ++known;
             }
             waiting.push_back({read.request, read.key,
-                               known != seen.reads.end() ? (known++)->committed : committed});
+                               known != nodeReads.reads.end() ? (known++)->committed : committed});
         }
-        seen.reads = std::move(waiting);
+        nodeReads.reads = std::move(waiting);
     }
 
-    PerPlace<Seen> m_seen;
+    PerPlace<NodeReads> m_seen;
     Index m_committed = 0;
 };
 
@@ -598,7 +598,7 @@ public:
         }
         Verdict verdict;
         if (machine.lastApplied() > applied && !isAlone(machine)) {
-            Answers().forEach(
+            StepReplies().forEach(
                 step, applied,
                 [&](Index index) {
                     if (!verdict) {
@@ -620,7 +620,7 @@ private:
         NodeSet holders;
         for (const auto& sight : step.nodes()) {
             const bool holds = sight.disk != nullptr
-                && node::durableOf<Raft>(*sight.disk).holds(index, machine.termAt(index));
+                && node::durableOf<Raft>(*sight.disk).hasEntry(index, machine.termAt(index));
             if (holds || step.isReplaced(sight.id)) { // The lost disk may have had it.
                 holders.insert(sight.id);
             }

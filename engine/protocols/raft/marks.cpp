@@ -8,16 +8,16 @@ namespace lightcone::protocols::raft {
 namespace {
 
 /// The voters that have not done their part, and how many of them a majority needs.
-struct Lack
+struct QuorumShortfall
 {
     std::vector<NodeId> peers;
     std::size_t needed = 0;
 };
 
 template <class Function>
-Lack lackAmong(const NodeSet& voters, const Function& isDone)
+QuorumShortfall lackAmong(const NodeSet& voters, const Function& isDone)
 {
-    Lack lack{{voters.begin(), voters.end()}, voters.size() / 2 + 1};
+    QuorumShortfall lack{{voters.begin(), voters.end()}, voters.size() / 2 + 1};
     lack.needed -= std::min<std::size_t>(lack.needed, std::erase_if(lack.peers, isDone));
     return lack;
 }
@@ -94,7 +94,7 @@ const NodeSet& Raft::slowerVoters() const
         return found == m_progress.end() ? m_round : found->second.round;
     };
     const auto& now = configuration();
-    return now.joint() && agreedAmong(now.oldVoters, roundOf) < agreedAmong(now.voters, roundOf)
+    return now.joint() && majorityValue(now.oldVoters, roundOf) < majorityValue(now.voters, roundOf)
         ? now.oldVoters
         : now.voters;
 }
@@ -105,7 +105,7 @@ void Raft::markMajority(RequestId id, Awaited awaited, Out& out) const
     if (lack.needed == 0) {
         lack = {{self()}, 1};
     } else if (awaited == Awaited::Commit) {
-        std::erase_if(lack.peers, [&](NodeId follower) { return mayWait(follower); });
+        std::erase_if(lack.peers, [&](NodeId follower) { return mayDelayEntries(follower); });
     }
     if (!m_feeds.to.empty() && (awaited == Awaited::Commit || !hasCommittedInTerm())) {
         markBehind(id, out);

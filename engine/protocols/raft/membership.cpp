@@ -111,7 +111,7 @@ void Raft::changeMembers(const Moment& moment, RequestId id, NodeSet voters, Out
     m_change = MemberChange{id, std::move(voters), {}};
     out.learns(subjects::change, "");
     auto next = configuration();
-    if (makes(Mistake::UnsafeMembershipChange) || changesTooEarly()) {
+    if (hasBug(Mistake::UnsafeMembershipChange) || changesTooEarly()) {
         appendConfiguration(moment, Configuration{m_change->voters}, out);
         return;
     }
@@ -130,7 +130,7 @@ void Raft::changeMembers(const Moment& moment, RequestId id, NodeSet voters, Out
         appendConfiguration(moment, std::move(next), out);
     } else {
         markChange(out);
-        continueChange(moment, out);
+        continueMemberChange(moment, out);
     }
 }
 
@@ -162,16 +162,16 @@ bool Raft::changesTooEarly() const
     const auto& now = latest.configuration.voters;
     const auto& next = m_change->voters;
     const auto changed = without(now, next).size() + without(next, now).size();
-    return makes(Mistake::ChangesMembersTooEarly) && !latest.configuration.joint()
+    return hasBug(Mistake::ChangesMembersTooEarly) && !latest.configuration.joint()
         && latest.index <= m_commitIndex && changed == 1;
 }
 
 void Raft::appendConfiguration(const Moment& moment, Configuration configuration, Out& out)
 {
-    appendOwn(moment, Entry{m_term, {}, std::move(configuration)}, out);
+    appendEntry(moment, Entry{m_term, {}, std::move(configuration)}, out);
     markChange(out);
     broadcastEntries(moment, out);
-    advanceCommit(moment, out);
+    advanceCommitIndex(moment, out);
 }
 
 bool Raft::hasCommittedInTerm() const
@@ -179,7 +179,7 @@ bool Raft::hasCommittedInTerm() const
     return termAt(m_commitIndex) == m_term;
 }
 
-void Raft::continueChange(const Moment& moment, Out& out)
+void Raft::continueMemberChange(const Moment& moment, Out& out)
 {
     if (m_transfer) {
         // Do not append entries now: voters that have an entry which the next leader lacks would
@@ -201,13 +201,13 @@ void Raft::continueChange(const Moment& moment, Out& out)
     }
     const bool finished = !m_change || m_change->voters == now.voters;
     if (!finished) {
-        enterJoint(moment, out);
+        enterJointConsensus(moment, out);
     } else if (m_change || !now.votes(self()) || m_progress.size() > now.voters.size()) {
-        endChange(moment, out);
+        endMemberChange(moment, out);
     }
 }
 
-void Raft::enterJoint(const Moment& moment, Out& out)
+void Raft::enterJointConsensus(const Moment& moment, Out& out)
 {
     for (const auto& [node, each] : m_change->catchUp) {
         if (!each.done) {
@@ -216,7 +216,7 @@ void Raft::enterJoint(const Moment& moment, Out& out)
     }
     if (auto why = whyNoMajority(moment, m_change->voters); !why.empty()) {
         markSilence(moment, m_change->request, m_change->voters, out);
-        abandonChange(moment, std::move(why), out);
+        abortMemberChange(moment, std::move(why), out);
         return;
     }
     const auto& now = configuration();
@@ -227,7 +227,7 @@ void Raft::enterJoint(const Moment& moment, Out& out)
         Configuration{m_change->voters, now.voters, without(now.learners, m_change->voters)}, out);
 }
 
-void Raft::endChange(const Moment& moment, Out& out)
+void Raft::endMemberChange(const Moment& moment, Out& out)
 {
     const bool wasAsked = m_change && m_change->request;
     if (m_change) {
@@ -261,7 +261,7 @@ void Raft::endChange(const Moment& moment, Out& out)
     }
 }
 
-void Raft::catchUp(const Moment& moment, NodeId node, Index match, Out& out)
+void Raft::advanceCatchUpRound(const Moment& moment, NodeId node, Index match, Out& out)
 {
     if (!m_change) {
         return;
@@ -275,17 +275,17 @@ void Raft::catchUp(const Moment& moment, NodeId node, Index match, Out& out)
         progress.done = true;
         out.note("n{} has caught up after {} rounds", node.value, progress.round);
         markChange(out);
-        continueChange(moment, out);
+        continueMemberChange(moment, out);
     } else if (progress.round == maxCatchUpRounds) {
         out.givesUp(m_change->request);
-        abandonChange(
+        abortMemberChange(
             moment, fmt::format("n{} did not catch up in {} rounds", node.value, maxCatchUpRounds), out);
     } else {
         progress = CatchUp{progress.round + 1, lastIndex(), moment.now, false};
     }
 }
 
-void Raft::abandonSilent(const Moment& moment, Out& out)
+void Raft::abortStalledCatchUp(const Moment& moment, Out& out)
 {
     if (!m_change) {
         return;
@@ -294,13 +294,13 @@ void Raft::abandonSilent(const Moment& moment, Out& out)
         const auto timeout = silentTimeouts * parameters().electionTimeoutHigh;
         if (!each.done && moment.now > m_progress[node].heardAt + timeout) {
             out.givesUp(m_change->request);
-            abandonChange(moment, fmt::format("n{} does not answer", node.value), out);
+            abortMemberChange(moment, fmt::format("n{} does not answer", node.value), out);
             return;
         }
     }
 }
 
-void Raft::abandonChange(const Moment& moment, std::string why, Out& out)
+void Raft::abortMemberChange(const Moment& moment, std::string why, Out& out)
 {
     out.note("gives up the change of members: {}", why);
     out.applies("abandonsChange");

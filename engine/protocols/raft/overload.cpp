@@ -9,7 +9,7 @@ void Raft::sendBatch(const Moment& moment, std::span<const NodeId> followers, In
                      std::size_t count, Out& out)
 {
     const auto sendPart = [&](std::size_t offset, std::size_t length) {
-        out.broadcast(followers, entriesFrom(next + offset, length), leavesOfEntries());
+        out.broadcast(followers, makeAppendEntries(next + offset, length), entrySendPolicy());
     };
     if (!node::recoversFromOverload(parameters().release) || parameters().catchUpWindow == 0) {
         sendPart(0, count);

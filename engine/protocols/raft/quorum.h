@@ -11,7 +11,7 @@ namespace lightcone::protocols::raft {
 
 /// The largest number that a majority of these nodes has reached; 0 without nodes.
 template <class Function>
-std::uint64_t agreedAmong(const NodeSet& nodes, const Function& reachedBy)
+std::uint64_t majorityValue(const NodeSet& nodes, const Function& reachedBy)
 {
     boost::container::small_vector<std::uint64_t, 8> reached(nodes.size() / 2 + 1, 0);
     for (const auto node : nodes) {
@@ -28,16 +28,16 @@ std::uint64_t agreedAmong(const NodeSet& nodes, const Function& reachedBy)
 
 /// The same for a configuration. In joint consensus both majorities must have reached it (§4.3).
 template <class Function>
-std::uint64_t agreed(const Configuration& configuration, const Function& reachedBy)
+std::uint64_t quorumValue(const Configuration& configuration, const Function& reachedBy)
 {
-    const auto byNew = agreedAmong(configuration.voters, reachedBy);
-    return configuration.joint() ? std::min(byNew, agreedAmong(configuration.oldVoters, reachedBy))
+    const auto byNew = majorityValue(configuration.voters, reachedBy);
+    return configuration.joint() ? std::min(byNew, majorityValue(configuration.oldVoters, reachedBy))
                                  : byNew;
 }
 
 inline bool isMajority(const Configuration& configuration, const NodeSet& nodes)
 {
-    return agreed(configuration, [&](NodeId node) { return nodes.contains(node) ? 1U : 0U; }) == 1;
+    return quorumValue(configuration, [&](NodeId node) { return nodes.contains(node) ? 1U : 0U; }) == 1;
 }
 
 } // namespace lightcone::protocols::raft

@@ -36,7 +36,7 @@ void Raft::onStart(const Moment& moment, const Durable& disk, Out& out)
     }
     const bool firstBoot = disk.term == 0 && disk.log.empty() && !disk.snapshot;
     if (firstBoot && !parameters().logs.empty()) {
-        beginWithLog(out);
+        loadInitialLog(out);
     }
     for (Index index = std::max(m_logStart, m_commitIndex + 1); index <= lastIndex(); ++index) {
         if (const auto* change = std::get_if<Configuration>(&entryAt(index)->command)) {
@@ -51,10 +51,10 @@ void Raft::onStart(const Moment& moment, const Durable& disk, Out& out)
     m_role = idleRole();
     out.applies("starts", m_term, lastIndex());
     markStart(out);
-    armElection(moment, out);
+    resetElectionTimer(moment, out);
 }
 
-void Raft::beginWithLog(Out& out)
+void Raft::loadInitialLog(Out& out)
 {
     const auto logs = parseLogs(parameters().logs, parameters().nodes);
     check(logs.has_value(), "the starting logs were validated with the other parameters");
@@ -62,7 +62,7 @@ void Raft::beginWithLog(Out& out)
     for (const auto& [node, log] : *logs) {
         m_term = std::max(m_term, log.empty() ? 0 : log.back().term);
     }
-    writeHardState(out);
+    persistHardState(out);
     const auto own = logs->find(self());
     if (own != logs->end() && !own->second.empty()) {
         m_log = own->second;
@@ -82,12 +82,12 @@ void Raft::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& 
         if (!isLeader()) {
             markTimeout(moment, out);
             out.applies("timesOut", m_term);
-            beginElection(moment, out);
+            startElection(moment, out);
         }
         break;
     case Timer::Heartbeat:
         if (isLeader()) {
-            heartbeat(moment, out);
+            onHeartbeatTimeout(moment, out);
         }
         break;
     case Timer::LeaderLost:
@@ -107,7 +107,7 @@ void Raft::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& 
 
 void Raft::onRequest(const Moment& moment, RequestId id, const Request& held, Out& out)
 {
-    std::visit([&](const auto& each) { request(moment, id, each, out); }, held);
+    std::visit([&](const auto& each) { handleRequest(moment, id, each, out); }, held);
 }
 
 Term Raft::termAt(Index index) const
@@ -125,9 +125,9 @@ const Entry* Raft::entryAt(Index index) const
     return here ? &m_log[index - m_logStart] : nullptr;
 }
 
-node::Sync Raft::syncOfLog() const
+node::Sync Raft::logSyncMode() const
 {
-    return makes(Mistake::AcknowledgesBeforeDurable) ? node::Sync::Lazy : node::Sync::Forced;
+    return hasBug(Mistake::AcknowledgesBeforeDurable) ? node::Sync::Lazy : node::Sync::Forced;
 }
 
 } // namespace lightcone::protocols::raft

@@ -106,14 +106,14 @@ public:
 
 private:
     // raft.cpp
-    void beginWithLog(Out&);
+    void loadInitialLog(Out&);
 
     // election.cpp
     void becomeFollower(const Moment&, Term, NodeId leader, Out&, NodeId vote = {});
     void becomePreCandidate(const Moment&, Out&);
     void becomeCandidate(const Moment&, bool transfer, Out&);
     void becomeLeader(const Moment&, Out&);
-    void beginElection(const Moment&, Out&);
+    void startElection(const Moment&, Out&);
     void suspectLeader(Out&);
     void forgetVote(NodeId peer, Out&);
     void countVotes(const Moment&, Out&);
@@ -121,10 +121,10 @@ private:
     void onMessage(const Moment&, NodeId, const PreVote&, Out&);
     void onMessage(const Moment&, NodeId, const RequestVote&, Out&);
     void onMessage(const Moment&, NodeId, const Vote&, Out&);
-    void explainBetterLog(Term lastLogTerm, Out&) const;
-    void armElection(const Moment&, Out&);
-    void writeHardState(Out&);
-    [[nodiscard]] bool hearsLeader(const Moment&) const;
+    void explainStaleLog(Term lastLogTerm, Out&) const;
+    void resetElectionTimer(const Moment&, Out&);
+    void persistHardState(Out&);
+    [[nodiscard]] bool hasRecentLeader(const Moment&) const;
     [[nodiscard]] bool isBoundByLease(const Moment&) const;
     [[nodiscard]] bool isBoundByEarlierLease(const Moment&) const;
     [[nodiscard]] bool isUpToDate(Term lastLogTerm, Index lastLogIndex) const;
@@ -135,43 +135,43 @@ private:
     void onMessage(const Moment&, NodeId, const AppendEntries&, Out&);
     [[nodiscard]] bool mayExecuteLater(Index committed) const;
     void followLeader(const Moment&, NodeId, Out&);
-    [[nodiscard]] bool matches(const AppendEntries&) const;
+    [[nodiscard]] bool matchesPrevLog(const AppendEntries&) const;
     void rejectEntries(NodeId leader, const AppendEntries&, Out&);
     void storeEntries(const AppendEntries&, Out&);
 
     // replication.cpp: the leader's side
     void onMessage(const Moment&, NodeId, const Appended&, Out&);
-    [[nodiscard]] static bool hearFrom(const Moment&, Progress&, std::uint64_t round);
-    void onAccepted(const Moment&, NodeId, Index, Out&);
-    void onRejected(const Moment&, NodeId, const Appended&, Out&);
-    void becomeProbed(NodeId follower);
-    void becomeReplicated(NodeId follower);
-    void appendOwn(const Moment&, Entry&&, Out&);
-    void gather(Out&);
-    bool writeOwn(Out&);
-    void hearOfOwnDisk(Out&);
-    void onOwnDisk(const Moment&, Index, Out&);
+    [[nodiscard]] static bool recordResponse(const Moment&, Progress&, std::uint64_t round);
+    void onAppendAccepted(const Moment&, NodeId, Index, Out&);
+    void onAppendRejected(const Moment&, NodeId, const Appended&, Out&);
+    void enterProbeFlow(NodeId follower);
+    void enterReplicateFlow(NodeId follower);
+    void appendEntry(const Moment&, Entry&&, Out&);
+    void scheduleBatch(Out&);
+    bool persistNewEntries(Out&);
+    void trackOwnWrite(Out&);
+    void onEntriesPersisted(const Moment&, Index, Out&);
     void onMessage(const Moment&, NodeId, const Replicate&, Out&);
     [[nodiscard]] bool termIsDurable() const;
-    [[nodiscard]] node::Leaves leavesOfEntries() const;
-    [[nodiscard]] node::Leaves leavesOfAnswers() const;
-    [[nodiscard]] AppendEntries entriesFrom(Index next, std::size_t count) const;
-    [[nodiscard]] std::size_t batchFrom(Index next) const;
+    [[nodiscard]] node::Leaves entrySendPolicy() const;
+    [[nodiscard]] node::Leaves responseSendPolicy() const;
+    [[nodiscard]] AppendEntries makeAppendEntries(Index next, std::size_t count) const;
+    [[nodiscard]] std::size_t batchSizeFrom(Index next) const;
     void broadcastEntries(const Moment&, Out&);
     void sendEntries(const Moment&, NodeId follower, Out&);
     void fillWindow(const Moment&, NodeId follower, Progress&, Out&);
-    void heartbeat(const Moment&, Out&);
+    void onHeartbeatTimeout(const Moment&, Out&);
     void sendHeartbeats(const Moment&, Out&);
     void sendBareHeartbeats(Out&);
     void checkQuorum(const Moment&, Out&);
 
     // catch_up.cpp
-    void hearOfFeed(const Moment&, NodeId follower, bool hasRejected);
+    void updateFeed(const Moment&, NodeId follower, bool hasRejected);
     [[nodiscard]] bool waitsForFeed(NodeId follower);
     [[nodiscard]] std::size_t probeLength(Index next) const;
     [[nodiscard]] std::size_t feedEntries(const Moment&, kv::Feed&, Index next);
     void heartbeatInSnapshot(const Moment&, NodeId follower, Out&);
-    [[nodiscard]] bool keepsLog(const Moment&);
+    [[nodiscard]] bool postponesCompaction(const Moment&);
 
     // overload.cpp
     void sendBatch(const Moment&, std::span<const NodeId> followers, Index next, std::size_t count,
@@ -179,25 +179,25 @@ private:
     [[nodiscard]] bool isInBacklog(const Moment&, NodeId client) const;
 
     // thrift.cpp
-    [[nodiscard]] bool mayWait(NodeId follower) const;
+    [[nodiscard]] bool mayDelayEntries(NodeId follower) const;
     void holdEntries(Out&);
     void sendHeldEntries(const Moment&, Out&);
 
     // replication.cpp: commitment
-    void advanceCommit(const Moment&, Out&);
+    void advanceCommitIndex(const Moment&, Out&);
     void commitTo(const Moment&, Index, Out&);
     void applyEntry(const Entry&, Out&);
 
     // snapshot.cpp
     void considerSnapshot(const Moment&, Out&);
     void takeSnapshot(Out&);
-    [[nodiscard]] bool feedsSnapshot() const;
-    void becomeSnapshotted(const Moment&, NodeId follower, Out&);
-    void sendChunk(const Moment&, NodeId follower, Out&);
+    [[nodiscard]] bool isSendingSnapshot() const;
+    void enterSnapshotFlow(const Moment&, NodeId follower, Out&);
+    void sendSnapshotChunk(const Moment&, NodeId follower, Out&);
     void onMessage(const Moment&, NodeId, const InstallSnapshot&, Out&);
-    [[nodiscard]] bool isOvertaken(const InstallSnapshot&) const;
-    bool receive(const Moment&, const InstallSnapshot&, Out&);
-    void adopt(const Moment&, const InstallSnapshot&, kv::Store, Out&);
+    [[nodiscard]] bool isStaleChunk(const InstallSnapshot&) const;
+    bool storeSnapshotChunk(const Moment&, const InstallSnapshot&, Out&);
+    void installSnapshot(const Moment&, const InstallSnapshot&, kv::Store, Out&);
     void onMessage(const Moment&, NodeId, const SnapshotStored&, Out&);
 
     // membership.cpp
@@ -209,43 +209,43 @@ private:
     void changeMembers(const Moment&, RequestId, NodeSet voters, Out&);
     [[nodiscard]] std::string whyNoMajority(const Moment&, const NodeSet& voters) const;
     void appendConfiguration(const Moment&, Configuration, Out&);
-    void continueChange(const Moment&, Out&);
-    void enterJoint(const Moment&, Out&);
-    void endChange(const Moment&, Out&);
-    void catchUp(const Moment&, NodeId, Index match, Out&);
-    void abandonSilent(const Moment&, Out&);
-    void abandonChange(const Moment&, std::string why, Out&);
+    void continueMemberChange(const Moment&, Out&);
+    void enterJointConsensus(const Moment&, Out&);
+    void endMemberChange(const Moment&, Out&);
+    void advanceCatchUpRound(const Moment&, NodeId, Index match, Out&);
+    void abortStalledCatchUp(const Moment&, Out&);
+    void abortMemberChange(const Moment&, std::string why, Out&);
     [[nodiscard]] bool hasCommittedInTerm() const;
     [[nodiscard]] bool changesTooEarly() const;
 
     // transfer.cpp
     void beginTransfer(const Moment&, RequestId, NodeId to, Out&);
     void continueTransfer(Out&);
-    void answerTransfer(Out&);
+    void replyToTransfer(Out&);
     void endTransfer(const Moment&, Out&);
     void forgetTransfer(Out&);
     void onMessage(const Moment&, NodeId, const TimeoutNow&, Out&);
 
     // reads.cpp
-    void read(const Moment&, RequestId, const kv::Get&, Out&);
-    void beginRound(const Moment&);
+    void handleRead(const Moment&, RequestId, const kv::Get&, Out&);
+    void beginHeartbeatRound(const Moment&);
     void confirmRounds(const Moment&, Out&);
     void serveReads(Out&);
     [[nodiscard]] bool holdsLease(const Moment&) const;
 
     // requests.cpp
-    void request(const Moment&, RequestId, const kv::Put&, Out&);
-    void request(const Moment&, RequestId, const kv::Get&, Out&);
-    void request(const Moment&, RequestId, const kv::Delete&, Out&);
-    void request(const Moment&, RequestId, const kv::Cas&, Out&);
-    void request(const Moment&, RequestId, const AddServer&, Out&);
-    void request(const Moment&, RequestId, const RemoveServer&, Out&);
-    void request(const Moment&, RequestId, const ChangeMembers&, Out&);
-    void request(const Moment&, RequestId, const TransferLeadership&, Out&);
-    void request(const Moment&, RequestId, const Campaign&, Out&);
+    void handleRequest(const Moment&, RequestId, const kv::Put&, Out&);
+    void handleRequest(const Moment&, RequestId, const kv::Get&, Out&);
+    void handleRequest(const Moment&, RequestId, const kv::Delete&, Out&);
+    void handleRequest(const Moment&, RequestId, const kv::Cas&, Out&);
+    void handleRequest(const Moment&, RequestId, const AddServer&, Out&);
+    void handleRequest(const Moment&, RequestId, const RemoveServer&, Out&);
+    void handleRequest(const Moment&, RequestId, const ChangeMembers&, Out&);
+    void handleRequest(const Moment&, RequestId, const TransferLeadership&, Out&);
+    void handleRequest(const Moment&, RequestId, const Campaign&, Out&);
     void propose(const Moment&, RequestId, Command&&, Out&);
-    [[nodiscard]] bool leads(const Moment&, RequestId, Out&) const;
-    void redirectWaiting(NodeId leader, Out&);
+    [[nodiscard]] bool requireLeader(const Moment&, RequestId, Out&) const;
+    void redirectPending(NodeId leader, Out&);
 
     // marks.cpp
     void markStart(Out&) const;
@@ -263,14 +263,14 @@ private:
     [[nodiscard]] const NodeSet& slowerVoters() const;
 
     [[nodiscard]] const Parameters& parameters() const { return m_seat.parameters(); }
-    [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
+    [[nodiscard]] bool hasBug(Mistake mistake) const { return parameters().mistake == mistake; }
     [[nodiscard]] bool isLeader() const { return m_role == Role::Leader; }
     [[nodiscard]] kv::FeedLimits feedLimits() const
     {
         const auto& set = parameters();
         return {set.catchUpWindow, set.catchUpLog, set.heartbeat, set.electionTimeoutLow};
     }
-    [[nodiscard]] node::Sync syncOfLog() const;
+    [[nodiscard]] node::Sync logSyncMode() const;
 
     node::Seat<Raft> m_seat;
     kv::ImageReader m_imageReader{};

@@ -6,10 +6,10 @@
 // Linearizable reads without a log entry: §6.4.
 namespace lightcone::protocols::raft {
 
-void Raft::read(const Moment& moment, RequestId id, const kv::Get& get, Out& out)
+void Raft::handleRead(const Moment& moment, RequestId id, const kv::Get& get, Out& out)
 {
     m_newestRead = PendingRead{id, get.key, m_lastApplied, 0};
-    if (makes(Mistake::ReadsFromDeposedLeader)) {
+    if (hasBug(Mistake::ReadsFromDeposedLeader)) {
         out.reply(id, m_store.get(get.key));
         return;
     }
@@ -22,7 +22,7 @@ void Raft::read(const Moment& moment, RequestId id, const kv::Get& get, Out& out
     const auto readIndex = hasCommittedInTerm() ? m_commitIndex : lastIndex();
     if (holdsLease(moment) && readIndex <= m_lastApplied) {
         out.applies("readsOnLease");
-        out.reply(id, m_store.get(get.key), leavesOfAnswers());
+        out.reply(id, m_store.get(get.key), responseSendPolicy());
         return;
     }
     confirmRounds(moment, out);
@@ -34,13 +34,13 @@ void Raft::read(const Moment& moment, RequestId id, const kv::Get& get, Out& out
         markMajority(id, Awaited::Confirmation, out);
     }
     if (idle) {
-        beginRound(moment);
+        beginHeartbeatRound(moment);
         sendHeartbeats(moment, out);
         confirmRounds(moment, out);
     }
 }
 
-void Raft::beginRound(const Moment& moment)
+void Raft::beginHeartbeatRound(const Moment& moment)
 {
     constexpr std::size_t maxRounds = 32;
     if (m_rounds.size() == maxRounds) {
@@ -51,7 +51,7 @@ void Raft::beginRound(const Moment& moment)
 
 void Raft::confirmRounds(const Moment& moment, Out& out)
 {
-    const auto confirmed = agreed(configuration(), [this](NodeId node) {
+    const auto confirmed = quorumValue(configuration(), [this](NodeId node) {
         const auto found = m_progress.find(node);
         return node == self() ? m_round : found == m_progress.end() ? 0 : found->second.round;
     });
@@ -70,7 +70,7 @@ void Raft::confirmRounds(const Moment& moment, Out& out)
     m_rounds.erase(m_rounds.begin(), round);
     serveReads(out);
     if (!m_reads.empty() && m_confirmedRound == m_round) {
-        beginRound(moment);
+        beginHeartbeatRound(moment);
         sendHeartbeats(moment, out);
     }
 }
@@ -82,7 +82,7 @@ void Raft::serveReads(Out& out)
     });
     for (auto read = m_reads.begin(); read != waits; ++read) {
         out.applies("answersRead");
-        out.reply(read->request, m_store.get(read->key), leavesOfAnswers());
+        out.reply(read->request, m_store.get(read->key), responseSendPolicy());
     }
     m_reads.erase(m_reads.begin(), waits);
 }

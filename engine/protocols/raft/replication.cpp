@@ -27,7 +27,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const AppendEntries& mes
         return; // Two leaders in one term: election safety is already violated.
     }
     followLeader(moment, from, out);
-    if (!matches(message)) {
+    if (!matchesPrevLog(message)) {
         rejectEntries(from, message, out);
     } else {
         storeEntries(message, out);
@@ -45,7 +45,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const AppendEntries& mes
         }
     }
     m_role = idleRole();
-    armElection(moment, out);
+    resetElectionTimer(moment, out);
 }
 
 /// The leader waits for the follower's disk, not for its state machine. So a follower answers
@@ -71,12 +71,12 @@ void Raft::followLeader(const Moment& moment, NodeId leader, Out& out)
     // §3.4: a candidate gives way to the winner of its term.
     becomeFollower(moment, m_term, leader, out);
     out.note("follows n{} in term {}", leader.value, m_term);
-    answerTransfer(out);
+    replyToTransfer(out);
 }
 
-bool Raft::matches(const AppendEntries& message) const
+bool Raft::matchesPrevLog(const AppendEntries& message) const
 {
-    if (makes(Mistake::NoConsistencyCheck)) {
+    if (hasBug(Mistake::NoConsistencyCheck)) {
         return true;
     }
     // Discarded entries were committed, so every later leader has the same ones (§3.6.3).
@@ -92,7 +92,7 @@ void Raft::rejectEntries(NodeId leader, const AppendEntries& message, Out& out)
     Appended answer{m_term, false, message.prevLogIndex, 0, lastIndex() + 1, message.round};
     if (message.prevLogIndex <= lastIndex()) {
         answer.conflictTerm = termAt(message.prevLogIndex);
-        answer.conflictIndex = m_logStart + firstFrom(m_log, answer.conflictTerm);
+        answer.conflictIndex = m_logStart + lowerBoundOfTerm(m_log, answer.conflictTerm);
         out.note("rejects entries after {} of term {}: has term {} there", message.prevLogIndex,
                  message.prevLogTerm, answer.conflictTerm);
         out.applies("refusesMismatch", answer.conflictTerm);
@@ -128,7 +128,7 @@ void Raft::storeEntries(const AppendEntries& message, Out& out)
                  message.term);
         m_log.truncate(index - m_logStart);
         dropConfigurationsFrom(index);
-        out.write(Truncate{index}, syncOfLog());
+        out.write(Truncate{index}, logSyncMode());
     }
     m_log.append(entries.slice(known, entries.size() - known));
     // A slice of the log, so that the disk shares its storage and copies no entries.
@@ -138,10 +138,10 @@ void Raft::storeEntries(const AppendEntries& message, Out& out)
             adoptConfiguration(index + i, *change);
         }
     }
-    if (out.isMarking() && !makes(Mistake::AcknowledgesBeforeDurable)) {
+    if (out.isMarking() && !hasBug(Mistake::AcknowledgesBeforeDurable)) {
         out.applies("storesEntries", lastIndex());
     }
-    out.write(Append{index, std::move(fresh)}, syncOfLog());
+    out.write(Append{index, std::move(fresh)}, logSyncMode());
 }
 
 void Raft::onMessage(const Moment& moment, NodeId from, const Appended& message, Out& out)
@@ -156,7 +156,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Appended& message,
         return;
     }
     if (from == self()) {
-        onOwnDisk(moment, message.index, out);
+        onEntriesPersisted(moment, message.index, out);
         return;
     }
     // A rejection always has a conflictIndex, unless it answers a message of an earlier term. Then
@@ -166,19 +166,19 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Appended& message,
         out.ignoresBecause("the answer is out of date");
         return;
     }
-    hearOfFeed(moment, from, !message.success);
-    const bool newRound = hearFrom(moment, found->second, message.round);
+    updateFeed(moment, from, !message.success);
+    const bool newRound = recordResponse(moment, found->second, message.round);
     if (message.success) {
-        onAccepted(moment, from, message.index, out);
+        onAppendAccepted(moment, from, message.index, out);
     } else {
         const bool isEmpty = message.conflictTerm == 0 && message.conflictIndex == 1;
         if (newRound && isEmpty && m_matchIndex[from] != 0) {
             // An operator has replaced the follower's disk. Forgetting a match is always safe.
             out.applies("forgetsMatch", m_matchIndex[from]);
             m_matchIndex[from] = 0;
-            becomeProbed(from);
+            enterProbeFlow(from);
         }
-        onRejected(moment, from, message, out);
+        onAppendRejected(moment, from, message, out);
     }
     if (newRound && isLeader()) {
         confirmRounds(moment, out);
@@ -187,7 +187,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Appended& message,
 
 /// Records an answer of this term. Returns whether it is the first one to that heartbeat round. An
 /// overtaken or duplicated answer does not show that the follower is still there.
-bool Raft::hearFrom(const Moment& moment, Progress& progress, std::uint64_t round)
+bool Raft::recordResponse(const Moment& moment, Progress& progress, std::uint64_t round)
 {
     if (round <= progress.round) {
         return false;
@@ -197,7 +197,7 @@ bool Raft::hearFrom(const Moment& moment, Progress& progress, std::uint64_t roun
     return true;
 }
 
-void Raft::onAccepted(const Moment& moment, NodeId from, Index index, Out& out)
+void Raft::onAppendAccepted(const Moment& moment, NodeId from, Index index, Out& out)
 {
     auto& progress = m_progress[from];
     auto& match = m_matchIndex[from];
@@ -215,7 +215,7 @@ void Raft::onAccepted(const Moment& moment, NodeId from, Index index, Out& out)
     }
     switch (progress.flow) {
     case Flow::Probe:
-        becomeReplicated(from);
+        enterReplicateFlow(from);
         break;
     case Flow::Replicate: {
         const auto arrived =
@@ -225,14 +225,14 @@ void Raft::onAccepted(const Moment& moment, NodeId from, Index index, Out& out)
     }
     case Flow::Snapshot:
         if (match >= progress.snapshotIndex) {
-            becomeProbed(from);
+            enterProbeFlow(from);
         }
         break;
     }
     // Answers to heartbeats count too: in an idle cluster, a round of catching up has no entries.
-    catchUp(moment, from, match, out);
+    advanceCatchUpRound(moment, from, match, out);
     if (advanced) {
-        advanceCommit(moment, out);
+        advanceCommitIndex(moment, out);
     }
     if (isLeader()) {
         if (out.isMarking()) {
@@ -243,13 +243,13 @@ void Raft::onAccepted(const Moment& moment, NodeId from, Index index, Out& out)
     }
 }
 
-void Raft::onRejected(const Moment& moment, NodeId from, const Appended& message, Out& out)
+void Raft::onAppendRejected(const Moment& moment, NodeId from, const Appended& message, Out& out)
 {
     const auto match = m_matchIndex[from];
     auto& next = m_nextIndex[from];
     auto& progress = m_progress[from];
     if (progress.flow == Flow::Replicate && message.index > match) {
-        becomeProbed(from); // A message was lost or overtaken.
+        enterProbeFlow(from); // A message was lost or overtaken.
         out.applies("stepsBack", next);
         sendEntries(moment, from, out);
     } else if (progress.flow == Flow::Probe && message.index + 1 == next) {
@@ -257,7 +257,7 @@ void Raft::onRejected(const Moment& moment, NodeId from, const Appended& message
         if (message.conflictTerm != 0) {
             // Continue after this log's last entry of conflictTerm, if there is one. The follower's
             // entries of that term before the conflict may match.
-            const auto index = m_logStart + firstFrom(m_log, message.conflictTerm + 1);
+            const auto index = m_logStart + lowerBoundOfTerm(m_log, message.conflictTerm + 1);
             if (index <= message.index && termAt(index - 1) == message.conflictTerm) {
                 candidate = index;
             }
@@ -271,7 +271,7 @@ void Raft::onRejected(const Moment& moment, NodeId from, const Appended& message
     }
 }
 
-void Raft::becomeProbed(NodeId follower)
+void Raft::enterProbeFlow(NodeId follower)
 {
     auto& progress = m_progress[follower];
     progress.flow = Flow::Probe;
@@ -284,7 +284,7 @@ void Raft::becomeProbed(NodeId follower)
     m_nextIndex[follower] = m_matchIndex[follower] + 1;
 }
 
-void Raft::becomeReplicated(NodeId follower)
+void Raft::enterReplicateFlow(NodeId follower)
 {
     auto& progress = m_progress[follower];
     progress.flow = Flow::Replicate;
@@ -292,7 +292,7 @@ void Raft::becomeReplicated(NodeId follower)
     m_nextIndex[follower] = m_matchIndex[follower] + 1;
 }
 
-void Raft::appendOwn(const Moment& moment, Entry&& entry, Out& out)
+void Raft::appendEntry(const Moment& moment, Entry&& entry, Out& out)
 {
     m_log.push_back(std::move(entry));
     const auto index = lastIndex();
@@ -301,13 +301,13 @@ void Raft::appendOwn(const Moment& moment, Entry&& entry, Out& out)
         refreshPeers(moment);
     }
     if (!parameters().grouped) {
-        writeOwn(out);
+        persistNewEntries(out);
     }
 }
 
 /// §10.2.2: requests that have arrived together share one write and one message. They are handled
 /// before the message that the node sends to itself.
-void Raft::gather(Out& out)
+void Raft::scheduleBatch(Out& out)
 {
     if (!m_gathers) {
         m_gathers = true;
@@ -334,7 +334,7 @@ void Raft::onMessage(const Moment& moment, NodeId, const Replicate&, Out& out)
 
 /// Hands the newly appended entries to the disk; returns false if there are none. Entries are
 /// handed to the disk before they are sent to a follower, or in the same step.
-bool Raft::writeOwn(Out& out)
+bool Raft::persistNewEntries(Out& out)
 {
     if (m_written == lastIndex()) {
         return false;
@@ -342,14 +342,14 @@ bool Raft::writeOwn(Out& out)
     const auto first = m_written + 1 - m_logStart;
     auto entries = m_log.slice(first, m_log.size() - first);
     const auto index = std::exchange(m_written, lastIndex()) + 1;
-    out.write(Append{index, std::move(entries)}, syncOfLog());
-    hearOfOwnDisk(out);
+    out.write(Append{index, std::move(entries)}, logSyncMode());
+    trackOwnWrite(out);
     return true;
 }
 
-void Raft::hearOfOwnDisk(Out& out)
+void Raft::trackOwnWrite(Out& out)
 {
-    if (!parameters().grouped || makes(Mistake::CountsUnwritten)) {
+    if (!parameters().grouped || hasBug(Mistake::CountsUnwritten)) {
         // The leader can count its own copy now, because no message leaves before it is durable.
         m_matchIndex[self()] = m_written;
     } else {
@@ -360,13 +360,13 @@ void Raft::hearOfOwnDisk(Out& out)
     }
 }
 
-void Raft::onOwnDisk(const Moment& moment, Index index, Out& out)
+void Raft::onEntriesPersisted(const Moment& moment, Index index, Out& out)
 {
     out.applies("countsOwnDisk", index);
     auto& match = m_matchIndex[self()];
     if (index > match) {
         match = index;
-        advanceCommit(moment, out);
+        advanceCommitIndex(moment, out);
     }
     if (isLeader() && m_written != lastIndex()) {
         broadcastEntries(moment, out);
@@ -380,24 +380,24 @@ bool Raft::termIsDurable() const
 }
 
 /// §10.2.1: entries need not wait for the leader's own disk. But it must remember its term first.
-node::Leaves Raft::leavesOfEntries() const
+node::Leaves Raft::entrySendPolicy() const
 {
     return parameters().grouped && termIsDurable() ? node::Leaves::AtOnce : node::Leaves::Durable;
 }
 
 /// When the leader answers, the result is already durable on a majority. That majority need not
 /// include the leader.
-node::Leaves Raft::leavesOfAnswers() const
+node::Leaves Raft::responseSendPolicy() const
 {
     return parameters().grouped ? node::Leaves::AtOnce : node::Leaves::Durable;
 }
 
-std::size_t Raft::batchFrom(Index next) const
+std::size_t Raft::batchSizeFrom(Index next) const
 {
     return kv::batchLength(m_log, next - m_logStart, parameters().maxBatch);
 }
 
-AppendEntries Raft::entriesFrom(Index next, std::size_t count) const
+AppendEntries Raft::makeAppendEntries(Index next, std::size_t count) const
 {
     return {m_term,        next - 1, termAt(next - 1), m_log.slice(next - m_logStart, count),
             m_commitIndex, m_round};
@@ -405,7 +405,7 @@ AppendEntries Raft::entriesFrom(Index next, std::size_t count) const
 
 void Raft::broadcastEntries(const Moment& moment, Out& out)
 {
-    writeOwn(out);
+    persistNewEntries(out);
     // Followers at the same position share one message.
     boost::container::small_vector<NodeId, 8> alike;
     Index shared = 0;
@@ -414,7 +414,7 @@ void Raft::broadcastEntries(const Moment& moment, Out& out)
         const bool ready = progress.flow == Flow::Replicate && next >= m_logStart
             && next <= lastIndex() && lastIndex() - next < parameters().maxBatch
             && progress.inFlight.size() < parameters().window && !waitsForFeed(node)
-            && !mayWait(node);
+            && !mayDelayEntries(node);
         if (ready && (alike.empty() || shared == next)) {
             shared = next;
             alike.push_back(node);
@@ -422,7 +422,7 @@ void Raft::broadcastEntries(const Moment& moment, Out& out)
     }
     auto sent = lastIndex();
     if (!alike.empty()) {
-        const auto count = batchFrom(shared);
+        const auto count = batchSizeFrom(shared);
         sent = shared - 1 + count;
         sendBatch(moment, {alike.data(), alike.size()}, shared, count, out);
     }
@@ -443,21 +443,21 @@ void Raft::sendEntries(const Moment& moment, NodeId follower, Out& out)
     if (found == m_progress.end() || found->second.flow == Flow::Snapshot) {
         return;
     }
-    writeOwn(out);
+    persistNewEntries(out);
     auto& progress = found->second;
     auto& next = m_nextIndex[follower];
     if (next < m_logStart) {
-        becomeSnapshotted(moment, follower, out);
+        enterSnapshotFlow(moment, follower, out);
         return;
     }
     if (progress.flow == Flow::Probe) {
         if (!progress.waiting) {
             progress.waiting = true;
-            out.send(follower, entriesFrom(next, probeLength(next)), leavesOfEntries());
+            out.send(follower, makeAppendEntries(next, probeLength(next)), entrySendPolicy());
         }
         return;
     }
-    if (next <= lastIndex() && mayWait(follower)) {
+    if (next <= lastIndex() && mayDelayEntries(follower)) {
         holdEntries(out);
     } else {
         fillWindow(moment, follower, progress, out);
@@ -469,12 +469,12 @@ void Raft::fillWindow(const Moment& moment, NodeId follower, Progress& progress,
     auto& next = m_nextIndex[follower];
     auto* feed = m_feeds.find(follower);
     while (next <= lastIndex() && progress.inFlight.size() < parameters().window) {
-        const auto count = feed != nullptr ? feedEntries(moment, *feed, next) : batchFrom(next);
+        const auto count = feed != nullptr ? feedEntries(moment, *feed, next) : batchSizeFrom(next);
         if (count == 0) {
             return;
         }
         if (feed != nullptr) {
-            out.send(follower, entriesFrom(next, count), leavesOfEntries());
+            out.send(follower, makeAppendEntries(next, count), entrySendPolicy());
         } else {
             sendBatch(moment, {&follower, 1}, next, count, out);
         }
@@ -486,31 +486,31 @@ void Raft::fillWindow(const Moment& moment, NodeId follower, Progress& progress,
     }
 }
 
-void Raft::heartbeat(const Moment& moment, Out& out)
+void Raft::onHeartbeatTimeout(const Moment& moment, Out& out)
 {
     checkQuorum(moment, out);
     if (!isLeader()) {
         return;
     }
     out.arm(Timer::Heartbeat, parameters().heartbeat);
-    if (parameters().grouped && !writeOwn(out) && m_matchIndex[self()] < m_written) {
-        hearOfOwnDisk(out); // A user can also drop a message that a node sends to itself.
+    if (parameters().grouped && !persistNewEntries(out) && m_matchIndex[self()] < m_written) {
+        trackOwnWrite(out); // A user can also drop a message that a node sends to itself.
     }
     m_gathers = false;
-    beginRound(moment);
-    if (!makes(Mistake::HeartbeatsWithoutDisk)) {
+    beginHeartbeatRound(moment);
+    if (!hasBug(Mistake::HeartbeatsWithoutDisk)) {
         out.applies("sendsHeartbeats", m_term);
     }
     sendHeartbeats(moment, out);
     if (!m_reads.empty()) {
         confirmRounds(moment, out); // A sole voter gets no answers that would confirm the round.
     }
-    abandonSilent(moment, out);
+    abortStalledCatchUp(moment, out);
 }
 
 void Raft::sendHeartbeats(const Moment& moment, Out& out)
 {
-    if (makes(Mistake::HeartbeatsWithoutDisk)) {
+    if (hasBug(Mistake::HeartbeatsWithoutDisk)) {
         sendBareHeartbeats(out);
     }
     // Probes and pieces of a snapshot are heartbeats too. Other followers get an empty
@@ -534,7 +534,7 @@ void Raft::sendHeartbeats(const Moment& moment, Out& out)
             out.broadcast(
                 alike,
                 AppendEntries{m_term, next - 1, termAt(next - 1), {}, m_commitIndex, m_round},
-                leavesOfEntries());
+                entrySendPolicy());
         }
     }
 }
@@ -573,14 +573,14 @@ void Raft::checkQuorum(const Moment& moment, Out& out)
     }
 }
 
-void Raft::advanceCommit(const Moment& moment, Out& out)
+void Raft::advanceCommitIndex(const Moment& moment, Out& out)
 {
-    const auto index = agreed(configuration(), [this](NodeId node) {
+    const auto index = quorumValue(configuration(), [this](NodeId node) {
         const auto found = m_matchIndex.find(node);
         return found == m_matchIndex.end() ? Index{0} : found->second;
     });
     // §3.6.2: an entry of an earlier term can be replaced even if a majority has it.
-    const bool counts = termAt(index) == m_term || makes(Mistake::CommitOldTermByCounting);
+    const bool counts = termAt(index) == m_term || hasBug(Mistake::CommitOldTermByCounting);
     if (index > m_commitIndex && counts) {
         if (out.isMarking() && termAt(index) == m_term) {
             out.applies("commits", index, m_term);
@@ -604,7 +604,7 @@ void Raft::commitTo(const Moment& moment, Index index, Out& out)
     if (isLeader()) {
         m_pace.confirm(moment.now, index + 1, parameters().electionTimeoutLow);
         serveReads(out);
-        continueChange(moment, out);
+        continueMemberChange(moment, out);
     }
     if (parameters().snapshotThreshold != 0) {
         considerSnapshot(moment, out);
@@ -618,7 +618,7 @@ void Raft::applyEntry(const Entry& entry, Out& out)
         [&](const auto& command) {
             using Held = std::remove_cvref_t<decltype(command)>;
             if constexpr (std::is_constructible_v<kv::Operation, const Held&>) {
-                const auto request = makes(Mistake::ForgetsClients) ? RequestId{} : entry.request;
+                const auto request = hasBug(Mistake::ForgetsClients) ? RequestId{} : entry.request;
                 result = m_store.apply(request, command);
                 return true;
             } else {
@@ -628,10 +628,10 @@ void Raft::applyEntry(const Entry& entry, Out& out)
         entry.command);
     // This leader appended an entry of its own term itself, for a client that is waiting.
     if (executed && isLeader() && entry.term == m_term && entry.request) {
-        if (out.isMarking() && !makes(Mistake::ForgetsClients)) {
+        if (out.isMarking() && !hasBug(Mistake::ForgetsClients)) {
             out.applies("answersClient", m_lastApplied);
         }
-        out.reply(entry.request, std::move(result), leavesOfAnswers());
+        out.reply(entry.request, std::move(result), responseSendPolicy());
     } else if (out.isMarking() && executed && isLeader() && result.outcome < kv::Outcome::Stale) {
         out.infers({"effect", node::Subject(entry.request).number}, "executed");
     }

@@ -7,7 +7,7 @@
 // Client requests, and how clients find the leader: §6.
 namespace lightcone::protocols::raft {
 
-bool Raft::leads(const Moment& moment, RequestId id, Out& out) const
+bool Raft::requireLeader(const Moment& moment, RequestId id, Out& out) const
 {
     if (isLeader()) {
         out.ends(id); // It may have turned an earlier try away.
@@ -48,61 +48,61 @@ void Raft::propose(const Moment& moment, RequestId id, Command&& command, Out& o
         return;
     }
     // Any other retry is appended again. Its session makes it count once (§6.3).
-    appendOwn(moment, Entry{m_term, id, std::move(command)}, out);
+    appendEntry(moment, Entry{m_term, id, std::move(command)}, out);
     if (out.isMarking()) {
         out.applies("appendsCommand", lastIndex());
         markMajority(id, Awaited::Commit, out);
     }
     if (parameters().grouped) {
-        gather(out);
+        scheduleBatch(out);
         return;
     }
     broadcastEntries(moment, out);
     if (m_quorum == 1) {
-        advanceCommit(moment, out);
+        advanceCommitIndex(moment, out);
     }
 }
 
-void Raft::request(const Moment& moment, RequestId id, const kv::Put& put, Out& out)
+void Raft::handleRequest(const Moment& moment, RequestId id, const kv::Put& put, Out& out)
 {
-    if (leads(moment, id, out)) {
+    if (requireLeader(moment, id, out)) {
         propose(moment, id, put, out);
     }
 }
 
-void Raft::request(const Moment& moment, RequestId id, const kv::Get& get, Out& out)
+void Raft::handleRequest(const Moment& moment, RequestId id, const kv::Get& get, Out& out)
 {
-    if (leads(moment, id, out)) {
-        read(moment, id, get, out);
+    if (requireLeader(moment, id, out)) {
+        handleRead(moment, id, get, out);
     }
 }
 
-void Raft::request(const Moment& moment, RequestId id, const kv::Delete& removal, Out& out)
+void Raft::handleRequest(const Moment& moment, RequestId id, const kv::Delete& removal, Out& out)
 {
-    if (leads(moment, id, out)) {
+    if (requireLeader(moment, id, out)) {
         propose(moment, id, removal, out);
     }
 }
 
-void Raft::request(const Moment& moment, RequestId id, const kv::Cas& swap, Out& out)
+void Raft::handleRequest(const Moment& moment, RequestId id, const kv::Cas& swap, Out& out)
 {
-    if (leads(moment, id, out)) {
+    if (requireLeader(moment, id, out)) {
         propose(moment, id, swap, out);
     }
 }
 
-void Raft::request(const Moment& moment, RequestId id, const AddServer& add, Out& out)
+void Raft::handleRequest(const Moment& moment, RequestId id, const AddServer& add, Out& out)
 {
-    if (leads(moment, id, out)) {
+    if (requireLeader(moment, id, out)) {
         auto voters = configuration().voters;
         voters.insert(add.server);
         changeMembers(moment, id, std::move(voters), out);
     }
 }
 
-void Raft::request(const Moment& moment, RequestId id, const RemoveServer& removal, Out& out)
+void Raft::handleRequest(const Moment& moment, RequestId id, const RemoveServer& removal, Out& out)
 {
-    if (!leads(moment, id, out)) {
+    if (!requireLeader(moment, id, out)) {
         return;
     }
     auto voters = configuration().voters;
@@ -119,21 +119,21 @@ void Raft::request(const Moment& moment, RequestId id, const RemoveServer& remov
     changeMembers(moment, id, std::move(voters), out);
 }
 
-void Raft::request(const Moment& moment, RequestId id, const ChangeMembers& change, Out& out)
+void Raft::handleRequest(const Moment& moment, RequestId id, const ChangeMembers& change, Out& out)
 {
-    if (leads(moment, id, out)) {
+    if (requireLeader(moment, id, out)) {
         changeMembers(moment, id, change.voters, out);
     }
 }
 
-void Raft::request(const Moment& moment, RequestId id, const TransferLeadership& transfer, Out& out)
+void Raft::handleRequest(const Moment& moment, RequestId id, const TransferLeadership& transfer, Out& out)
 {
-    if (leads(moment, id, out)) {
+    if (requireLeader(moment, id, out)) {
         beginTransfer(moment, id, transfer.to, out);
     }
 }
 
-void Raft::request(const Moment& moment, RequestId id, const Campaign&, Out& out)
+void Raft::handleRequest(const Moment& moment, RequestId id, const Campaign&, Out& out)
 {
     if (isLeader()) {
         out.applies("refusesCandidate", self());
@@ -148,11 +148,11 @@ void Raft::request(const Moment& moment, RequestId id, const Campaign&, Out& out
         out.reply(id, CampaignBegun{m_term + 1});
         out.learns(subjects::leader, "asked");
         out.applies("campaignsOnRequest");
-        beginElection(moment, out);
+        startElection(moment, out);
     }
 }
 
-void Raft::redirectWaiting(NodeId leader, Out& out)
+void Raft::redirectPending(NodeId leader, Out& out)
 {
     const auto redirect = [&](RequestId id) {
         out.infers(id, "deposed", subjects::leader);

@@ -262,8 +262,8 @@ public:
         if (const auto* truncate = std::get_if<Truncate>(&write)) {
             first = truncate->from;
         } else if (const auto* adopt = std::get_if<AdoptSnapshot>(&write); adopt != nullptr
-                   && !disk.holds(adopt->lastIndex, adopt->lastTerm)
-                   && !disk.holds(disk.lastIndex(), adopt->lastTerm)) {
+                   && !disk.hasEntry(adopt->lastIndex, adopt->lastTerm)
+                   && !disk.hasEntry(disk.lastIndex(), adopt->lastTerm)) {
             // Only a log that ends in the snapshot's term is known to be a part of it.
             first = disk.snapshot ? disk.snapshot->lastIndex + 1 : 1;
         }

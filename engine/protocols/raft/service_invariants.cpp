@@ -43,7 +43,7 @@ public:
 
 private:
     /// The newest command of a client, and where it was executed first.
-    struct Newest
+    struct NewestCommand
     {
         std::uint32_t sequence = 0;
         Index index = 0;
@@ -71,7 +71,7 @@ private:
     }
 
     node::PerPlace<Index> m_applied;
-    std::map<NodeId, Newest> m_newest;
+    std::map<NodeId, NewestCommand> m_newest;
 };
 
 /// Heartbeats prevent other nodes from electing a leader, so their sender must be able to write.
@@ -89,12 +89,12 @@ public:
         const auto index = machine.commitIndex() + 1;
         if (machine.role() != Role::Leader || index > machine.lastIndex()
             || isStored(step, index)) {
-            waiting = Waiting{};
+            waiting = UncommittedEntry{};
             return std::nullopt;
         }
         const auto round = answeredRound(machine);
         if (round == everyRound) { // No other server votes, so heartbeats prevent no election.
-            waiting = Waiting{};
+            waiting = UncommittedEntry{};
             return std::nullopt;
         }
         if (waiting.term != machine.term() || waiting.index != index) {
@@ -124,7 +124,7 @@ private:
     static constexpr auto everyRound = std::numeric_limits<std::uint64_t>::max();
 
     /// The first uncommitted entry, and how many heartbeat rounds were answered while it waited.
-    struct Waiting
+    struct UncommittedEntry
     {
         Term term = 0;
         Index index = 0;
@@ -138,13 +138,13 @@ private:
         return step.diskOf(step.node()) == nullptr
             || std::any_of(step.nodes().begin(), step.nodes().end(), [&](const node::Sight& sight) {
                    return sight.disk != nullptr
-                       && node::durableOf<Raft>(*sight.disk).holds(index, term);
+                       && node::durableOf<Raft>(*sight.disk).hasEntry(index, term);
                });
     }
 
     static std::uint64_t answeredRound(const Raft& machine)
     {
-        return agreed(machine.configuration(), [&](NodeId node) {
+        return quorumValue(machine.configuration(), [&](NodeId node) {
             const auto found = machine.progress().find(node);
             return node == machine.self()           ? everyRound
                 : found == machine.progress().end() ? 0
@@ -161,7 +161,7 @@ private:
         return leader->node->field("round").asUInt();
     }
 
-    node::PerPlace<Waiting> m_waiting;
+    node::PerPlace<UncommittedEntry> m_waiting;
 };
 
 } // namespace

@@ -16,8 +16,8 @@ void Raft::considerSnapshot(const Moment& moment, Out& out)
     const Index threshold = kv::snapshotInterval(parameters().snapshotThreshold,
                                                  m_snapshot ? m_snapshot->store.size() : 0);
     // A follower that is receiving a snapshot would have to start again with a new one.
-    const bool patient = feedsSnapshot() && fresh < 4 * threshold;
-    if (fresh >= threshold && !patient && m_lastApplied <= lastIndex() && !keepsLog(moment)) {
+    const bool patient = isSendingSnapshot() && fresh < 4 * threshold;
+    if (fresh >= threshold && !patient && m_lastApplied <= lastIndex() && !postponesCompaction(moment)) {
         takeSnapshot(out);
     }
 }
@@ -46,13 +46,13 @@ void Raft::takeSnapshot(Out& out)
     out.write(SaveSnapshot{m_snapshot, keepAfter}, node::Sync::Lazy);
 }
 
-bool Raft::feedsSnapshot() const
+bool Raft::isSendingSnapshot() const
 {
     return std::any_of(m_progress.begin(), m_progress.end(),
                        [](const auto& each) { return each.second.flow == Flow::Snapshot; });
 }
 
-void Raft::becomeSnapshotted(const Moment& moment, NodeId follower, Out& out)
+void Raft::enterSnapshotFlow(const Moment& moment, NodeId follower, Out& out)
 {
     auto& progress = m_progress[follower];
     progress.flow = Flow::Snapshot;
@@ -62,14 +62,14 @@ void Raft::becomeSnapshotted(const Moment& moment, NodeId follower, Out& out)
     progress.snapshotData =
         std::make_shared<const std::string>(kv::smallImageOf(m_snapshot->store));
     out.note("sends n{} its snapshot up to {}", follower.value, m_snapshot->lastIndex);
-    sendChunk(moment, follower, out);
+    sendSnapshotChunk(moment, follower, out);
 }
 
-void Raft::sendChunk(const Moment& moment, NodeId follower, Out& out)
+void Raft::sendSnapshotChunk(const Moment& moment, NodeId follower, Out& out)
 {
     auto& progress = m_progress[follower];
     if (progress.snapshotIndex != m_snapshot->lastIndex || !progress.snapshotData) {
-        becomeSnapshotted(moment, follower, out);
+        enterSnapshotFlow(moment, follower, out);
         return;
     }
     auto* feed = m_feeds.open(follower, feedLimits());
@@ -107,8 +107,8 @@ void Raft::onMessage(const Moment& moment, NodeId from, const InstallSnapshot& m
     if (message.lastIndex <= m_commitIndex) {
         out.applies("skipsPiece");
         answer.done = true; // Everything that it covers is here already.
-    } else if (!isOvertaken(message)) {
-        answer.done = receive(moment, message, out);
+    } else if (!isStaleChunk(message)) {
+        answer.done = storeSnapshotChunk(moment, message, out);
         answer.offset = m_receiving ? m_receiving->data.size() : 0;
     } else {
         out.applies("skipsPiece");
@@ -116,17 +116,17 @@ void Raft::onMessage(const Moment& moment, NodeId from, const InstallSnapshot& m
     }
     out.send(from, std::move(answer));
     m_role = idleRole();
-    armElection(moment, out);
+    resetElectionTimer(moment, out);
 }
 
 /// Whether it belongs to a snapshot that the leader has since replaced by a newer one.
-bool Raft::isOvertaken(const InstallSnapshot& message) const
+bool Raft::isStaleChunk(const InstallSnapshot& message) const
 {
     return m_receiving && m_receivingTerm == message.term
         && message.lastIndex < m_receiving->lastIndex;
 }
 
-bool Raft::receive(const Moment& moment, const InstallSnapshot& message, Out& out)
+bool Raft::storeSnapshotChunk(const Moment& moment, const InstallSnapshot& message, Out& out)
 {
     const bool same = m_receiving && m_receiving->lastIndex == message.lastIndex
         && m_receiving->lastTerm == message.lastTerm;
@@ -157,11 +157,11 @@ bool Raft::receive(const Moment& moment, const InstallSnapshot& message, Out& ou
         return false;
     }
     out.write(SnapshotChunk{message.lastIndex, message.lastTerm, have, message.data});
-    adopt(moment, message, std::move(*store), out);
+    installSnapshot(moment, message, std::move(*store), out);
     return true;
 }
 
-void Raft::adopt(const Moment& moment, const InstallSnapshot& message, kv::Store store, Out& out)
+void Raft::installSnapshot(const Moment& moment, const InstallSnapshot& message, kv::Store store, Out& out)
 {
     // Figure 5.3: later entries stay only if this log agrees with the snapshot's last one.
     out.applies("installsSnapshot");
@@ -169,7 +169,7 @@ void Raft::adopt(const Moment& moment, const InstallSnapshot& message, kv::Store
     m_store = std::move(store);
     m_snapshot = std::make_shared<const Snapshot>(
         Snapshot{message.lastIndex, message.lastTerm, message.configuration, m_store});
-    replaceBeginning({m_log, m_logStart, m_discardedTerm}, message.lastIndex, message.lastTerm);
+    discardForSnapshot({m_log, m_logStart, m_discardedTerm}, message.lastIndex, message.lastTerm);
     m_lastApplied = message.lastIndex;
     m_configurations.clear();
     adoptConfiguration(message.lastIndex, message.configuration);
@@ -200,7 +200,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const SnapshotStored& me
     const bool isNewest = message.round > progress.round;
     const bool wantsOther = isNewest ? message.offset != progress.snapshotOffset
                                      : message.offset > progress.snapshotOffset;
-    hearOfFeed(moment, from, false);
+    updateFeed(moment, from, false);
     auto* feed = m_feeds.find(from);
     // It has answered a heartbeat that was sent after the piece, and still wants that piece.
     const bool wasLost = feed != nullptr && feed->isBusy() && message.round > feed->round
@@ -208,16 +208,16 @@ void Raft::onMessage(const Moment& moment, NodeId from, const SnapshotStored& me
     // A follower without any piece sends the same answer as one that rejects a message of an
     // earlier term. So this answer does not confirm a heartbeat round.
     const bool hasSome = message.done || message.offset != 0;
-    const bool newRound = hasSome && hearFrom(moment, progress, message.round);
+    const bool newRound = hasSome && recordResponse(moment, progress, message.round);
     if (message.done) {
-        onAccepted(moment, from, message.lastIndex, out);
+        onAppendAccepted(moment, from, message.lastIndex, out);
     } else if (progress.flow == Flow::Snapshot && message.lastIndex == progress.snapshotIndex
                && (wantsOther || wasLost)) {
         if (feed != nullptr) {
             feed->confirm(moment.now, feedLimits(), message.offset);
         }
         progress.snapshotOffset = message.offset;
-        sendChunk(moment, from, out);
+        sendSnapshotChunk(moment, from, out);
     } else {
         out.applies("keepsCourse");
     }

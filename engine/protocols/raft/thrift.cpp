@@ -10,7 +10,7 @@ namespace lightcone::protocols::raft {
 
 /// Whether enough other voters are ahead of this follower. If one of those fails or is slow, this
 /// follower overtakes it with the held entries, and from then on gets entries at once.
-bool Raft::mayWait(NodeId follower) const
+bool Raft::mayDelayEntries(NodeId follower) const
 {
     const auto& settings = parameters();
     if (settings.thriftyDelay == Duration::zero() || !settings.grouped || m_change || m_transfer
@@ -46,7 +46,7 @@ void Raft::sendHeldEntries(const Moment& moment, Out& out)
     if (!isLeader()) {
         return;
     }
-    writeOwn(out);
+    persistNewEntries(out);
     for (auto& [node, progress] : m_progress) {
         if (progress.flow == Flow::Replicate && m_nextIndex[node] >= m_logStart) {
             fillWindow(moment, node, progress, out);

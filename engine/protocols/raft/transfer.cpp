@@ -61,7 +61,7 @@ void Raft::continueTransfer(Out& out)
     }
 }
 
-void Raft::answerTransfer(Out& out)
+void Raft::replyToTransfer(Out& out)
 {
     if (!m_transfer) {
         return;
@@ -95,7 +95,7 @@ void Raft::endTransfer(const Moment& moment, Out& out)
     // The other node was told to campaign and may still take over, so the result is unknown.
     m_transfer.reset();
     if (isLeader()) {
-        continueChange(moment, out);
+        continueMemberChange(moment, out);
     }
 }
 

@@ -12,14 +12,14 @@ namespace lightcone::protocols::replication {
 
 /// Compares one range with one of the other nodes that keep it. The next call continues with the
 /// next range.
-void AntiEntropy::compareNext(Out& out)
+void AntiEntropy::startNextComparison(Out& out)
 {
     std::vector<std::pair<NodeId, std::uint32_t>> pairs;
     for (std::uint32_t range = 0; range < m_ring.ranges(); ++range) {
-        if (!m_ring.keeps(self(), range)) {
+        if (!m_ring.isReplica(self(), range)) {
             continue;
         }
-        for (const auto keeper : m_ring.keepers(range)) {
+        for (const auto keeper : m_ring.replicasOf(range)) {
             if (keeper != self()) {
                 pairs.emplace_back(keeper, range);
             }
@@ -36,7 +36,7 @@ void AntiEntropy::compareNext(Out& out)
 void AntiEntropy::onMessage(const Moment& moment, NodeId from, const Compare& compare, Out& out)
 {
     const auto [range, place, hash] = compare;
-    if (range >= m_ring.ranges() || !m_trees.has(place)) {
+    if (range >= m_ring.ranges() || !m_trees.isValidPosition(place)) {
         return;
     }
     if (m_trees.hashAt(m_versions, range, place) == hash) {
@@ -88,7 +88,7 @@ void AntiEntropy::sendInParts(const Moment& moment, NodeId to, const Exchange& w
 
 void AntiEntropy::onMessage(const Moment& moment, NodeId from, const Exchange& exchange, Out& out)
 {
-    if (exchange.range >= m_ring.ranges() || !m_ring.keeps(self(), exchange.range)) {
+    if (exchange.range >= m_ring.ranges() || !m_ring.isReplica(self(), exchange.range)) {
         out.ignoresBecause("it does not keep these keys");
         return;
     }
@@ -96,7 +96,7 @@ void AntiEntropy::onMessage(const Moment& moment, NodeId from, const Exchange& e
     std::string changed;
     for (const auto& [key, versions] : exchange.keys) {
         if (m_ring.rangeOf(key) == exchange.range
-            && QuorumReplica(m_node).keep(key, versions, out)) {
+            && QuorumReplica(m_node).storeVersions(key, versions, out)) {
             changed += (changed.empty() ? "" : ", ") + key;
         }
     }

@@ -10,7 +10,7 @@ class AntiEntropy : public RoleView
 public:
     using RoleView::RoleView;
 
-    void compareNext(Out&);
+    void startNextComparison(Out&);
     void onMessage(const Moment&, NodeId from, const Compare&, Out&);
     void onMessage(const Moment&, NodeId from, const Exchange&, Out&);
     void sendLeaf(const Moment&, NodeId to, const MerkleLeaf&, Out&);

@@ -14,7 +14,7 @@ namespace lightcone::protocols::replication {
 
 /// Accepts entries only from the primary or the previous link, and only in a view that has not
 /// ended.
-bool Backup::accepts(NodeId from, const View& theirs, Out& out)
+bool Backup::acceptsSender(NodeId from, const View& theirs, Out& out)
 {
     if (theirs.epoch < m_promised) {
         out.refusesBecause("view {} is over", theirs.epoch);
@@ -39,10 +39,10 @@ bool Backup::staysOutOfChain() const
 void Backup::onMessage(const Moment& moment, NodeId from, const Ship& ship, Out& out)
 {
     if (ship.view.epoch > m_epoch && ship.view.epoch >= m_promised) {
-        Membership(m_node).takeView(moment, ship.view, out);
+        Membership(m_node).installView(moment, ship.view, out);
         m_untoldViews += isChain() && dropsDeaf() ? 1 : 0;
     }
-    if (!accepts(from, ship.view, out)) {
+    if (!acceptsSender(from, ship.view, out)) {
         return;
     }
     if (staysOutOfChain()) {
@@ -54,9 +54,9 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Ship& ship, Out&
     if (from == predecessor() && !m_confirmed) {
         m_confirmed = true;
     }
-    const auto known = last();
-    if (!followsOn(moment, from, ship, out) || !take(moment, from, ship, out)) {
-        learnLag(moment, ship, out);
+    const auto known = lastIndex();
+    if (!checkLogMatch(moment, from, ship, out) || !appendShipped(moment, from, ship, out)) {
+        updateLag(moment, ship, out);
         return;
     }
     const auto match = ship.after + ship.entries.size();
@@ -67,9 +67,9 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Ship& ship, Out&
         }
         Committer(m_node).commitUpTo(moment, std::min(ship.commit, match), out);
     }
-    Committer(m_node).advance(moment, out);
-    WaitMarks(m_node).markPassing(moment, known, out);
-    learnLag(moment, ship, out);
+    Committer(m_node).advanceCommit(moment, out);
+    WaitMarks(m_node).markForwardedWrites(moment, known, out);
+    updateLag(moment, ship, out);
     m_agreed = std::max(m_agreed, match);
     out.send(from, Ack{m_epoch, match, m_commit, moment.now});
     Membership(m_node).updateRole(moment, out);
@@ -77,12 +77,12 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Ship& ship, Out&
 
 /// Two logs that agree on an entry's index and view agree on all entries before it, because only
 /// one node assigns indexes in a view and sends them in order.
-bool Backup::followsOn(const Moment& moment, NodeId from, const Ship& ship, Out& out)
+bool Backup::checkLogMatch(const Moment& moment, NodeId from, const Ship& ship, Out& out)
 {
-    if (ship.after > last()) {
-        out.refusesBecause("it lacks write {}", last() + 1);
-        out.applies("asksForGap", last() + 1);
-        askFor(moment, from, last() + 1, out);
+    if (ship.after > lastIndex()) {
+        out.refusesBecause("it lacks write {}", lastIndex() + 1);
+        out.applies("asksForGap", lastIndex() + 1);
+        requestEntries(moment, from, lastIndex() + 1, out);
         return false;
     }
     const auto mine = epochAt(ship.after);
@@ -92,12 +92,12 @@ bool Backup::followsOn(const Moment& moment, NodeId from, const Ship& ship, Out&
     out.refusesBecause("its write {} is another one", ship.after);
     const auto start = m_starts.find(mine);
     out.applies("asksFurtherBack", ship.after);
-    askFor(moment, from, start == m_starts.end() ? 1 : start->second, out);
+    requestEntries(moment, from, start == m_starts.end() ? 1 : start->second, out);
     return false;
 }
 
 /// Asks for the entries from there on; 0: for a snapshot, because nothing here can be kept.
-void Backup::askFor(const Moment& moment, NodeId from, Index index, Out& out)
+void Backup::requestEntries(const Moment& moment, NodeId from, Index index, Out& out)
 {
     Missing missing{m_epoch, index, index > 1 ? epochAt(index - 1) : 0, 0, 0, moment.now};
     if (m_receiving) {
@@ -109,7 +109,7 @@ void Backup::askFor(const Moment& moment, NodeId from, Index index, Out& out)
 
 /// Adds the new entries. Entries that the sender's log does not have were never committed, so they
 /// are discarded. Returns false if they are in this node's snapshot, which cannot be undone.
-bool Backup::take(const Moment& moment, NodeId from, const Ship& ship, Out& out)
+bool Backup::appendShipped(const Moment& moment, NodeId from, const Ship& ship, Out& out)
 {
     const auto keeps = m_snapshot ? m_snapshot->last : 0;
     const auto end = ship.after + ship.entries.size();
@@ -117,17 +117,17 @@ bool Backup::take(const Moment& moment, NodeId from, const Ship& ship, Out& out)
     while (first <= end && epochAt(first) == ship.entries[first - ship.after - 1].epoch) {
         ++first;
     }
-    const bool parts = first <= end && first <= last();
-    const auto cut = parts ? first : surplusFrom(ship, end);
-    if (cut <= last()) {
+    const bool parts = first <= end && first <= lastIndex();
+    const auto cut = parts ? first : firstSurplusIndex(ship, end);
+    if (cut <= lastIndex()) {
         if (cut <= keeps) {
             m_partsAt = cut;
             out.refusesBecause("its snapshot has other writes");
             out.applies("asksFurtherBack", cut);
-            askFor(moment, from, 0, out);
+            requestEntries(moment, from, 0, out);
             return false;
         }
-        if (parts || !makes(Mistake::TrustsOldHeartbeats)) {
+        if (parts || !hasBug(Mistake::TrustsOldHeartbeats)) {
             out.applies("discardsWrites", cut, m_epoch);
         }
         LogStorage(m_node).discardFrom(cut, out);
@@ -142,12 +142,12 @@ bool Backup::take(const Moment& moment, NodeId from, const Ship& ship, Out& out)
         for (std::size_t i = 0; i < fresh.size(); ++i) {
             Reader(m_node).countStaleReads(first + i, fresh[i], out);
         }
-        if (out.isMarking() && !makes(Mistake::AcknowledgesOnReceipt)) {
+        if (out.isMarking() && !hasBug(Mistake::AcknowledgesOnReceipt)) {
             out.applies("storesWrites", end);
         }
         LogStorage(m_node).append(
             first, fresh,
-            makes(Mistake::AcknowledgesOnReceipt) ? node::Sync::Lazy : node::Sync::Forced, out);
+            hasBug(Mistake::AcknowledgesOnReceipt) ? node::Sync::Lazy : node::Sync::Forced, out);
         if (isMember(self())) {
             Shipper(m_node).shipUpdatesToAll(moment, out);
         }
@@ -166,24 +166,24 @@ bool Backup::take(const Moment& moment, NodeId from, const Ship& ship, Out& out)
 /// a member has no surplus, because its log is a prefix of the log of the previous link. A node
 /// outside the chain is made such a prefix once in each view, before it first answers. Its disk
 /// records that, because the node is then in the list of nodes being admitted.
-Index Backup::surplusFrom(const Ship& ship, Index end) const
+Index Backup::firstSurplusIndex(const Ship& ship, Index end) const
 {
-    const auto none = last() + 1;
-    if (isChain() && makes(Mistake::TrustsOldHeartbeats)) {
+    const auto none = lastIndex() + 1;
+    if (isChain() && hasBug(Mistake::TrustsOldHeartbeats)) {
         const auto beyond = std::max(ship.last, end) + 1;
-        return beyond <= last() && epochAt(beyond) < m_epoch ? beyond : none;
+        return beyond <= lastIndex() && epochAt(beyond) < m_epoch ? beyond : none;
     }
     if (isChain()) {
         const bool isPrefix = isMember(self()) || m_admitting.contains(self());
         return isPrefix ? none : std::min(none, std::max(end, m_commit) + 1);
     }
     const bool reachesTheEnd = ship.last <= end;
-    return reachesTheEnd && end < last() && epochAt(end + 1) < m_epoch ? end + 1 : none;
+    return reachesTheEnd && end < lastIndex() && epochAt(end + 1) < m_epoch ? end + 1 : none;
 }
 
 /// How far this node is behind: in writes, and in the time since the oldest of them was accepted,
 /// on the clock of the node that accepted it.
-void Backup::learnLag(const Moment& moment, const Ship& ship, Out&)
+void Backup::updateLag(const Moment& moment, const Ship& ship, Out&)
 {
     m_lagEntries = ship.last > m_applied ? ship.last - m_applied : 0;
     const auto* oldest = entryAt(m_applied + 1);
@@ -197,21 +197,21 @@ void Backup::learnLag(const Moment& moment, const Ship& ship, Out&)
 void Backup::onMessage(const Moment& moment, NodeId from, const Piece& piece, Out& out)
 {
     if (piece.view.epoch > m_epoch && piece.view.epoch >= m_promised) {
-        Membership(m_node).takeView(moment, piece.view, out);
+        Membership(m_node).installView(moment, piece.view, out);
     }
-    if (!accepts(from, piece.view, out)) {
+    if (!acceptsSender(from, piece.view, out)) {
         return;
     }
-    if (m_receiving && !needs(m_receiving->last, m_receiving->starts)) {
+    if (m_receiving && !needsSnapshot(m_receiving->last, m_receiving->starts)) {
         m_receiving.reset();
     }
-    if (!needs(piece.last, piece.starts)) {
+    if (!needsSnapshot(piece.last, piece.starts)) {
         out.applies("skipsPiece");
         // This log agrees with the snapshot, but may differ after it. The sender must learn that,
         // or it offers the same snapshot again and again.
         if (piece.offset == 0 && m_partsAt == 0) {
             out.refusesBecause("it has all that the snapshot covers");
-            askFor(moment, from, piece.last + 1, out);
+            requestEntries(moment, from, piece.last + 1, out);
         } else {
             out.ignoresBecause("the snapshot is of no use to it");
         }
@@ -234,22 +234,22 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Piece& piece, Ou
     m_receiving->data += piece.data;
     if (!piece.done) {
         out.applies("storesPiece");
-        askFor(moment, from, 0, out);
+        requestEntries(moment, from, 0, out);
         return;
     }
     LogStorage(m_node).rebuildFrom(*std::exchange(m_receiving, std::nullopt), out);
-    askFor(moment, from, last() + 1, out);
+    requestEntries(moment, from, lastIndex() + 1, out);
 }
 
 /// Whether a snapshot of the sender is useful. If this node's own snapshot differs from the
 /// sender's log, any snapshot is useful that includes everything this node has acknowledged in this
 /// view.
-bool Backup::needs(Index last, const ViewStarts& starts) const
+bool Backup::needsSnapshot(Index last, const ViewStarts& starts) const
 {
     if (m_partsAt != 0) {
         return last >= m_agreed;
     }
-    return last > this->last() || epochAt(last) != viewOf(starts, last);
+    return last > this->lastIndex() || epochAt(last) != viewOf(starts, last);
 }
 
 } // namespace lightcone::protocols::replication

@@ -15,14 +15,14 @@ public:
     void onMessage(const Moment&, NodeId from, const Piece&, Out&);
 
 private:
-    [[nodiscard]] bool accepts(NodeId from, const View& theirs, Out&);
+    [[nodiscard]] bool acceptsSender(NodeId from, const View& theirs, Out&);
     [[nodiscard]] bool staysOutOfChain() const;
-    [[nodiscard]] bool followsOn(const Moment&, NodeId from, const Ship&, Out&);
-    void askFor(const Moment&, NodeId from, Index index, Out&);
-    [[nodiscard]] bool take(const Moment&, NodeId from, const Ship&, Out&);
-    [[nodiscard]] Index surplusFrom(const Ship&, Index end) const;
-    void learnLag(const Moment&, const Ship&, Out&);
-    [[nodiscard]] bool needs(Index last, const ViewStarts& starts) const;
+    [[nodiscard]] bool checkLogMatch(const Moment&, NodeId from, const Ship&, Out&);
+    void requestEntries(const Moment&, NodeId from, Index index, Out&);
+    [[nodiscard]] bool appendShipped(const Moment&, NodeId from, const Ship&, Out&);
+    [[nodiscard]] Index firstSurplusIndex(const Ship&, Index end) const;
+    void updateLag(const Moment&, const Ship&, Out&);
+    [[nodiscard]] bool needsSnapshot(Index last, const ViewStarts& starts) const;
 
     std::uint64_t& m_lagEntries = m_node.m_lagEntries;
     Duration& m_lagTime = m_node.m_lagTime;

@@ -50,19 +50,19 @@ Index Committer::safeIndex() const
     }
     std::sort(matches.begin(), matches.end(), std::greater<>());
     if (all) {
-        return matches.empty() ? last() : std::min(last(), matches.back());
+        return matches.empty() ? lastIndex() : std::min(lastIndex(), matches.back());
     }
     if (parameters().acknowledge == Acknowledge::Async || matches.empty()) {
-        return last();
+        return lastIndex();
     }
     const auto enough = std::min<std::size_t>(parameters().k, matches.size());
-    return std::min(last(), matches[enough - 1]);
+    return std::min(lastIndex(), matches[enough - 1]);
 }
 
-void Committer::advance(const Moment& moment, Out& out)
+void Committer::advanceCommit(const Moment& moment, Out& out)
 {
     const bool checkers = isMember(self()) && (isChain() ? back() == self() : front() == self());
-    if (checkers && mayServe(moment) && m_confirmed) {
+    if (checkers && holdsLease(moment) && m_confirmed) {
         auto safe = safeIndex();
         for (const auto node : awaitedJoiners(moment)) {
             safe = std::min(safe, m_followers.at(node).match);
@@ -78,7 +78,7 @@ void Committer::advance(const Moment& moment, Out& out)
         }
     }
     m_waitsFor.clear();
-    if (m_commit >= last() || !isMember(self())) {
+    if (m_commit >= lastIndex() || !isMember(self())) {
         return;
     }
     if (isChain() && back() != self()) {
@@ -89,7 +89,7 @@ void Committer::advance(const Moment& moment, Out& out)
         return;
     }
     const bool wantsMore = waitsForMembers();
-    auto needed = wantsMore ? followersNow() : requiredBackups();
+    auto needed = wantsMore ? currentFollowers() : requiredBackups();
     for (const auto node : awaitedJoiners(moment)) {
         needed.insert(node);
     }
@@ -121,8 +121,8 @@ void Committer::commitUpTo(const Moment& moment, Index index, Out& out)
             std::find_if(m_writes.begin(), m_writes.end(),
                          [&](const PendingWrite& each) { return each.index == next; });
         if (write != m_writes.end()) {
-            if (front() == self() && mayServe(moment)) {
-                answer(moment, write->request, result, out);
+            if (front() == self() && holdsLease(moment)) {
+                replyToClient(moment, write->request, result, out);
             } else {
                 if (result.outcome < kv::Outcome::Stale) {
                     out.infers({"effect", node::Subject(write->request).number}, "executed");
@@ -143,7 +143,7 @@ void Committer::commitUpTo(const Moment& moment, Index index, Out& out)
     }
 }
 
-void Committer::answer(const Moment&, RequestId id, kv::Result result, Out& out)
+void Committer::replyToClient(const Moment&, RequestId id, kv::Result result, Out& out)
 {
     if (parameters().reads == Reads::Single || isChain()) {
         out.reply(id, std::move(result));

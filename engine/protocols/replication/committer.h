@@ -10,14 +10,14 @@ class Committer : public LogRole
 public:
     using LogRole::LogRole;
 
-    void advance(const Moment&, Out&);
+    void advanceCommit(const Moment&, Out&);
     void commitUpTo(const Moment&, Index index, Out&);
 
 private:
     [[nodiscard]] NodeSet requiredBackups() const;
     [[nodiscard]] NodeSet awaitedJoiners(const Moment&) const;
     [[nodiscard]] Index safeIndex() const;
-    void answer(const Moment&, RequestId, kv::Result result, Out&);
+    void replyToClient(const Moment&, RequestId, kv::Result result, Out&);
 
     NodeSet& m_waitsFor = m_node.m_waitsFor;
     Index& m_commit = m_node.m_commit;

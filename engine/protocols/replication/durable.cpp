@@ -46,14 +46,14 @@ void perform(Durable& disk, const Require& write)
 
 void perform(Durable& disk, const Discard& write)
 {
-    logOf(disk).cut(write.first);
+    logOf(disk).truncateFrom(write.first);
     addLost(disk, write.lost);
 }
 
 void perform(Durable& disk, const SaveSnapshot& write)
 {
     disk.snapshot = write.snapshot;
-    logOf(disk).forgetUpTo(write.keepAfter);
+    logOf(disk).discardUpTo(write.keepAfter);
 }
 
 void perform(Durable& disk, const Rebuild& write)
@@ -87,19 +87,19 @@ void perform(Durable& disk, const Issue& write)
 
 void LogRef::append(Index first, const Log& entries) const
 {
-    cut(first);
+    truncateFrom(first);
     const auto known = last() + 1 - std::min(first, last() + 1);
     if (known < entries.size()) {
         log.append(entries.slice(known, entries.size() - known));
     }
 }
 
-void LogRef::cut(Index first) const
+void LogRef::truncateFrom(Index first) const
 {
     log.truncate(std::min<std::size_t>(log.size(), first <= logStart ? 0 : first - logStart));
 }
 
-void LogRef::forgetUpTo(Index index) const
+void LogRef::discardUpTo(Index index) const
 {
     if (index < logStart || index > last()) {
         return;

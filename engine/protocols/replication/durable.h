@@ -16,8 +16,8 @@ struct LogRef
 
     /// Truncates the log there and appends the entries.
     void append(Index first, const Log& entries) const;
-    void cut(Index first) const;
-    void forgetUpTo(Index index) const;
+    void truncateFrom(Index first) const;
+    void discardUpTo(Index index) const;
 
     /// Removes everything. Entries up to that index are in a snapshot.
     void restartAfter(Index index) const;

@@ -52,7 +52,7 @@ struct View
     Epoch epoch = 0;
     std::vector<NodeId> members{};
 
-    [[nodiscard]] bool has(NodeId node) const
+    [[nodiscard]] bool contains(NodeId node) const
     {
         return std::find(members.begin(), members.end(), node) != members.end();
     }

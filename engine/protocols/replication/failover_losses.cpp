@@ -40,7 +40,7 @@ void FailoverLosses::reviveWrites(const Replication& primary)
 {
     for (auto each = m_lost.begin(); each != m_lost.end();) {
         const auto write = (each++)->second;
-        if (primary.holds(write.position)) {
+        if (primary.containsToken(write.position)) {
             forgetLoss(write.request);
             m_kept.push_back(write);
         }
@@ -51,7 +51,7 @@ void FailoverLosses::loseWrites(const Replication& primary, EventId event)
 {
     std::vector<node::Loss::Write> lost;
     std::erase_if(m_kept, [&](const Write& write) {
-        const bool isLost = !primary.holds(write.position);
+        const bool isLost = !primary.containsToken(write.position);
         if (isLost) {
             lost.push_back({write.request, write.key});
             m_lost[write.request] = write;

@@ -16,7 +16,7 @@ std::uint32_t HashRing::rangeOf(std::string_view key) const
     return static_cast<std::uint32_t>(ringPositionOf(key) % m_nodes);
 }
 
-std::vector<NodeId> HashRing::walk(std::uint32_t range) const
+std::vector<NodeId> HashRing::preferenceList(std::uint32_t range) const
 {
     std::vector<NodeId> nodes;
     for (std::uint32_t i = 0; i < m_nodes; ++i) {
@@ -25,14 +25,14 @@ std::vector<NodeId> HashRing::walk(std::uint32_t range) const
     return nodes;
 }
 
-std::vector<NodeId> HashRing::keepers(std::uint32_t range) const
+std::vector<NodeId> HashRing::replicasOf(std::uint32_t range) const
 {
-    auto nodes = walk(range);
+    auto nodes = preferenceList(range);
     nodes.resize(m_replicas);
     return nodes;
 }
 
-bool HashRing::keeps(NodeId node, std::uint32_t range) const
+bool HashRing::isReplica(NodeId node, std::uint32_t range) const
 {
     return (node.value - 1 + m_nodes - range) % m_nodes < m_replicas;
 }

@@ -25,11 +25,11 @@ public:
 
     /// All nodes in the order in which they are asked: first the key's N nodes, then their stand-
     /// ins.
-    [[nodiscard]] std::vector<NodeId> walk(std::uint32_t range) const;
+    [[nodiscard]] std::vector<NodeId> preferenceList(std::uint32_t range) const;
 
     /// The N nodes that keep the range.
-    [[nodiscard]] std::vector<NodeId> keepers(std::uint32_t range) const;
-    [[nodiscard]] bool keeps(NodeId node, std::uint32_t range) const;
+    [[nodiscard]] std::vector<NodeId> replicasOf(std::uint32_t range) const;
+    [[nodiscard]] bool isReplica(NodeId node, std::uint32_t range) const;
 
 private:
     std::uint32_t m_nodes = 1;

@@ -11,7 +11,7 @@
 namespace lightcone::protocols::replication {
 
 /// Sets the versions that are held for a node; none: the node has them.
-void HintedHandoff::hold(const HintKey& hint, const Siblings& versions, Out& out)
+void HintedHandoff::setHint(const HintKey& hint, const Siblings& versions, Out& out)
 {
     if (versions.empty()) {
         m_hints.erase(hint);
@@ -25,15 +25,15 @@ void HintedHandoff::hold(const HintKey& hint, const Siblings& versions, Out& out
     out.write(Hold{hint, versions});
 }
 
-void HintedHandoff::holdFor(const HintKey& hint, const Siblings& versions, Out& out)
+void HintedHandoff::storeHint(const HintKey& hint, const Siblings& versions, Out& out)
 {
     out.applies("holdsHint", hint.owner);
-    QuorumCoordinator(m_node).hearOf(versions);
+    QuorumCoordinator(m_node).recordWriters(versions);
     const auto held = m_hints.find(hint);
     auto merged = held == m_hints.end() ? Siblings{} : held->second;
     if (mergeInto(merged, versions, parameters().versions)) {
         out.note("holds {} for n{}", hint.key, hint.owner.value);
-        hold(hint, merged, out);
+        setHint(hint, merged, out);
     }
 }
 
@@ -48,7 +48,7 @@ std::pair<Hints::const_iterator, Hints::const_iterator> HintedHandoff::dueHints(
     return {first, end};
 }
 
-void HintedHandoff::handOff(const Moment& moment, Out& out)
+void HintedHandoff::deliverHints(const Moment& moment, Out& out)
 {
     if (!m_hints.empty()) {
         out.applies("handsOff", m_hints.size());
@@ -56,7 +56,7 @@ void HintedHandoff::handOff(const Moment& moment, Out& out)
     for (std::uint32_t owner = 1; !m_hints.empty() && owner <= parameters().nodes; ++owner) {
         offerTo(moment, NodeId(owner), out);
     }
-    Pacer(m_node).review(moment, out);
+    Pacer(m_node).reviewPacing(moment, out);
     out.arm(Timer::Handoff, parameters().handoff);
 }
 
@@ -66,11 +66,11 @@ void HintedHandoff::offerTo(const Moment& moment, NodeId owner, Out& out)
     const auto [first, end] = dueHints(owner);
     std::uint64_t bytes = 0;
     for (auto each = first; each != end; ++each) {
-        bytes += Pacer::weightOf(each->first.key, each->second);
+        bytes += Pacer::estimateBytes(each->first.key, each->second);
     }
     Pacer pacer(m_node);
     if (bytes > kv::Feed::leastWindow) {
-        pacer.begin(moment, owner, out);
+        pacer.beginPacing(moment, owner, out);
     }
     if (bytes != 0 && pacer.isPaced(owner)) {
         pacer.offerHints(owner);
@@ -83,7 +83,7 @@ void HintedHandoff::offerTo(const Moment& moment, NodeId owner, Out& out)
 
 void HintedHandoff::onMessage(const Moment&, NodeId from, const HandOff& hint, Out& out)
 {
-    QuorumReplica(m_node).keep(hint.key, hint.versions, out);
+    QuorumReplica(m_node).storeVersions(hint.key, hint.versions, out);
     Clock received;
     for (const auto& version : hint.versions) {
         received.add(version.dot);
@@ -100,7 +100,7 @@ void HintedHandoff::onMessage(const Moment&, NodeId from, const HandedOff& hande
     }
     auto rest = held->second;
     rest.erase(std::remove_if(rest.begin(), rest.end(),
-                              [&](const Version& each) { return handed.received.has(each.dot); }),
+                              [&](const Version& each) { return handed.received.contains(each.dot); }),
                rest.end());
     if (rest.size() == held->second.size()) {
         out.ignoresBecause("it has handed that over already");
@@ -113,7 +113,7 @@ void HintedHandoff::onMessage(const Moment&, NodeId from, const HandedOff& hande
     const bool makesRoom = rest.empty() && waiting != m_hints.end() && waiting->first.owner == from
         && held->first < waiting->first;
     const auto next = makesRoom ? waiting->first : HintKey{};
-    hold({from, handed.key}, rest, out);
+    setHint({from, handed.key}, rest, out);
     if (makesRoom) {
         for (auto each = m_hints.from(next), end = dueHints(from).second; each != end; ++each) {
             out.send(from, HandOff{each->first.key, each->second});

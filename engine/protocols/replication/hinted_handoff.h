@@ -10,14 +10,14 @@ class HintedHandoff : public RoleView
 public:
     using RoleView::RoleView;
 
-    void holdFor(const HintKey& hint, const Siblings& versions, Out&);
-    void handOff(const Moment&, Out&);
+    void storeHint(const HintKey& hint, const Siblings& versions, Out&);
+    void deliverHints(const Moment&, Out&);
     void onMessage(const Moment&, NodeId from, const HandOff&, Out&);
     void onMessage(const Moment&, NodeId from, const HandedOff&, Out&);
 
 private:
     void offerTo(const Moment&, NodeId owner, Out&);
-    void hold(const HintKey& hint, const Siblings& versions, Out&);
+    void setHint(const HintKey& hint, const Siblings& versions, Out&);
     [[nodiscard]] std::pair<Hints::const_iterator, Hints::const_iterator>
     dueHints(NodeId owner) const;
 

@@ -62,12 +62,12 @@ Acknowledgements::StepResponses Acknowledgements::observe(const Step& step)
     const auto& machine = step.machine();
     auto& applied = m_applied[step.place()];
     if (step.restarted()) {
-        applied = std::min(applied, machine.applied());
+        applied = std::min(applied, machine.appliedIndex());
         std::erase_if(m_waiting, [&](const Write& each) { return each.by == step.node(); });
     }
     recordPositions(step);
     StepResponses responses;
-    step.forEachDone([&](RequestId request, const Reply& reply) {
+    step.forEachSuccess([&](RequestId request, const Reply& reply) {
         const auto asked = m_asked.find(request);
         if (asked == m_asked.end()) {
             // The store keeps a session for writes, also for those whose position was never seen.
@@ -80,11 +80,11 @@ Acknowledgements::StepResponses Acknowledgements::observe(const Step& step)
         const auto& places = asked->second.positions;
         for (auto each = places.rbegin(); each != places.rend(); ++each) {
             const auto& place = *each;
-            const bool isNew = place.index > applied && place.index <= machine.applied();
-            if (isNew && machine.holds(place)) {
+            const bool isNew = place.index > applied && place.index <= machine.appliedIndex();
+            if (isNew && machine.containsToken(place)) {
                 const auto& command = asked->second.command;
                 const auto first = std::ranges::find_if(
-                    places, [&](const Token& copy) { return machine.holds(copy); });
+                    places, [&](const Token& copy) { return machine.containsToken(copy); });
                 responses.acknowledged.push_back({request, place, step.at(), step.node(), keyOf(command),
                                      valueAfter(command), outcomeOf(reply) == kv::Outcome::Done,
                                      *first, places.size() > 1});
@@ -92,7 +92,7 @@ Acknowledgements::StepResponses Acknowledgements::observe(const Step& step)
             }
         }
     });
-    applied = machine.applied();
+    applied = machine.appliedIndex();
     m_waiting.insert(m_waiting.end(), responses.acknowledged.begin(), responses.acknowledged.end());
     std::erase_if(m_waiting, [&](const Write& each) {
         const auto* disk = step.diskOf(each.by);

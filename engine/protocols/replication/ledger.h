@@ -22,7 +22,7 @@ public:
     using node::Step<Replication>::Step;
 
     /// Whether the step was made by a node of that strategy, and its state is known.
-    [[nodiscard]] bool isOf(Strategy strategy) const
+    [[nodiscard]] bool hasStrategy(Strategy strategy) const
     {
         return there() && parameters().strategy == strategy;
     }
@@ -30,7 +30,7 @@ public:
 
     /// Calls function(request, reply) for the requests that the step answered successfully.
     template <class Function>
-    void forEachDone(Function function) const
+    void forEachSuccess(Function function) const
     {
         forEachAnswer([&](RequestId request, node::Answer answer, const Reply* body) {
             if (answer == node::Answer::Done && body != nullptr) {
@@ -70,7 +70,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_asked, m_waiting, m_applied); }
 
 private:
-    struct Asked
+    struct RequestedWrite
     {
         Command command{};
         std::vector<Token> positions{}; ///< its positions: a retry is in the log twice
@@ -78,7 +78,7 @@ private:
 
     void recordPositions(const Step& step);
 
-    std::map<RequestId, Asked> m_asked;
+    std::map<RequestId, RequestedWrite> m_asked;
     std::vector<Write> m_waiting; ///< answered, but the reply may not have left
     PerPlace<Index> m_applied;
 };

@@ -14,8 +14,8 @@ public:
     {
         const Step step(observation);
         Verdict verdict;
-        if (step.isOf(Strategy::Quorum)
-            || !(step.isOf(Strategy::Chain) || step.isOf(Strategy::PrimaryBackup))) {
+        if (step.hasStrategy(Strategy::Quorum)
+            || !(step.hasStrategy(Strategy::Chain) || step.hasStrategy(Strategy::PrimaryBackup))) {
             return verdict;
         }
         if (step.restarted()) {
@@ -35,7 +35,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_known); }
 
 private:
-    struct Known
+    struct FirstSeenEntry
     {
         Entry entry{};
         Epoch before = 0;
@@ -60,7 +60,7 @@ private:
     {
         const auto before = step.machine().epochAt(index - 1);
         const auto [place, isNew] =
-            m_known.emplace(std::pair(index, entry.epoch), Known{entry, before, step.node()});
+            m_known.emplace(std::pair(index, entry.epoch), FirstSeenEntry{entry, before, step.node()});
         if (isNew) {
             return std::nullopt;
         }
@@ -75,7 +75,7 @@ private:
 
     static constexpr std::size_t maxKnown = 8192;
 
-    std::map<std::pair<Index, Epoch>, Known> m_known;
+    std::map<std::pair<Index, Epoch>, FirstSeenEntry> m_known;
 };
 
 /// The Update Propagation Invariant: the history of a server is a prefix of the history of every
@@ -86,7 +86,7 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Strategy::Chain) || step.machine().isMonitor()) {
+        if (!step.hasStrategy(Strategy::Chain) || step.machine().isMonitor()) {
             return std::nullopt;
         }
         const auto members = step.machine().view().members;
@@ -112,8 +112,8 @@ private:
         if (first == nullptr || second == nullptr || first->epoch() != second->epoch()) {
             return std::nullopt;
         }
-        const Token end{second->epochAt(second->last()), second->last()};
-        if (first->holds(end)) {
+        const Token end{second->epochAt(second->lastIndex()), second->lastIndex()};
+        if (first->containsToken(end)) {
             return std::nullopt;
         }
         return fmt::format("{}, which comes after {} in view {}, has write {} of view {}, which "
@@ -130,7 +130,7 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Strategy::PrimaryBackup) || step.machine().isMonitor()
+        if (!step.hasStrategy(Strategy::PrimaryBackup) || step.machine().isMonitor()
             || step.parameters().acknowledge == Acknowledge::Sync) {
             return std::nullopt;
         }
@@ -168,7 +168,7 @@ private:
         }
         const auto follower = old->followers().find(step.node());
         const auto match = follower == old->followers().end() ? 0 : follower->second.match;
-        if (match == 0 || machine.holds({old->epochAt(match), match})) {
+        if (match == 0 || machine.containsToken({old->epochAt(match), match})) {
             return std::nullopt;
         }
         return fmt::format("{} takes over without write {}, which it had told {} that it has",
@@ -191,7 +191,7 @@ private:
         };
         for (auto index = std::max(first, disk->logStart); index <= disk->last(); ++index) {
             const Token place{disk->at(index)->epoch, index};
-            const bool gone = !step.machine().holds(place) && !primary->holds(place);
+            const bool gone = !step.machine().containsToken(place) && !primary->containsToken(place);
             if (gone && m_acknowledged.contains(place) && !isReported(place)) {
                 return fmt::format("{} throws away write {} of view {}, which was acknowledged, "
                                    "and does not report it",
@@ -200,7 +200,7 @@ private:
         }
         for (const auto& [epoch, range] : lost) {
             for (auto index = range.first; index <= range.last; ++index) {
-                if (primary->view().epoch == m_newest.epoch && primary->holds({epoch, index})) {
+                if (primary->view().epoch == m_newest.epoch && primary->containsToken({epoch, index})) {
                     return fmt::format("{} reports write {} of view {} as lost, which {} has",
                                        nameOf(step.node()), index, epoch, nameOf(m_newest.front()));
                 }

@@ -26,7 +26,7 @@ void LogStorage::restore(const Durable& disk)
         m_starts = m_snapshot->starts;
         m_applied = m_commit = m_snapshot->last;
     }
-    for (Index index = m_logStart; index <= last(); ++index) {
+    for (Index index = m_logStart; index <= lastIndex(); ++index) {
         m_starts.emplace(entryAt(index)->epoch, index);
     }
     m_lost = disk.lost;
@@ -43,8 +43,8 @@ void LogStorage::append(Index first, const Log& entries, node::Sync sync, Out& o
 
 void LogStorage::discardFrom(Index first, Out& out)
 {
-    auto lost = lostFrom(first);
-    const auto count = last() + 1 - first;
+    auto lost = lostWritesFrom(first);
+    const auto count = lastIndex() + 1 - first;
     if (lost.empty()) {
         out.note("throws away {} writes from number {} on, which nobody was told are done", count,
                  first);
@@ -56,7 +56,7 @@ void LogStorage::discardFrom(Index first, Out& out)
     for (const auto& [epoch, range] : lost) {
         addLost(m_lost, epoch, range);
     }
-    logRef().cut(first);
+    logRef().truncateFrom(first);
     for (auto start = m_starts.begin(); start != m_starts.end();) {
         start = start->second >= first ? m_starts.erase(start) : start + 1;
     }
@@ -68,13 +68,13 @@ void LogStorage::discardFrom(Index first, Out& out)
 }
 
 /// The writes that a primary may have acknowledged without waiting for all backups.
-LostRanges LogStorage::lostFrom(Index first) const
+LostRanges LogStorage::lostWritesFrom(Index first) const
 {
     LostRanges lost;
     if (isChain() || parameters().acknowledge == Acknowledge::Sync) {
         return lost;
     }
-    for (auto index = first; index <= last(); ++index) {
+    for (auto index = first; index <= lastIndex(); ++index) {
         addLost(lost, epochAt(index), {index, index});
     }
     return without(lost, m_unacknowledged);
@@ -113,7 +113,7 @@ void LogStorage::takeSnapshot(Out& out)
     m_snapshot = std::move(snapshot);
     const auto keepAfter = lastToDiscard();
     out.write(SaveSnapshot{m_snapshot, keepAfter});
-    logRef().forgetUpTo(keepAfter);
+    logRef().discardUpTo(keepAfter);
 }
 
 /// Replaces this node's state with the other node's. Entries of this log after the point where the
@@ -125,17 +125,17 @@ void LogStorage::rebuildFrom(const PartialSnapshot& received, Out& out)
         out.note("cannot use the snapshot: {}", store.error().message);
         return;
     }
-    auto common = std::min(last(), received.last);
+    auto common = std::min(lastIndex(), received.last);
     while (common > 0 && epochAt(common) != viewOf(received.starts, common)) {
         --common;
     }
     const auto parted = m_partsAt != 0 ? std::exchange(m_partsAt, 0) : common + 1;
-    auto lost = lostFrom(parted);
+    auto lost = lostWritesFrom(parted);
     auto snapshot =
         std::make_shared<Snapshot>(Snapshot{received.last, received.starts, std::move(*store)});
     out.note("is rebuilt from a snapshot up to number {}{}", received.last,
-             parted <= last()
-                 ? fmt::format(", and throws away {} writes of its own", last() + 1 - parted)
+             parted <= lastIndex()
+                 ? fmt::format(", and throws away {} writes of its own", lastIndex() + 1 - parted)
                  : std::string());
     for (const auto& [epoch, range] : lost) {
         addLost(m_lost, epoch, range);

@@ -18,7 +18,7 @@ public:
     void rebuildFrom(const PartialSnapshot& received, Out&);
 
 private:
-    [[nodiscard]] LostRanges lostFrom(Index first) const;
+    [[nodiscard]] LostRanges lostWritesFrom(Index first) const;
     [[nodiscard]] Index lastToDiscard() const;
     void rollBackTo(Index index);
     [[nodiscard]] LogRef logRef() { return {m_log, m_logStart}; }

@@ -43,18 +43,18 @@ void Membership::start(const Moment& moment, const Durable& disk, Out& out)
 {
     LogStorage(m_node).restore(disk);
     m_admitting = disk.required;
-    m_readyAt = last();
+    m_readyAt = lastIndex();
     m_confirmed = !predecessor();
     Shipper(m_node).beginShipping(moment);
-    m_role = roleNow(moment);
-    Committer(m_node).advance(moment, out);
+    m_role = currentRole(moment);
+    Committer(m_node).advanceCommit(moment, out);
     markStart(out);
     WaitMarks(m_node).markWaits(moment, out);
     heartbeat(moment, out);
-    out.applies("startsMember", m_epoch, last());
+    out.applies("startsMember", m_epoch, lastIndex());
 }
 
-Role Membership::roleNow(const Moment& moment) const
+Role Membership::currentRole(const Moment& moment) const
 {
     if (!isMember(self())) {
         return Role::Joining;
@@ -66,7 +66,7 @@ Role Membership::roleNow(const Moment& moment) const
     if (!isChain() && !first) {
         return Role::Backup;
     }
-    if (!mayServe(moment)) {
+    if (!holdsLease(moment)) {
         return Role::Fenced;
     }
     return !isChain() ? Role::Primary : first ? Role::Head : Role::Tail;
@@ -74,13 +74,13 @@ Role Membership::roleNow(const Moment& moment) const
 
 void Membership::updateRole(const Moment& moment, Out& out)
 {
-    const auto role = roleNow(moment);
+    const auto role = currentRole(moment);
     if (role != m_role) {
         m_role = role;
         if (role == Role::Fenced) {
             out.applies("stopsServing");
         }
-        noteRole(out);
+        noteRoleChange(out);
         WaitMarks(m_node).markWaits(moment, out);
         if (role == Role::Fenced && front() == self()) {
             out.infers(subject::leader, "", subject::lease(self()));
@@ -88,7 +88,7 @@ void Membership::updateRole(const Moment& moment, Out& out)
     }
 }
 
-void Membership::noteRole(Out& out) const
+void Membership::noteRoleChange(Out& out) const
 {
     if (m_role != Role::Primary || !lacksBackups()) {
         out.note("{}, view {}: {}", wordOf(m_role), m_epoch, namesOf(m_members));
@@ -106,17 +106,17 @@ void Membership::heartbeat(const Moment& moment, Out& out)
 {
     const auto requested =
         handsOver() ? std::optional(view()) : StallDetector(m_node).viewAfterStall(moment);
-    out.applies("reports", m_epoch, last());
+    out.applies("reports", m_epoch, lastIndex());
     out.send(
         monitor(),
-        Alive{m_epoch, moment.now, last(), epochAt(last()), serves(moment) && !requested, m_lost});
+        Alive{m_epoch, moment.now, lastIndex(), epochAt(lastIndex()), isServing(moment) && !requested, m_lost});
     if (requested) {
         out.applies("reportsStall", requested->members.size(), m_members.size());
         out.send(monitor(), Lease{*requested, std::nullopt});
         StallDetector(m_node).markStall(moment, *requested, out);
     }
-    Committer(m_node).advance(moment, out);
-    Primary(m_node).admitWhoCaughtUp(moment, out);
+    Committer(m_node).advanceCommit(moment, out);
+    Primary(m_node).admitCaughtUpNodes(moment, out);
     Shipper(m_node).shipToAll(moment, out);
     // A node that receives nothing cannot know its exact lag. The lag is at least the time since
     // m_freshAsOf.
@@ -140,12 +140,12 @@ void Membership::onMessage(const Moment& moment, NodeId from, const Lease& lease
         return;
     }
     if (lease.view.epoch > m_epoch) {
-        takeView(moment, lease.view, out);
+        installView(moment, lease.view, out);
     }
     if (lease.at && isMember(self())) {
         out.applies("takesLease");
         const auto until = *lease.at + parameters().lease;
-        if (!mayServe(moment) && until > moment.now) {
+        if (!holdsLease(moment) && until > moment.now) {
             out.ends(subject::lease(self()));
         }
         if (!m_leaseUntil || *m_leaseUntil < until) {
@@ -158,10 +158,10 @@ void Membership::onMessage(const Moment& moment, NodeId from, const Lease& lease
         out.applies("notesNoLease");
     }
     updateRole(moment, out);
-    Committer(m_node).advance(moment, out);
+    Committer(m_node).advanceCommit(moment, out);
 }
 
-void Membership::takeView(const Moment& moment, const View& view, Out& out)
+void Membership::installView(const Moment& moment, const View& view, Out& out)
 {
     const auto oldFront = front();
     const auto oldBack = back();
@@ -185,9 +185,9 @@ void Membership::takeView(const Moment& moment, const View& view, Out& out)
     if (front() != self()) {
         Primary(m_node).forgetPendingWrites(out);
     }
-    m_role = roleNow(moment);
-    noteRole(out);
-    Committer(m_node).advance(moment, out);
+    m_role = currentRole(moment);
+    noteRoleChange(out);
+    Committer(m_node).advanceCommit(moment, out);
     WaitMarks(m_node).markWaits(moment, out);
     Shipper(m_node).shipToAll(moment, out);
 }
@@ -203,8 +203,8 @@ void Membership::onMessage(const Moment&, NodeId from, const Seal& seal, Out& ou
         out.write(Promise{seal.epoch});
         out.note("takes nothing more from views before {}", seal.epoch);
     }
-    out.applies("seals", last());
-    out.send(from, Sealed{seal.epoch, Token{epochAt(last()), last()}});
+    out.applies("seals", lastIndex());
+    out.send(from, Sealed{seal.epoch, Token{epochAt(lastIndex()), lastIndex()}});
 }
 
 void Membership::onMessage(const Moment& moment, NodeId from, const Outdated& outdated, Out& out)
@@ -213,11 +213,11 @@ void Membership::onMessage(const Moment& moment, NodeId from, const Outdated& ou
         out.ignoresBecause("it knows of view {} already", m_epoch);
         return;
     }
-    if (makes(Mistake::NoFencing)) {
+    if (hasBug(Mistake::NoFencing)) {
         out.ignoresBecause("it checks no lease");
         return;
     }
-    if (!mayServe(moment)) {
+    if (!holdsLease(moment)) {
         out.ignoresBecause("it has no lease");
         return;
     }

@@ -14,13 +14,13 @@ public:
     void updateRole(const Moment&, Out&);
     void heartbeat(const Moment&, Out&);
     void onMessage(const Moment&, NodeId from, const Lease&, Out&);
-    void takeView(const Moment&, const View& view, Out&);
+    void installView(const Moment&, const View& view, Out&);
     void onMessage(const Moment&, NodeId from, const Seal&, Out&);
     void onMessage(const Moment&, NodeId from, const Outdated&, Out&);
 
 private:
-    [[nodiscard]] Role roleNow(const Moment&) const;
-    void noteRole(Out&) const;
+    [[nodiscard]] Role currentRole(const Moment&) const;
+    void noteRoleChange(Out&) const;
     void markStart(Out&) const;
     void markViewTaken(Out&) const;
 

@@ -15,7 +15,7 @@ std::uint64_t MerkleTrees::leafOf(std::string_view key) const
     return (std::uint64_t{1} << m_depth) + (bits & ((std::uint64_t{1} << m_depth) - 1));
 }
 
-void MerkleTrees::noteChange(const std::string& key)
+void MerkleTrees::invalidateKey(const std::string& key)
 {
     if (m_vertices.empty()) {
         return;
@@ -46,10 +46,10 @@ std::uint32_t MerkleTrees::vertexAt(const Versions& versions, std::uint32_t rang
             m_vertices[index].hash = 0;
         }
         for (const auto& [key, siblings] : versions) {
-            noteChange(key);
+            invalidateKey(key);
         }
     }
-    if (range >= m_ring.ranges() || !has(place)) {
+    if (range >= m_ring.ranges() || !isValidPosition(place)) {
         return 0;
     }
     auto index = 1 + range;

@@ -24,7 +24,7 @@ void Monitor::start(const Moment& moment, Out& out)
         // A change was in progress, and backups may have sealed their logs for it.
         out.learns(subject::view(nextEpoch()), "");
         out.applies("renewsView", nextEpoch());
-        decide(moment, View{nextEpoch(), m_members}, out);
+        commitView(moment, View{nextEpoch(), m_members}, out);
     }
     out.arm(Timer::Watch, parameters().heartbeat);
 }
@@ -34,9 +34,9 @@ Epoch Monitor::nextEpoch() const
     return std::max(m_epoch, m_promised) + 1;
 }
 
-bool Monitor::isGone(const Moment& moment, NodeId node) const
+bool Monitor::hasFailed(const Moment& moment, NodeId node) const
 {
-    const auto lease = makes(Mistake::NoFencing) ? Duration{} : longestLease(parameters());
+    const auto lease = hasBug(Mistake::NoFencing) ? Duration{} : longestLease(parameters());
     const auto leased = m_watch->leasedAt.find(node);
     return leased == m_watch->leasedAt.end()
         || moment.now - leased->second > std::max(parameters().suspectAfter, lease);
@@ -77,11 +77,11 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Alive& alive, O
         out.applies("withholdsLease", m_epoch);
     }
     out.send(from, Lease{view(), leased ? std::optional(alive.at) : std::nullopt});
-    measureService(moment, from, alive, out);
+    trackAvailability(moment, from, alive, out);
 }
 
 /// The service is available while the primary, or the head and the tail, report that they serve.
-void Monitor::measureService(const Moment& moment, NodeId from, const Alive& alive, Out& out)
+void Monitor::trackAvailability(const Moment& moment, NodeId from, const Alive& alive, Out& out)
 {
     auto& watch = *m_watch;
     const bool isStalled = watch.sealing && watch.sealing->epoch == 0;
@@ -144,15 +144,15 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Admit& admit, O
         out.applies("renewsView", nextEpoch());
         out.infers(subject::view(next.epoch), "", subject::lease(admit.node));
     }
-    decide(moment, std::move(next), out);
+    commitView(moment, std::move(next), out);
 }
 
 void Monitor::onProposal(const Moment& moment, NodeId from, const View& requested, Out& out)
 {
     if (isHandOver(from, requested)) {
-        admitHeirs(moment, from, requested, out);
+        admitSuccessors(moment, from, requested, out);
     } else {
-        hearOfStall(moment, from, requested, out);
+        handleStall(moment, from, requested, out);
     }
 }
 
@@ -168,17 +168,17 @@ bool Monitor::isHandOver(NodeId from, const View& requested) const
 }
 
 /// Members that have lost data do not report, so the usual failover follows.
-void Monitor::admitHeirs(const Moment& moment, NodeId from, const View& requested, Out& out)
+void Monitor::admitSuccessors(const Moment& moment, NodeId from, const View& requested, Out& out)
 {
     out.note("hears that n{} has lost data: takes back {}", from.value, namesOf(requested.members));
     out.applies("admitsHeirs");
     View next{nextEpoch(), m_members};
     next.members.insert(next.members.end(), requested.members.begin(), requested.members.end());
     out.learns(subject::view(next.epoch), "", subject::stall);
-    decide(moment, std::move(next), out);
+    commitView(moment, std::move(next), out);
 }
 
-void Monitor::decide(const Moment& moment, View next, Out& out)
+void Monitor::commitView(const Moment& moment, View next, Out& out)
 {
     markDecision(next, out);
     auto& watch = *m_watch;
@@ -205,7 +205,7 @@ void Monitor::checkMembers(const Moment& moment, Out& out)
         out.applies("countsOutage");
         countOutage(moment.now);
     }
-    if (m_watch->sealing && m_watch->sealing->epoch == 0 && !finishParting(moment, out)) {
+    if (m_watch->sealing && m_watch->sealing->epoch == 0 && !finishRemoval(moment, out)) {
         return;
     }
     if (m_watch->sealing) {
@@ -214,7 +214,7 @@ void Monitor::checkMembers(const Moment& moment, Out& out)
     }
     std::vector<NodeId> there;
     for (const auto node : m_members) {
-        if (!isGone(moment, node)) {
+        if (!hasFailed(moment, node)) {
             there.push_back(node);
         }
     }
@@ -230,7 +230,7 @@ void Monitor::checkMembers(const Moment& moment, Out& out)
     if (!isChain() && there.front() != front()) {
         out.note("has not heard n{} for too long: looks for another primary", front().value);
         markGone(moment, out);
-        if (!makes(Mistake::NoFencing)) {
+        if (!hasBug(Mistake::NoFencing)) {
             out.applies("beginsFailover", front());
         }
         beginSealing(moment, NodeSet(there.begin(), there.end()), out);
@@ -241,11 +241,11 @@ void Monitor::checkMembers(const Moment& moment, Out& out)
     if (!parameters().avoidsDeadViews || std::ranges::any_of(there, reports)) {
         markGone(moment, out);
         for (const auto node : m_members) {
-            if (isGone(moment, node) && !makes(Mistake::NoFencing)) {
+            if (hasFailed(moment, node) && !hasBug(Mistake::NoFencing)) {
                 out.applies("removesMember", node);
             }
         }
-        decide(moment, View{nextEpoch(), std::move(there)}, out);
+        commitView(moment, View{nextEpoch(), std::move(there)}, out);
     }
 }
 
@@ -290,7 +290,7 @@ void Monitor::continueSealing(const Moment& moment, Out& out)
         }
     }
     const bool waitsLonger = isSemiSync(parameters())
-        && std::ranges::any_of(silent, [&](NodeId node) { return !isGone(moment, node); });
+        && std::ranges::any_of(silent, [&](NodeId node) { return !hasFailed(moment, node); });
     if (moment.now >= sealing.deadline + (waitsLonger ? stallTime(parameters()) : Duration{})) {
         finishSealing(moment, out);
     } else if (!silent.empty()) {
@@ -316,13 +316,13 @@ void Monitor::finishSealing(const Moment& moment, Out& out)
     if (sealing.answers.empty()) {
         out.misses(subject::view(nextEpoch()), "seal", sealing.asked, 1, parameters().suspectAfter);
         out.applies("renewsView", nextEpoch());
-        decide(moment, View{nextEpoch(), m_members}, out);
+        commitView(moment, View{nextEpoch(), m_members}, out);
         return;
     }
     const auto shorter = [](const auto& a, const auto& b) { return a.second < b.second; };
     const auto& answers = sealing.answers;
     const auto longest = std::max_element(answers.begin(), answers.end(), shorter);
-    const auto chosen = makes(Mistake::PromotesLaggard)
+    const auto chosen = hasBug(Mistake::PromotesLaggard)
         ? std::min_element(answers.begin(), answers.end(), shorter)
         : longest;
     learnUnacknowledged(longest->second, answers.size());
@@ -337,15 +337,15 @@ void Monitor::finishSealing(const Moment& moment, Out& out)
     const auto had = known == m_watch->reports.end() ? 0 : known->second.last;
     out.note("n{} takes over with writes up to {}; n{} had told of {}", chosen->first.value,
              chosen->second.index, front().value, had);
-    if (!makes(Mistake::PromotesLaggard)) {
+    if (!hasBug(Mistake::PromotesLaggard)) {
         out.applies("promotes", chosen->first, chosen->second.index, next.epoch);
     }
-    decide(moment, std::move(next), out);
+    commitView(moment, std::move(next), out);
 }
 
 /// The monitor counts the outage, and renews no lease of those that are to leave. They are then
 /// removed like nodes that have failed.
-void Monitor::hearOfStall(const Moment& moment, NodeId from, const View& requested, Out& out)
+void Monitor::handleStall(const Moment& moment, NodeId from, const View& requested, Out& out)
 {
     auto& watch = *m_watch;
     if (watch.sealing || requested.epoch != m_epoch || !isMember(from)) {
@@ -361,7 +361,7 @@ void Monitor::hearOfStall(const Moment& moment, NodeId from, const View& request
     Sealing parting;
     std::vector<NodeId> leaving;
     for (const auto node : m_members) {
-        if (requested.has(node)) {
+        if (requested.contains(node)) {
             parting.asked.insert(node);
         } else {
             leaving.push_back(node);
@@ -381,10 +381,10 @@ void Monitor::hearOfStall(const Moment& moment, NodeId from, const View& request
 
 /// Returns whether the wait for the leases of those that leave is over. If another member has
 /// failed meanwhile, they stay, because the stall may have ended with it.
-bool Monitor::finishParting(const Moment& moment, Out& out)
+bool Monitor::finishRemoval(const Moment& moment, Out& out)
 {
     const auto staying = m_watch->sealing->asked;
-    const auto gone = [&](NodeId node) { return isGone(moment, node); };
+    const auto gone = [&](NodeId node) { return hasFailed(moment, node); };
     std::vector<NodeId> leaving;
     std::ranges::copy_if(m_members, std::back_inserter(leaving),
                          [&](NodeId node) { return !staying.contains(node); });
@@ -484,7 +484,7 @@ void Monitor::markGone(const Moment& moment, Out& out) const
         const auto leased = m_watch->leasedAt.find(node);
         const bool wasRefused = report != m_watch->reports.end()
             && leased != m_watch->leasedAt.end() && report->second.heardAt > leased->second;
-        if (isGone(moment, node) && !wasRefused) {
+        if (hasFailed(moment, node) && !wasRefused) {
             markSilent(node, out);
         }
     }
@@ -501,10 +501,10 @@ void Monitor::markDecision(const View& next, Out& out) const
         out.infers(subject::leader, "", subject::lease(front()));
     }
     for (const auto node : allReplicas()) {
-        if (next.has(node) != isMember(node)) {
+        if (next.contains(node) != isMember(node)) {
             out.infers(subject::view(next.epoch), "", subject::lease(node));
         }
-        if (next.has(node)) {
+        if (next.contains(node)) {
             out.ends(subject::lease(node));
         }
     }

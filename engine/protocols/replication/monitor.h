@@ -20,19 +20,19 @@ public:
 
 private:
     [[nodiscard]] Epoch nextEpoch() const;
-    [[nodiscard]] bool isGone(const Moment&, NodeId node) const;
+    [[nodiscard]] bool hasFailed(const Moment&, NodeId node) const;
     [[nodiscard]] bool isReporting(const Moment&, NodeId node) const;
-    void measureService(const Moment&, NodeId from, const Alive& alive, Out&);
+    void trackAvailability(const Moment&, NodeId from, const Alive& alive, Out&);
     void countOutage(Instant until);
     [[nodiscard]] bool isHandOver(NodeId from, const View& requested) const;
-    void admitHeirs(const Moment&, NodeId from, const View& requested, Out&);
-    void decide(const Moment&, View next, Out&);
+    void admitSuccessors(const Moment&, NodeId from, const View& requested, Out&);
+    void commitView(const Moment&, View next, Out&);
     void beginSealing(const Moment&, const NodeSet& candidates, Out&);
     void continueSealing(const Moment&, Out&);
     void learnUnacknowledged(const Token& longest, std::size_t answers);
     void finishSealing(const Moment&, Out&);
-    void hearOfStall(const Moment&, NodeId from, const View& requested, Out&);
-    [[nodiscard]] bool finishParting(const Moment&, Out&);
+    void handleStall(const Moment&, NodeId from, const View& requested, Out&);
+    [[nodiscard]] bool finishRemoval(const Moment&, Out&);
     void trackIdleness(const Moment&, NodeId from, const Alive& alive);
     [[nodiscard]] bool hasSuccessor(const Moment&, NodeId member) const;
     void dropDeafMember(const Moment&, Out&);

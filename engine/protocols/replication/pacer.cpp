@@ -32,7 +32,7 @@ std::uint64_t answerTagOf(const Message& message)
 
 } // namespace
 
-std::uint64_t Pacer::weightOf(const std::string& key, const Siblings& versions)
+std::uint64_t Pacer::estimateBytes(const std::string& key, const Siblings& versions)
 {
     constexpr std::uint64_t aroundValues = 32;
     return aroundValues + bytesOfKey(key, versions);
@@ -51,7 +51,7 @@ bool Pacer::hasWindowSpace(NodeId peer) const
     return found == m_paced.end() || found->second.feed.room(limits()) > 0;
 }
 
-void Pacer::begin(const Moment& moment, NodeId peer, Out& out)
+void Pacer::beginPacing(const Moment& moment, NodeId peer, Out& out)
 {
     if (node::recoversFromOverload(parameters().release) && !isPaced(peer)) {
         m_paced[peer].fullAt = moment.now;
@@ -60,16 +60,16 @@ void Pacer::begin(const Moment& moment, NodeId peer, Out& out)
     }
 }
 
-void Pacer::beginWithAll(const Moment& moment, Out& out)
+void Pacer::beginPacingAll(const Moment& moment, Out& out)
 {
     for (const auto peer : allReplicas()) {
         if (peer != self()) {
-            begin(moment, peer, out);
+            beginPacing(moment, peer, out);
         }
     }
 }
 
-void Pacer::noteOverdue(NodeId peer, const Coordination& operation)
+void Pacer::recordTimeout(NodeId peer, const Coordination& operation)
 {
     if (!isPaced(peer) && node::recoversFromOverload(parameters().release)) {
         m_overdue[peer] += bytesOfKey(operation.key, operation.versions);
@@ -88,23 +88,23 @@ void Pacer::detectCongestion(const Moment& moment, NodeId from, std::uint64_t op
         out.applies("trustsAgain");
         m_overdue.erase(overdue);
     } else if (overdue->second + bytes > kv::Feed::leastWindow) {
-        beginWithAll(moment, out);
+        beginPacingAll(moment, out);
     }
 }
 
 /// A Fetch counts with the answer that this node would give, which bounds the way back too.
-void Pacer::count(const Moment& moment, PacedPeer& peer, const Message& message) const
+void Pacer::countSent(const Moment& moment, PacedPeer& peer, const Message& message) const
 {
-    auto bytes = weightOf({}, {});
+    auto bytes = estimateBytes({}, {});
     if (const auto* fetch = std::get_if<Fetch>(&message)) {
-        bytes = weightOf(fetch->key, m_node.versionsOf(fetch->key));
+        bytes = estimateBytes(fetch->key, m_node.versionsOf(fetch->key));
     } else if (const auto* store = std::get_if<StoreVersions>(&message)) {
-        bytes = weightOf(store->key, store->versions);
+        bytes = estimateBytes(store->key, store->versions);
     } else if (const auto* hint = std::get_if<HandOff>(&message)) {
-        bytes = weightOf(hint->key, hint->versions);
+        bytes = estimateBytes(hint->key, hint->versions);
     } else if (const auto* exchange = std::get_if<Exchange>(&message)) {
         for (const auto& [key, versions] : exchange->keys) {
-            bytes += weightOf(key, versions);
+            bytes += estimateBytes(key, versions);
         }
     }
     peer.feed.send(moment.now, ++peer.sent, bytes);
@@ -121,7 +121,7 @@ void Pacer::defer(const Moment& moment, NodeId to, const DeferredAsk& ask, Out& 
     asks.push_back(ask);
     peer.fullAt = moment.now;
     out.applies("waitsForRoom", to);
-    probe(moment, to, peer, out);
+    sendProbe(moment, to, peer, out);
 }
 
 void Pacer::defer(const Moment& moment, NodeId to, const MerkleLeaf& leaf, Out& out)
@@ -132,7 +132,7 @@ void Pacer::defer(const Moment& moment, NodeId to, const MerkleLeaf& leaf, Out& 
     }
     peer.fullAt = moment.now;
     out.applies("waitsForRoom", to);
-    probe(moment, to, peer, out);
+    sendProbe(moment, to, peer, out);
 }
 
 void Pacer::offerHints(NodeId owner)
@@ -184,7 +184,7 @@ void Pacer::flush(const Moment& moment, NodeId to, Out& out)
         out.applies("notesRoom", to);
     }
     if (hasWork(to, peer)) {
-        probe(moment, to, peer, out);
+        sendProbe(moment, to, peer, out);
     }
 }
 
@@ -196,7 +196,7 @@ bool Pacer::sendNext(const Moment& moment, NodeId to, PacedPeer& peer, Out& out)
         const auto ask = peer.asks.back();
         peer.asks.pop_back();
         if (isStillNeeded(ask)) {
-            QuorumCoordinator(m_node).sendAsk(moment, ask.operation, m_operations.at(ask.operation),
+            QuorumCoordinator(m_node).sendToReplica(moment, ask.operation, m_operations.at(ask.operation),
                                               to, ask.owner, out);
             return true;
         }
@@ -225,7 +225,7 @@ bool Pacer::sendNext(const Moment& moment, NodeId to, PacedPeer& peer, Out& out)
 
 /// Repeats nothing large. The answer to a probe stands in for that of the last message, which gets
 /// none or is overdue.
-void Pacer::probe(const Moment& moment, NodeId to, PacedPeer& peer, Out& out) const
+void Pacer::sendProbe(const Moment& moment, NodeId to, PacedPeer& peer, Out& out) const
 {
     if (peer.tags.empty()) {
         return;
@@ -266,7 +266,7 @@ bool Pacer::hasWork(NodeId to, const PacedPeer& peer) const
 
 /// Pacing ends when the window has long been large enough, or when the peer answers nothing. A node
 /// of release 0.5 that fills a new disk answers no probe, and still needs its leaves.
-void Pacer::review(const Moment& moment, Out& out)
+void Pacer::reviewPacing(const Moment& moment, Out& out)
 {
     constexpr std::uint32_t maxProbes = 32;
     constexpr int calmTimeouts = 16;

@@ -12,25 +12,25 @@ public:
     using RoleView::RoleView;
 
     /// About the size of a message with these versions.
-    static std::uint64_t weightOf(const std::string& key, const Siblings& versions);
+    static std::uint64_t estimateBytes(const std::string& key, const Siblings& versions);
 
     [[nodiscard]] bool isPaced(NodeId peer) const { return m_paced.contains(peer); }
     [[nodiscard]] bool hasWindowSpace(NodeId peer) const;
-    void begin(const Moment&, NodeId peer, Out&);
+    void beginPacing(const Moment&, NodeId peer, Out&);
 
     /// On a sign of overload, here or at a peer. Clients that get no answer move on together, and
     /// would flood one link after the other.
-    void beginWithAll(const Moment&, Out&);
+    void beginPacingAll(const Moment&, Out&);
 
     /// The peer has not answered an operation before it was given up.
-    void noteOverdue(NodeId peer, const Coordination&);
+    void recordTimeout(NodeId peer, const Coordination&);
 
     /// Sends at once, and counts the message if the peer is paced.
     template <class Body>
     void send(const Moment& moment, NodeId to, Body body, Out& out)
     {
         if (isPaced(to)) {
-            count(moment, m_paced.at(to), body);
+            countSent(moment, m_paced.at(to), body);
         }
         out.send(to, std::move(body));
     }
@@ -49,13 +49,13 @@ public:
     void flush(const Moment&, NodeId to, Out&);
 
     /// Call it at intervals.
-    void review(const Moment&, Out&);
+    void reviewPacing(const Moment&, Out&);
 
 private:
     void detectCongestion(const Moment&, NodeId from, std::uint64_t operation, std::uint64_t bytes, Out&);
-    void count(const Moment&, PacedPeer&, const Message&) const;
+    void countSent(const Moment&, PacedPeer&, const Message&) const;
     [[nodiscard]] bool sendNext(const Moment&, NodeId to, PacedPeer&, Out&);
-    void probe(const Moment&, NodeId to, PacedPeer&, Out&) const;
+    void sendProbe(const Moment&, NodeId to, PacedPeer&, Out&) const;
     [[nodiscard]] bool isStillNeeded(const DeferredAsk&) const;
     [[nodiscard]] bool hasWork(NodeId to, const PacedPeer&) const;
     [[nodiscard]] kv::FeedLimits limits() const;

@@ -72,7 +72,7 @@ std::uint32_t readQuorum(const Parameters& parameters)
         : parameters.r;
 }
 
-bool promisesLatest(const Parameters& parameters)
+bool hasStrictQuorums(const Parameters& parameters)
 {
     return parameters.strategy == Strategy::Quorum && !parameters.sloppy
         && parameters.r + parameters.w > parameters.n;

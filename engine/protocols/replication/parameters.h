@@ -138,6 +138,6 @@ std::uint32_t readQuorum(const Parameters&);
 
 /// Whether a read must see every write acknowledged before it: R + W > N, and only the N nodes of a
 /// key answer.
-bool promisesLatest(const Parameters&);
+bool hasStrictQuorums(const Parameters&);
 
 } // namespace lightcone::protocols::replication

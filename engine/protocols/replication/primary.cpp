@@ -12,19 +12,19 @@
 
 namespace lightcone::protocols::replication {
 
-void Primary::write(const Moment& moment, RequestId id, Command command, Out& out)
+void Primary::handleWrite(const Moment& moment, RequestId id, Command command, Out& out)
 {
     if (front() != self() || !isMember(self())) {
         markRedirect(moment, id, out);
         out.applies("redirects", front(), m_epoch);
         out.redirect(id, front());
-    } else if (!mayServe(moment)) {
+    } else if (!holdsLease(moment)) {
         markUnserved(moment, id, out);
         out.refusesBecause("it has no lease");
         out.applies("refusesWithoutLease");
         out.redirect(id, NodeId{});
     } else {
-        accept(moment, id, std::move(command), out);
+        appendWrite(moment, id, std::move(command), out);
     }
 }
 
@@ -33,11 +33,11 @@ void Primary::write(const Moment& moment, RequestId id, Command command, Out& ou
 bool Primary::hasBacklog() const
 {
     return node::recoversFromOverload(parameters().release)
-        && kv::contentBytes(m_log, m_commit + 1 - m_logStart, last() - m_commit)
+        && kv::contentBytes(m_log, m_commit + 1 - m_logStart, lastIndex() - m_commit)
         > kv::Feed::leastWindow;
 }
 
-void Primary::accept(const Moment& moment, RequestId id, Command command, Out& out)
+void Primary::appendWrite(const Moment& moment, RequestId id, Command command, Out& out)
 {
     Index earlier = 0;
     for (const auto& pending : m_writes) {
@@ -55,23 +55,23 @@ void Primary::accept(const Moment& moment, RequestId id, Command command, Out& o
         WaitMarks(m_node).markWait(moment, id, earlier, out);
         return;
     }
-    LogStorage(m_node).append(last() + 1, Log{Entry{m_epoch, moment.now, id, std::move(command)}},
+    LogStorage(m_node).append(lastIndex() + 1, Log{Entry{m_epoch, moment.now, id, std::move(command)}},
                               node::Sync::Forced, out);
-    out.applies("ordersWrite", last(), m_epoch);
-    m_writes.push_back({id, last()});
+    out.applies("ordersWrite", lastIndex(), m_epoch);
+    m_writes.push_back({id, lastIndex()});
     Shipper(m_node).shipUpdatesToAll(moment, out);
-    Committer(m_node).advance(moment, out);
-    WaitMarks(m_node).markWait(moment, id, last(), out);
+    Committer(m_node).advanceCommit(moment, out);
+    WaitMarks(m_node).markWait(moment, id, lastIndex(), out);
 }
 
 /// Everything that the previous primary may have acknowledged is in this log. It must be committed
 /// before this node answers reads.
 void Primary::takeOver(const Moment&, Out& out)
 {
-    m_readyAt = last();
+    m_readyAt = lastIndex();
     m_lagEntries = 0;
     m_lagTime = {};
-    out.note("takes over in view {} with writes up to {}, {} of them done", m_epoch, last(),
+    out.note("takes over in view {} with writes up to {}, {} of them done", m_epoch, lastIndex(),
              m_commit);
 }
 
@@ -91,10 +91,10 @@ void Primary::forgetPendingWrites(Out& out)
 /// This node first makes its acknowledgements wait for the joining node, and then asks the monitor
 /// to admit that node. The monitor may decide at once and make the joining node the next primary or
 /// tail before this node knows.
-void Primary::admitWhoCaughtUp(const Moment& moment, Out& out)
+void Primary::admitCaughtUpNodes(const Moment& moment, Out& out)
 {
     const bool admits = isChain() ? back() == self() : front() == self();
-    if (!admits || !isMember(self()) || !mayServe(moment)) {
+    if (!admits || !isMember(self()) || !holdsLease(moment)) {
         return;
     }
     for (const auto& [node, follower] : m_followers) {
@@ -102,14 +102,14 @@ void Primary::admitWhoCaughtUp(const Moment& moment, Out& out)
             continue;
         }
         const bool async = !isChain() && parameters().acknowledge == Acknowledge::Async;
-        const auto needed = async ? last() - std::min<Index>(last(), parameters().maxBatch)
+        const auto needed = async ? lastIndex() - std::min<Index>(lastIndex(), parameters().maxBatch)
                                   : std::max(m_commit, m_readyAt);
         // Where members may lag, so may a new one. Elsewhere commits wait until it has them all.
         const bool isClose = follower.match >= needed
             || (!needsEachMember() && isAlmostCaughtUp(moment, node, follower));
         // A primary with too few backups can commit nothing before it has admitted more.
         const bool isReady = m_commit >= m_readyAt || async || waitsForMembers();
-        const bool caughtUp = isHeard(moment, follower) && isClose && isReady;
+        const bool caughtUp = isResponsive(moment, follower) && isClose && isReady;
         const bool alone = !isChain() || m_admitting.empty();
         if (caughtUp && alone && m_admitting.insert(node).second) {
             out.write(Require{m_epoch, node});

@@ -11,14 +11,14 @@ class Primary : public LogRole
 public:
     using LogRole::LogRole;
 
-    void write(const Moment&, RequestId, Command, Out&);
+    void handleWrite(const Moment&, RequestId, Command, Out&);
     void takeOver(const Moment&, Out&);
     void forgetPendingWrites(Out&);
-    void admitWhoCaughtUp(const Moment&, Out&);
+    void admitCaughtUpNodes(const Moment&, Out&);
 
 private:
     [[nodiscard]] bool hasBacklog() const;
-    void accept(const Moment&, RequestId, Command, Out&);
+    void appendWrite(const Moment&, RequestId, Command, Out&);
 
     std::uint64_t& m_lagEntries = m_node.m_lagEntries;
     Duration& m_lagTime = m_node.m_lagTime;

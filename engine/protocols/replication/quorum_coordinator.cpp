@@ -68,24 +68,24 @@ void QuorumCoordinator::coordinate(const Moment& moment, Coordination operation,
     operation.begunAt = moment.now;
     // A timestamp must be later than all acknowledged writes, so the coordinator reads first.
     operation.looksFirst |= parameters().versions == Versioning::LastWriterWins;
-    operation.looksFirst &= !operation.isRead && !makes(Mistake::TrustsClocks);
+    operation.looksFirst &= !operation.isRead && !hasBug(Mistake::TrustsClocks);
     auto& held = m_operations[number] = std::move(operation);
     out.arm(Timer::GiveUp, parameters().giveUpAfter, number);
     if (held.isRead || held.looksFirst) {
         out.applies(held.isRead ? "asksReplicas" : "looksFirst");
-        begin(moment, number, held, out);
+        beginPhase(moment, number, held, out);
     } else {
         beginWriting(moment, number, held, out);
     }
 }
 
 /// Asks all N nodes, and a stand-in for each node that seems to have failed.
-void QuorumCoordinator::begin(const Moment& moment, std::uint64_t number, Coordination& operation,
+void QuorumCoordinator::beginPhase(const Moment& moment, std::uint64_t number, Coordination& operation,
                               Out& out)
 {
     operation.asked.clear();
-    const bool keepsIt = m_ring.keeps(self(), m_ring.rangeOf(operation.key));
-    const auto keepers = m_ring.keepers(m_ring.rangeOf(operation.key));
+    const bool keepsIt = m_ring.isReplica(self(), m_ring.rangeOf(operation.key));
+    const auto keepers = m_ring.replicasOf(m_ring.rangeOf(operation.key));
     for (const auto keeper : keepers) {
         ask(moment, number, operation, keeper, {}, out);
     }
@@ -94,10 +94,10 @@ void QuorumCoordinator::begin(const Moment& moment, std::uint64_t number, Coordi
     const bool seemsGone = std::any_of(keepers.begin(), keepers.end(),
                                        [&](NodeId each) { return m_suspects.contains(each); });
     if (parameters().sloppy && seemsGone) {
-        standIn(moment, number, out);
+        askFallbackNodes(moment, number, out);
     }
     if (keepsIt && m_operations.contains(number)) {
-        answerMyself(moment, number, {}, out);
+        executeLocally(moment, number, {}, out);
     }
 }
 
@@ -109,13 +109,13 @@ void QuorumCoordinator::ask(const Moment& moment, std::uint64_t number, Coordina
         return; // no message: answerMyself()
     }
     if (Pacer(m_node).hasWindowSpace(node)) {
-        sendAsk(moment, number, operation, node, owner, out);
+        sendToReplica(moment, number, operation, node, owner, out);
     } else {
         Pacer(m_node).defer(moment, node, DeferredAsk{number, operation.phase, owner}, out);
     }
 }
 
-void QuorumCoordinator::sendAsk(const Moment& moment, std::uint64_t number,
+void QuorumCoordinator::sendToReplica(const Moment& moment, std::uint64_t number,
                                 const Coordination& operation, NodeId to, NodeId owner, Out& out)
 {
     if (operation.phase == Phase::Reading) {
@@ -126,28 +126,28 @@ void QuorumCoordinator::sendAsk(const Moment& moment, std::uint64_t number,
     }
 }
 
-void QuorumCoordinator::answerMyself(const Moment& moment, std::uint64_t number, NodeId owner,
+void QuorumCoordinator::executeLocally(const Moment& moment, std::uint64_t number, NodeId owner,
                                      Out& out)
 {
     const auto& operation = m_operations.find(number)->second;
     if (operation.phase == Phase::Reading) {
-        gathered(moment, number, self(), m_node.versionsOf(operation.key), out);
+        onReadResponse(moment, number, self(), m_node.versionsOf(operation.key), out);
         return;
     }
     if (owner) {
         if (m_hints.empty()) {
             out.infers(subject::hints, "", subject::operation(number));
         }
-        HintedHandoff(m_node).holdFor({owner, operation.key}, operation.versions, out);
+        HintedHandoff(m_node).storeHint({owner, operation.key}, operation.versions, out);
     } else {
-        QuorumReplica(m_node).keep(operation.key, operation.versions, out);
+        QuorumReplica(m_node).storeVersions(operation.key, operation.versions, out);
     }
-    written(number, self(), out);
+    onWriteAck(number, self(), out);
 }
 
 /// §4.6: another node stands in for one that has not answered. It keeps the version with a hint
 /// that names the owner, and answers reads in the meantime.
-void QuorumCoordinator::standIn(const Moment& moment, std::uint64_t number, Out& out)
+void QuorumCoordinator::askFallbackNodes(const Moment& moment, std::uint64_t number, Out& out)
 {
     const auto found = m_operations.find(number);
     if (found == m_operations.end() || (found->second.isRead && found->second.answered)) {
@@ -155,8 +155,8 @@ void QuorumCoordinator::standIn(const Moment& moment, std::uint64_t number, Out&
     }
     auto& operation = found->second;
     const auto range = m_ring.rangeOf(operation.key);
-    const auto keepers = m_ring.keepers(range);
-    const auto walk = m_ring.walk(range);
+    const auto keepers = m_ring.replicasOf(range);
+    const auto walk = m_ring.preferenceList(range);
     auto next = walk.begin() + static_cast<std::ptrdiff_t>(keepers.size());
     NodeId mine;
     markOverdue(moment, number, operation, out);
@@ -187,11 +187,11 @@ void QuorumCoordinator::standIn(const Moment& moment, std::uint64_t number, Out&
     }
     out.arm(Timer::Hint, parameters().hintAfter, number);
     if (mine) {
-        answerMyself(moment, number, mine, out);
+        executeLocally(moment, number, mine, out);
     }
 }
 
-void QuorumCoordinator::giveUp(const Moment& moment, std::uint64_t number, Out& out)
+void QuorumCoordinator::onOperationTimeout(const Moment& moment, std::uint64_t number, Out& out)
 {
     const auto found = m_operations.find(number);
     if (found == m_operations.end()) {
@@ -200,7 +200,7 @@ void QuorumCoordinator::giveUp(const Moment& moment, std::uint64_t number, Out& 
     auto& operation = found->second;
     for (const auto node : operation.asked) {
         if (!hasAnswered(node, operation)) {
-            Pacer(m_node).noteOverdue(node, operation);
+            Pacer(m_node).recordTimeout(node, operation);
         }
     }
     if (!operation.answered) {
@@ -214,14 +214,14 @@ void QuorumCoordinator::giveUp(const Moment& moment, std::uint64_t number, Out& 
     } else {
         out.applies("closesRequest");
     }
-    end(moment, number, out);
+    endOperation(moment, number, out);
 }
 
-void QuorumCoordinator::end(const Moment& moment, std::uint64_t number, Out& out)
+void QuorumCoordinator::endOperation(const Moment& moment, std::uint64_t number, Out& out)
 {
     const auto found = m_operations.find(number);
     if (found->second.isRead && found->second.answered) {
-        repair(moment, found->second, out);
+        readRepair(moment, found->second, out);
     }
     m_operations.erase(found);
     out.disarm(Timer::GiveUp, number);
@@ -234,13 +234,13 @@ void QuorumCoordinator::onMessage(const Moment& moment, NodeId from, const Fetch
     const auto found = m_operations.find(fetched.operation);
     if (found != m_operations.end() && found->second.phase == Phase::Reading
         && found->second.asked.contains(from)) {
-        gathered(moment, fetched.operation, from, fetched.versions, out);
+        onReadResponse(moment, fetched.operation, from, fetched.versions, out);
     } else {
         out.ignoresBecause("it needs no more answers");
     }
 }
 
-void QuorumCoordinator::gathered(const Moment& moment, std::uint64_t number, NodeId from,
+void QuorumCoordinator::onReadResponse(const Moment& moment, std::uint64_t number, NodeId from,
                                  const Siblings& versions, Out& out)
 {
     auto& operation = m_operations.find(number)->second;
@@ -248,7 +248,7 @@ void QuorumCoordinator::gathered(const Moment& moment, std::uint64_t number, Nod
         out.applies("notesLateAnswer", from);
     }
     operation.found[from] = versions;
-    hearOf(versions);
+    recordWriters(versions);
     mergeInto(operation.versions, versions, parameters().versions);
     if (!operation.answered && operation.found.size() >= readQuorum(parameters())) {
         if (!operation.isRead) {
@@ -262,7 +262,7 @@ void QuorumCoordinator::gathered(const Moment& moment, std::uint64_t number, Nod
         if (reply.values.size() == 1) {
             reply.value = reply.values.front();
         }
-        if (!makes(Mistake::WeakQuorums)) {
+        if (!hasBug(Mistake::WeakQuorums)) {
             out.applies("answersWithQuorum", operation.found.size(), reply.values.size());
         }
         reply.context = contextOf(operation.versions);
@@ -272,13 +272,13 @@ void QuorumCoordinator::gathered(const Moment& moment, std::uint64_t number, Nod
         out.hears(operation.request, from);
     }
     if (operation.answered && operation.found.size() == operation.asked.size()) {
-        end(moment, number, out);
+        endOperation(moment, number, out);
     }
 }
 
 /// All nodes have answered the read, or it has timed out. Nodes that lacked versions get them now.
 /// It is also known now whether the client got the newest version.
-void QuorumCoordinator::repair(const Moment& moment, const Coordination& operation, Out& out)
+void QuorumCoordinator::readRepair(const Moment& moment, const Coordination& operation, Out& out)
 {
     const auto versioning = parameters().versions;
     Duration missed{};
@@ -298,7 +298,7 @@ void QuorumCoordinator::repair(const Moment& moment, const Coordination& operati
     }
     const auto range = m_ring.rangeOf(operation.key);
     for (const auto& [node, versions] : operation.found) {
-        if (!m_ring.keeps(node, range) || covers(versions, operation.versions, versioning)
+        if (!m_ring.isReplica(node, range) || covers(versions, operation.versions, versioning)
             || !Pacer(m_node).hasWindowSpace(node)) {
             continue;
         }
@@ -306,7 +306,7 @@ void QuorumCoordinator::repair(const Moment& moment, const Coordination& operati
         ++m_repaired;
         out.note("brings n{} up to date on {}", node.value, operation.key);
         if (node == self()) {
-            QuorumReplica(m_node).keep(operation.key, operation.versions, out);
+            QuorumReplica(m_node).storeVersions(operation.key, operation.versions, out);
         } else {
             Pacer(m_node).send(moment, node,
                                StoreVersions{0, operation.key, operation.versions, {}}, out);
@@ -325,11 +325,11 @@ void QuorumCoordinator::beginWriting(const Moment& moment, std::uint64_t number,
         out.note("c{} has gone on: its request of {} comes too late",
                  operation.request.client.value - firstClient, operation.key);
         out.applies("closesRequest");
-        end(moment, number, out);
+        endOperation(moment, number, out);
         return;
     }
     if (moment.now - operation.begunAt >= parameters().giveUpAfter) {
-        giveUp(moment, number, out); // This node was paused, so what it has read is old.
+        onOperationTimeout(moment, number, out); // This node was paused, so what it has read is old.
         return;
     }
     const bool isRepeat = caller.written.request == operation.request;
@@ -338,7 +338,7 @@ void QuorumCoordinator::beginWriting(const Moment& moment, std::uint64_t number,
     operation.versions = {std::move(version)};
     operation.found.clear();
     const auto request = operation.request; // with one replica, begin() ends the operation
-    begin(moment, number, operation, out);
+    beginPhase(moment, number, operation, out);
     out.applies("writesVersion");
     out.infers({"effect", node::Subject(request).number}, "spread");
 }
@@ -369,12 +369,12 @@ Version QuorumCoordinator::newVersion(const Coordination& operation, Out& out)
     version.request = operation.request;
     version.value = operation.value;
     out.write(Issue{operation.key, version.dot.number});
-    hearOf({version});
+    recordWriters({version});
     return version;
 }
 
 /// Remembers which clients wrote these versions, and when.
-void QuorumCoordinator::hearOf(const Siblings& versions)
+void QuorumCoordinator::recordWriters(const Siblings& versions)
 {
     for (const auto& version : versions) {
         if (!version.request) {
@@ -406,13 +406,13 @@ void QuorumCoordinator::onMessage(const Moment&, NodeId from, const Stored& stor
     const auto found = m_operations.find(stored.operation);
     if (found != m_operations.end() && found->second.phase == Phase::Writing
         && found->second.asked.contains(from)) {
-        written(stored.operation, from, out);
+        onWriteAck(stored.operation, from, out);
     } else {
         out.ignoresBecause("it needs no more answers");
     }
 }
 
-void QuorumCoordinator::written(std::uint64_t number, NodeId from, Out& out)
+void QuorumCoordinator::onWriteAck(std::uint64_t number, NodeId from, Out& out)
 {
     auto& operation = m_operations.find(number)->second;
     if (operation.answered) {
@@ -482,7 +482,7 @@ void QuorumCoordinator::markOverdue(const Moment& moment, std::uint64_t number,
         return;
     }
     const bool isLate = moment.now - operation.begunAt >= parameters().hintAfter;
-    for (const auto node : m_ring.keepers(m_ring.rangeOf(operation.key))) {
+    for (const auto node : m_ring.replicasOf(m_ring.rangeOf(operation.key))) {
         if (node == self() || hasAnswered(node, operation)) {
             continue;
         }

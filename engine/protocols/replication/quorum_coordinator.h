@@ -12,27 +12,27 @@ public:
     using RoleView::RoleView;
 
     void onRequest(const Moment&, RequestId, const Request&, Out&);
-    void sendAsk(const Moment&, std::uint64_t number, const Coordination&, NodeId to, NodeId owner,
+    void sendToReplica(const Moment&, std::uint64_t number, const Coordination&, NodeId to, NodeId owner,
                  Out&);
-    void standIn(const Moment&, std::uint64_t number, Out&);
-    void giveUp(const Moment&, std::uint64_t number, Out&);
+    void askFallbackNodes(const Moment&, std::uint64_t number, Out&);
+    void onOperationTimeout(const Moment&, std::uint64_t number, Out&);
     void onMessage(const Moment&, NodeId from, const Fetched&, Out&);
-    void hearOf(const Siblings& versions);
+    void recordWriters(const Siblings& versions);
     void onMessage(const Moment&, NodeId from, const Stored&, Out&);
     void forgetCopies(NodeId peer, Out&);
 
 private:
     void coordinate(const Moment&, Coordination, Out&);
-    void begin(const Moment&, std::uint64_t number, Coordination&, Out&);
+    void beginPhase(const Moment&, std::uint64_t number, Coordination&, Out&);
     void ask(const Moment&, std::uint64_t number, Coordination&, NodeId node, NodeId owner, Out&);
-    void answerMyself(const Moment&, std::uint64_t number, NodeId owner, Out&);
-    void end(const Moment&, std::uint64_t number, Out&);
-    void gathered(const Moment&, std::uint64_t number, NodeId from, const Siblings& versions, Out&);
-    void repair(const Moment&, const Coordination&, Out&);
+    void executeLocally(const Moment&, std::uint64_t number, NodeId owner, Out&);
+    void endOperation(const Moment&, std::uint64_t number, Out&);
+    void onReadResponse(const Moment&, std::uint64_t number, NodeId from, const Siblings& versions, Out&);
+    void readRepair(const Moment&, const Coordination&, Out&);
     void beginWriting(const Moment&, std::uint64_t number, Coordination&, Out&);
     [[nodiscard]] Version newVersion(const Coordination&, Out&);
     void forgetCallers();
-    void written(std::uint64_t number, NodeId from, Out&);
+    void onWriteAck(std::uint64_t number, NodeId from, Out&);
     void markQuorum(std::uint64_t number, const Coordination&, Out&) const;
     void markOverdue(const Moment&, std::uint64_t number, const Coordination&, Out&) const;
 

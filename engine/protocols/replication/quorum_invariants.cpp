@@ -15,7 +15,7 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Strategy::Quorum) || !promisesLatest(step.parameters())) {
+        if (!step.hasStrategy(Strategy::Quorum) || !hasStrictQuorums(step.parameters())) {
             return std::nullopt;
         }
         ++m_now;
@@ -24,11 +24,11 @@ public:
         // If an operation was already running at the first observation, its start is unknown.
         const std::uint64_t at = std::exchange(seen.looked, true) ? m_now : 0;
         for (const auto& [number, operation] : step.machine().operations()) {
-            open.emplace(operation.request, Begun{at, operation.key});
+            open.emplace(operation.request, OperationStart{at, operation.key});
             noteAttempt(operation.request, at);
         }
         Verdict verdict;
-        step.forEachDone([&](RequestId request, const Reply& reply) {
+        step.forEachSuccess([&](RequestId request, const Reply& reply) {
             noteAttempt(request, at); // An operation can begin and end in one step.
             const auto* found = std::get_if<Found>(&reply);
             const auto begun = open.find(request);
@@ -46,7 +46,7 @@ public:
             }
         });
         forgetClosed(step, open);
-        settle(step);
+        recordSentAcks(step);
         return verdict;
     }
 
@@ -56,15 +56,15 @@ public:
     }
 
 private:
-    struct Begun
+    struct OperationStart
     {
         std::uint64_t at = 0; ///< measured in steps of the run
         std::string key{};
     };
-    struct Coordinator
+    struct OpenOperations
     {
         bool looked = false;
-        std::map<RequestId, Begun> open{}; ///< its running operations
+        std::map<RequestId, OperationStart> open{}; ///< its running operations
     };
     struct Write
     {
@@ -83,7 +83,7 @@ private:
 
     /// A reply leaves when its writes are on the coordinator's own disk. A crash before that undoes
     /// it.
-    void settle(const Step& step)
+    void recordSentAcks(const Step& step)
     {
         if (step.restarted()) {
             std::erase_if(m_unsentAcks, [&](const auto& each) {
@@ -107,7 +107,7 @@ private:
         });
     }
 
-    static void forgetClosed(const Step& step, std::map<RequestId, Begun>& open)
+    static void forgetClosed(const Step& step, std::map<RequestId, OperationStart>& open)
     {
         const auto& operations = step.machine().operations();
         std::erase_if(open, [&](const auto& each) {
@@ -117,13 +117,13 @@ private:
         });
     }
 
-    Verdict checkRead(const Step& step, RequestId request, const Begun& read, const Found& found)
+    Verdict checkRead(const Step& step, RequestId request, const OperationStart& read, const Found& found)
     {
         const bool byTime = step.parameters().versions == Versioning::LastWriterWins;
         for (const auto& write : m_writes[read.key]) {
             const bool counts = write.done < read.at;
             if (counts
-                && !(byTime ? isAsNew(read.key, write, found) : found.context.has(write.dot))) {
+                && !(byTime ? isAsNew(read.key, write, found) : found.context.contains(write.dot))) {
                 return fmt::format("{} answers c{}'s read of {} without write {} of n{}, which "
                                    "was acknowledged before the read was asked",
                                    nameOf(step.node()), request.client.value - firstClient,
@@ -137,17 +137,17 @@ private:
     /// before the write began.
     [[nodiscard]] bool isAsNew(const std::string& key, const Write& write, const Found& found) const
     {
-        if (found.context.has(write.dot) && found.context == only(write.dot)) {
+        if (found.context.contains(write.dot) && found.context == clockOf(write.dot)) {
             return true;
         }
         const auto& writes = m_writes.at(key);
         const auto same = std::find_if(writes.begin(), writes.end(), [&](const Write& each) {
-            return found.context == only(each.dot);
+            return found.context == clockOf(each.dot);
         });
         return !found.context.empty() && (same == writes.end() || same->done > write.begun);
     }
 
-    static Clock only(const Dot& dot)
+    static Clock clockOf(const Dot& dot)
     {
         Clock clock;
         clock.add(dot);
@@ -157,7 +157,7 @@ private:
     static constexpr std::size_t maxWrites = 64;
 
     std::uint64_t m_now = 0;
-    PerPlace<Coordinator> m_coordinators;
+    PerPlace<OpenOperations> m_coordinators;
     std::map<NodeId, std::pair<std::uint32_t, std::uint64_t>> m_firsts; ///< when a client's newest
                                                                         ///< operation began
     std::vector<std::pair<std::string, Write>> m_unsentAcks; ///< acknowledged, but the reply may not have
@@ -173,7 +173,7 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Strategy::Quorum)) {
+        if (!step.hasStrategy(Strategy::Quorum)) {
             return std::nullopt;
         }
         auto& known = m_known[step.place()];
@@ -213,7 +213,7 @@ private:
         const auto hides = [&](const Version& old) {
             return old.dot == fresh.dot
                 ? old.request != fresh.request
-                : m_replacements[step.place()] != 0 && old.context.has(fresh.dot);
+                : m_replacements[step.place()] != 0 && old.context.contains(fresh.dot);
         };
         if (std::ranges::none_of(replica->versionsOf(store.key), hides)) {
             return std::nullopt;
@@ -228,13 +228,13 @@ private:
 };
 
 /// A hint is removed only when its owner has the versions on disk.
-class HintsComeHome
+class HintsReachTheirOwner
 {
 public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Strategy::Quorum)) {
+        if (!step.hasStrategy(Strategy::Quorum)) {
             return std::nullopt;
         }
         auto& known = m_known[step.place()];
@@ -280,7 +280,7 @@ void addQuorumInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
                                    "A replica drops a version only for a newer one, so replicas "
                                    "that received the same writes are equal.",
                                    "DeCandia et al. 2007, section 4.4; Shapiro et al. 2011");
-    addInvariant<HintsComeHome>(
+    addInvariant<HintsReachTheirOwner>(
         list, "hints come home",
         "A node keeps a hint until the replica that it is meant for has the write on disk.",
         "DeCandia et al. 2007, section 4.6");

@@ -16,10 +16,10 @@ void QuorumReplica::start(const Durable& disk, Out& out)
     m_issued = disk.issued;
     m_writer = disk.view.epoch == 0 ? disk.view.front() : NodeId{};
     for (const auto& [key, versions] : m_versions) {
-        QuorumCoordinator(m_node).hearOf(versions);
+        QuorumCoordinator(m_node).recordWriters(versions);
     }
     for (const auto& [hint, versions] : m_hints) {
-        QuorumCoordinator(m_node).hearOf(versions);
+        QuorumCoordinator(m_node).recordWriters(versions);
     }
     // Building large trees takes seconds, which should pass before the node serves.
     for (std::uint32_t range = 0; range < m_ring.ranges(); ++range) {
@@ -39,9 +39,9 @@ void QuorumReplica::onMessage(const Moment&, NodeId from, const StoreVersions& s
         if (m_hints.empty()) {
             out.learns(subject::hints, "", subject::operation(store.operation));
         }
-        HintedHandoff(m_node).holdFor({store.owner, store.key}, store.versions, out);
+        HintedHandoff(m_node).storeHint({store.owner, store.key}, store.versions, out);
     } else {
-        keep(store.key, store.versions, out);
+        storeVersions(store.key, store.versions, out);
     }
     if (store.operation != 0) {
         out.send(from, Stored{store.operation});
@@ -51,15 +51,15 @@ void QuorumReplica::onMessage(const Moment&, NodeId from, const StoreVersions& s
 void QuorumReplica::onMessage(const Moment& moment, NodeId from, const Fetch& fetch, Out& out)
 {
     if (isProbe(fetch)) {
-        Pacer(m_node).beginWithAll(moment, out);
+        Pacer(m_node).beginPacingAll(moment, out);
     }
     out.applies(isProbe(fetch) ? "answersProbe" : "sendsVersions");
     out.send(from, Fetched{fetch.operation, m_node.versionsOf(fetch.key)});
 }
 
-bool QuorumReplica::keep(const std::string& key, const Siblings& versions, Out& out)
+bool QuorumReplica::storeVersions(const std::string& key, const Siblings& versions, Out& out)
 {
-    QuorumCoordinator(m_node).hearOf(versions);
+    QuorumCoordinator(m_node).recordWriters(versions);
     if (versions.empty()) {
         return false;
     }
@@ -69,7 +69,7 @@ bool QuorumReplica::keep(const std::string& key, const Siblings& versions, Out& 
         out.applies("keepsOwn");
         return false;
     }
-    m_trees.noteChange(key);
+    m_trees.invalidateKey(key);
     m_conflicts += (mine.size() > 1 ? 1 : 0) - (conflicted ? 1 : 0);
     if (mine.size() > 1) {
         out.applies("keepsSiblings", mine.size());

@@ -13,7 +13,7 @@ public:
     void start(const Durable&, Out&);
     void onMessage(const Moment&, NodeId from, const StoreVersions&, Out&);
     void onMessage(const Moment&, NodeId from, const Fetch&, Out&);
-    bool keep(const std::string& key, const Siblings& versions, Out&);
+    bool storeVersions(const std::string& key, const Siblings& versions, Out&);
 
 private:
     MerkleTrees& m_trees = m_node.m_trees;

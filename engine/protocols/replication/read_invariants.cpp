@@ -18,8 +18,8 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        const bool chain = step.isOf(Strategy::Chain);
-        const bool sync = step.isOf(Strategy::PrimaryBackup)
+        const bool chain = step.hasStrategy(Strategy::Chain);
+        const bool sync = step.hasStrategy(Strategy::PrimaryBackup)
             && step.parameters().acknowledge == Acknowledge::Sync
             && step.parameters().reads == Reads::Single;
         if ((!chain && !sync) || step.machine().isMonitor()) {
@@ -37,7 +37,7 @@ public:
             }
             const auto began = m_began.find(read.client);
             if (began == m_began.end() || began->second.sequence < read.sequence) {
-                verdict = checkRead(step, *answered, isNew ? Newest{} : newestOf(answered->key));
+                verdict = checkRead(step, *answered, isNew ? NewestWrite{} : newestOf(answered->key));
             } else if (began->second.sequence == read.sequence) {
                 began->second.answered = true;
                 verdict = checkRead(step, *answered, began->second.newest);
@@ -62,7 +62,7 @@ public:
 
 private:
     /// The newest acknowledged write of a key, and the key's value since then.
-    struct Newest
+    struct NewestWrite
     {
         Token position{};
         std::optional<std::string> value{};
@@ -70,10 +70,10 @@ private:
 
     /// A client's newest read that had to wait. It stays after an answer, because a retry of it can
     /// wait at another node. The client ignores answers to its older reads.
-    struct Began
+    struct WaitingRead
     {
         std::uint32_t sequence = 0;
-        Newest newest{}; ///< of its key, when it first waited
+        NewestWrite newest{}; ///< of its key, when it first waited
         bool answered = false;
     };
 
@@ -90,35 +90,35 @@ private:
             }
         }
         m_began[read.request.client] = {read.request.sequence,
-                                        isNew ? Newest{} : newestOf(read.key), false};
+                                        isNew ? NewestWrite{} : newestOf(read.key), false};
     }
 
-    static Verdict checkRead(const Step& step, const PendingRead& read, const Newest& newest)
+    static Verdict checkRead(const Step& step, const PendingRead& read, const NewestWrite& newest)
     {
         const auto& machine = step.machine();
         const auto& needed = newest.position;
-        if ((machine.applied() >= needed.index && machine.holds(needed))
+        if ((machine.appliedIndex() >= needed.index && machine.containsToken(needed))
             || machine.store().get(read.key).value == newest.value) {
             return std::nullopt;
         }
         return fmt::format("{} answers c{}'s read of {} from the state after write {}, but write "
                            "{} of view {}, of the same key, was acknowledged before it was asked",
                            nameOf(step.node()), read.request.client.value - firstClient, read.key,
-                           machine.applied(), needed.index, needed.epoch);
+                           machine.appliedIndex(), needed.index, needed.epoch);
     }
 
-    [[nodiscard]] Newest newestOf(const std::string& key) const
+    [[nodiscard]] NewestWrite newestOf(const std::string& key) const
     {
         const auto found = m_newest.find(key);
-        return found == m_newest.end() ? Newest{} : found->second;
+        return found == m_newest.end() ? NewestWrite{} : found->second;
     }
 
     static constexpr std::size_t maxPending = 4096;
 
     Acknowledgements m_acknowledgements;
     std::map<std::size_t, bool> m_looked; ///< at the node in that place
-    std::map<std::string, Newest> m_newest; ///< by key
-    std::map<NodeId, Began> m_began; ///< by client
+    std::map<std::string, NewestWrite> m_newest; ///< by key
+    std::map<NodeId, WaitingRead> m_began; ///< by client
 };
 
 /// A backup that answers a session has the writes that the session relies on.
@@ -128,13 +128,13 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Strategy::PrimaryBackup) || step.machine().pastReads().empty()
+        if (!step.hasStrategy(Strategy::PrimaryBackup) || step.machine().pastReads().empty()
             || step.machine().view().front() == step.node()) {
             return std::nullopt; // The primary has all writes.
         }
         const auto& machine = step.machine();
         Verdict verdict;
-        step.forEachDone([&](RequestId request, const Reply& reply) {
+        step.forEachSuccess([&](RequestId request, const Reply& reply) {
             const auto* sight = std::get_if<Sight>(&reply);
             const auto& read = machine.pastReads().back();
             if (sight == nullptr || sight->sessionLost || verdict
@@ -143,7 +143,7 @@ public:
             }
             for (const auto& [token, what] :
                  {std::pair(read.written, "written"), std::pair(read.seen, "read")}) {
-                if (token.index > read.applied || !machine.holds(token)) {
+                if (token.index > read.applied || !machine.containsToken(token)) {
                     verdict = fmt::format("{} answers c{} from the state after write {}, although "
                                           "the session has {} number {} of view {}",
                                           nameOf(step.node()), request.client.value - firstClient,
@@ -162,7 +162,7 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Strategy::PrimaryBackup) || step.machine().isMonitor()
+        if (!step.hasStrategy(Strategy::PrimaryBackup) || step.machine().isMonitor()
             || step.parameters().maxStaleness == Duration{}) {
             return std::nullopt;
         }
@@ -173,7 +173,7 @@ public:
             // Writes that the new primary does not have are lost, so no node can be behind because
             // of them.
             m_epoch = view.epoch;
-            std::erase_if(m_writes, [&](const auto& each) { return !machine.holds(each.position); });
+            std::erase_if(m_writes, [&](const auto& each) { return !machine.containsToken(each.position); });
         }
         Verdict verdict;
         if (view.front() != step.node() && !news.reads.empty()) {
@@ -184,8 +184,8 @@ public:
                 const auto age = static_cast<double>(Duration(step.at() - write.at).count());
                 // The answer of a deposed primary can leave after the new one has taken over.
                 const bool lost = write.position.epoch < view.epoch && primary != nullptr
-                    && !primary->holds(write.position);
-                if (write.position.index > machine.applied() && age > bound && !lost && !verdict) {
+                    && !primary->containsToken(write.position);
+                if (write.position.index > machine.appliedIndex() && age > bound && !lost && !verdict) {
                     verdict = fmt::format("{} answers a read without write {}, which was "
                                           "acknowledged {} before",
                                           nameOf(step.node()), write.position.index,

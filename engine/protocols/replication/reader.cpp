@@ -29,15 +29,15 @@ Request Session::ask(const Request& request) const
     return get != nullptr && knows ? Request(GetAfter{get->key, written, seen}) : request;
 }
 
-void Reader::read(const Moment& moment, RequestId id, const std::string& key,
+void Reader::handleRead(const Moment& moment, RequestId id, const std::string& key,
                   const GetAfter* session, Out& out)
 {
     const auto answers = isChain() ? back() : front();
     if (isMember(self()) && answers == self()) {
-        if (serves(moment)) {
+        if (isServing(moment)) {
             out.applies("answersRead", m_applied, m_epoch);
-            answerRead(moment, id, key, session, out);
-        } else if (mayServe(moment)) {
+            replyToRead(moment, id, key, session, out);
+        } else if (holdsLease(moment)) {
             out.refusesBecause("it is still taking over");
             markUnserved(moment, id, out);
             out.applies("waitsAfterTakeover");
@@ -55,13 +55,13 @@ void Reader::read(const Moment& moment, RequestId id, const std::string& key,
         out.applies("redirects", answers, m_epoch);
         out.redirect(id, answers);
     } else if (isChain()) {
-        readAtLink(moment, id, key, out);
+        readAtChainNode(moment, id, key, out);
     } else {
         readAtBackup(moment, id, key, session, out);
     }
 }
 
-void Reader::answerRead(const Moment& moment, RequestId id, const std::string& key,
+void Reader::replyToRead(const Moment& moment, RequestId id, const std::string& key,
                         const GetAfter* session, Out& out)
 {
     auto result = m_store.get(key);
@@ -75,7 +75,7 @@ void Reader::answerRead(const Moment& moment, RequestId id, const std::string& k
     sight.value = std::move(result.value);
     sight.token = {epochAt(m_applied), m_applied};
     sight.behind = front() == self() ? Duration{} : Duration(moment.now - m_freshAsOf);
-    sight.sessionLost = session != nullptr && !(holds(session->written) && holds(session->seen));
+    sight.sessionLost = session != nullptr && !(containsToken(session->written) && containsToken(session->seen));
     if (sight.sessionLost) {
         out.note("c{}'s session had seen writes that are lost", id.client.value - firstClient);
     }
@@ -122,22 +122,22 @@ void Reader::readAtBackup(const Moment& moment, RequestId id, const std::string&
                            asked && ownWrites ? session->written : Token{},
                            asked && monotonic ? session->seen : Token{}});
     out.applies("readsAtBackup", m_applied);
-    answerRead(moment, id, key, guarantees == Guarantees::None ? nullptr : session, out);
+    replyToRead(moment, id, key, guarantees == Guarantees::None ? nullptr : session, out);
 }
 
 /// CRAQ §2.3: a link answers alone if the key's newest version is clean. Otherwise it asks the tail
 /// for the newest committed version. Every write passes every link before it is committed, so a
 /// clean key is up to date.
-void Reader::readAtLink(const Moment& moment, RequestId id, const std::string& key, Out& out)
+void Reader::readAtChainNode(const Moment& moment, RequestId id, const std::string& key, Out& out)
 {
-    if (!mayServe(moment)) {
+    if (!holdsLease(moment)) {
         out.refusesBecause("it has no lease");
         markUnserved(moment, id, out);
         out.applies("refusesWithoutLease");
         out.redirect(id, back());
     } else if (!isDirty(key)) {
         out.applies("readsClean");
-        answerRead(moment, id, key, nullptr, out);
+        replyToRead(moment, id, key, nullptr, out);
     } else {
         m_reads[id.client] = {id, key};
         out.applies("asksTail", back());
@@ -148,7 +148,7 @@ void Reader::readAtLink(const Moment& moment, RequestId id, const std::string& k
 
 bool Reader::isDirty(const std::string& key) const
 {
-    for (auto index = m_commit + 1; index <= last(); ++index) {
+    for (auto index = m_commit + 1; index <= lastIndex(); ++index) {
         if (keyOf(entryAt(index)->command) == key) {
             return true;
         }
@@ -158,7 +158,7 @@ bool Reader::isDirty(const std::string& key) const
 
 void Reader::onMessage(const Moment& moment, NodeId from, const AskTail& ask, Out& out)
 {
-    if (ask.epoch == m_epoch && back() == self() && serves(moment)) {
+    if (ask.epoch == m_epoch && back() == self() && isServing(moment)) {
         out.applies("tellsCommitted", m_commit);
         out.send(from, TailSays{m_epoch, ask.request, m_commit});
         return;
@@ -176,16 +176,16 @@ void Reader::onMessage(const Moment& moment, NodeId, const TailSays& says, Out& 
 {
     const auto found = m_reads.find(says.request.client);
     if (says.epoch != m_epoch || found == m_reads.end() || found->second.request != says.request
-        || says.commit > last()) {
+        || says.commit > lastIndex()) {
         out.ignoresBecause("no read waits for this answer");
         return;
     }
     const auto read = found->second;
     m_reads.erase(found);
     Committer(m_node).commitUpTo(moment, says.commit, out);
-    if (isMember(self()) && mayServe(moment)) {
+    if (isMember(self()) && holdsLease(moment)) {
         out.applies("readsAsTailSays");
-        answerRead(moment, read.request, read.key, nullptr, out);
+        replyToRead(moment, read.request, read.key, nullptr, out);
     } else {
         markUnserved(moment, read.request, out);
         out.applies("refusesWithoutLease");

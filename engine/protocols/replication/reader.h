@@ -10,17 +10,17 @@ class Reader : public LogRole
 public:
     using LogRole::LogRole;
 
-    void read(const Moment&, RequestId, const std::string& key, const GetAfter* session, Out&);
+    void handleRead(const Moment&, RequestId, const std::string& key, const GetAfter* session, Out&);
     void onMessage(const Moment&, NodeId from, const AskTail&, Out&);
     void onMessage(const Moment&, NodeId from, const TailSays&, Out&);
     void countStaleReads(Index index, const Entry& entry, Out&);
 
 private:
-    void answerRead(const Moment&, RequestId, const std::string& key, const GetAfter* session,
+    void replyToRead(const Moment&, RequestId, const std::string& key, const GetAfter* session,
                     Out&);
     void readAtBackup(const Moment&, RequestId, const std::string& key, const GetAfter* session,
                       Out&);
-    void readAtLink(const Moment&, RequestId, const std::string& key, Out&);
+    void readAtChainNode(const Moment&, RequestId, const std::string& key, Out&);
     [[nodiscard]] bool isDirty(const std::string& key) const;
 
     std::map<NodeId, PendingRead>& m_reads = m_node.m_reads;

@@ -58,14 +58,14 @@ void askLogRole(Replication& machine, [[maybe_unused]] const node::Moment& momen
                 const Held& request, Replication::Out& out)
 {
     if constexpr (std::same_as<Held, kv::Get>) {
-        Reader(machine).read(moment, id, request.key, nullptr, out);
+        Reader(machine).handleRead(moment, id, request.key, nullptr, out);
     } else if constexpr (std::same_as<Held, GetAfter>) {
-        Reader(machine).read(moment, id, request.key, &request, out);
+        Reader(machine).handleRead(moment, id, request.key, &request, out);
     } else if constexpr (std::same_as<Held, PutOver> || std::same_as<Held, DeleteOver>) {
         out.applies("refusesOtherStrategy");
         out.refuse(id, "only strategy=quorum keeps versions: expected put, get, delete or cas");
     } else {
-        Primary(machine).write(moment, id, request, out);
+        Primary(machine).handleWrite(moment, id, request, out);
     }
 }
 
@@ -120,16 +120,16 @@ void Replication::onTimer(const Moment& moment, Timer timer, std::uint64_t about
         Monitor(*this).checkMembers(moment, out);
         break;
     case Timer::Hint:
-        QuorumCoordinator(*this).standIn(moment, about, out);
+        QuorumCoordinator(*this).askFallbackNodes(moment, about, out);
         break;
     case Timer::GiveUp:
-        QuorumCoordinator(*this).giveUp(moment, about, out);
+        QuorumCoordinator(*this).onOperationTimeout(moment, about, out);
         break;
     case Timer::Handoff:
-        HintedHandoff(*this).handOff(moment, out);
+        HintedHandoff(*this).deliverHints(moment, out);
         break;
     case Timer::AntiEntropy:
-        AntiEntropy(*this).compareNext(out);
+        AntiEntropy(*this).startNextComparison(out);
         break;
     case Timer::PeerReplaced:
         QuorumCoordinator(*this).forgetCopies(NodeId(static_cast<std::uint32_t>(about)), out);
@@ -148,7 +148,7 @@ void Replication::onRequest(const Moment& moment, RequestId id, const Request& r
 
 const Entry* Replication::entryAt(Index index) const
 {
-    const bool here = index >= m_logStart && index <= last();
+    const bool here = index >= m_logStart && index <= lastIndex();
     return here ? &m_log[index - m_logStart] : nullptr;
 }
 
@@ -157,12 +157,12 @@ Epoch Replication::epochAt(Index index) const
     if (const auto* entry = entryAt(index)) {
         return entry->epoch;
     }
-    return index > last() ? 0 : viewOf(m_starts, index);
+    return index > lastIndex() ? 0 : viewOf(m_starts, index);
 }
 
-bool Replication::holds(const Token& token) const
+bool Replication::containsToken(const Token& token) const
 {
-    return token.index == 0 || (token.index <= last() && epochAt(token.index) == token.epoch);
+    return token.index == 0 || (token.index <= lastIndex() && epochAt(token.index) == token.epoch);
 }
 
 bool Replication::mustForget(NodeId peer) const

@@ -67,12 +67,12 @@ public:
     [[nodiscard]] Epoch epoch() const { return m_epoch; }
     [[nodiscard]] View view() const { return {m_epoch, m_members}; }
     [[nodiscard]] bool isMonitor() const { return m_watch.has_value(); }
-    [[nodiscard]] const std::optional<Watch>& watch() const { return m_watch; }
+    [[nodiscard]] const std::optional<Watch>& monitorState() const { return m_watch; }
     [[nodiscard]] const Log& log() const { return m_log; }
     [[nodiscard]] Index logStart() const { return m_logStart; }
-    [[nodiscard]] Index last() const { return m_logStart - 1 + m_log.size(); }
-    [[nodiscard]] Index commit() const { return m_commit; }
-    [[nodiscard]] Index applied() const { return m_applied; }
+    [[nodiscard]] Index lastIndex() const { return m_logStart - 1 + m_log.size(); }
+    [[nodiscard]] Index commitIndex() const { return m_commit; }
+    [[nodiscard]] Index appliedIndex() const { return m_applied; }
     [[nodiscard]] const kv::Store& store() const { return m_store; }
     [[nodiscard]] const SnapshotPtr& snapshot() const { return m_snapshot; }
     [[nodiscard]] const PerNode<Follower>& followers() const { return m_followers; }
@@ -124,7 +124,7 @@ public:
     [[nodiscard]] Epoch epochAt(Index index) const;
 
     /// Whether this log has the writes that a session has seen.
-    [[nodiscard]] bool holds(const Token& token) const;
+    [[nodiscard]] bool containsToken(const Token& token) const;
 
 private:
     friend class RoleView;

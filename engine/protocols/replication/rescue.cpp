@@ -20,8 +20,8 @@ node::Position positionOfNode(const Replication& machine)
     node::Position position;
     position.leads = machine.role() == Role::Primary || machine.role() == Role::Head;
     position.epoch = machine.promised();
-    position.lastEpoch = machine.epochAt(machine.last());
-    position.last = machine.last();
+    position.lastEpoch = machine.epochAt(machine.lastIndex());
+    position.last = machine.lastIndex();
     position.members = machine.view().members;
     position.membersEpoch = machine.epoch();
     return position;
@@ -115,7 +115,7 @@ public:
         const auto* fetch = std::get_if<Fetch>(&message);
         const bool relies = std::holds_alternative<Seal>(message)
             || (fetch != nullptr && !isProbe(*fetch))
-            || (view != nullptr && view->has(node::machineOf<Replication>(node).self()));
+            || (view != nullptr && view->contains(node::machineOf<Replication>(node).self()));
         return m_isDone || !relies;
     }
 
@@ -197,7 +197,7 @@ private:
             return {{monitor}};
         }
         const View view{peers().of(monitor)->membersEpoch, peers().of(monitor)->members};
-        if (!view.has(machine.self())) {
+        if (!view.contains(machine.self())) {
             const auto isWhole = [&](NodeId member) { return peers().isWhole(member); };
             if (m_arrival.restored && machine.parameters().avoidsDeadViews
                 && std::ranges::none_of(view.members, isWhole)) {
@@ -253,7 +253,7 @@ private:
         auto latest = m_arrival.restored ? machine.self() : NodeId{};
         auto end = positionOfNode(machine).end();
         for (NodeId replica(1); replica.value <= machine.parameters().nodes; ++replica.value) {
-            if (view.has(replica)) {
+            if (view.contains(replica)) {
                 continue;
             }
             const auto* other = peers().of(replica);
@@ -282,7 +282,7 @@ private:
         }
         const auto end = ship.after + ship.entries.size();
         const auto endEpoch = ship.entries.empty() ? ship.afterEpoch : ship.entries.back().epoch;
-        m_isDone = m_isDone || (end >= m_target && machine.holds({endEpoch, end}));
+        m_isDone = m_isDone || (end >= m_target && machine.containsToken({endEpoch, end}));
     }
 
     [[nodiscard]] bool isSource(NodeId peer) const
@@ -300,7 +300,7 @@ private:
         const auto enough = std::min(settings.n - 1, settings.n - settings.w + 1);
         NodeSet lacking;
         for (std::uint32_t range = 0; range < machine.ring().ranges(); ++range) {
-            auto others = machine.ring().keepers(range);
+            auto others = machine.ring().replicasOf(range);
             if (std::erase(others, machine.self()) == 0
                 || (peers().founder() && has(peers().founder(), range))) {
                 continue;
@@ -471,7 +471,7 @@ public:
         }
         const auto& machine = node::machineOf<Replication>(node);
         const bool isChain = machine.parameters().strategy == Strategy::Chain;
-        const auto commit = machine.commit();
+        const auto commit = machine.commitIndex();
         if (ship->view.epoch < machine.promised()
             || (!isChain && machine.parameters().acknowledge != Acknowledge::Sync)) {
             return 0;
@@ -542,7 +542,7 @@ public:
         if (machine.isMonitor()) {
             return {};
         }
-        return {node::Replica::Kind::Ordered, machine.applied(), &machine.store()};
+        return {node::Replica::Kind::Ordered, machine.appliedIndex(), &machine.store()};
     }
 
     /// A failover can revert applied writes, unless all members had them.

@@ -20,7 +20,7 @@ NodeId LogRole::successor() const
 
 /// The nodes that receive this node's log: for a primary all others, in the view or not; for a link
 /// of the chain the next one; for the tail the nodes that want to join after it.
-NodeSet LogRole::followersNow() const
+NodeSet LogRole::currentFollowers() const
 {
     NodeSet followers;
     if (!isMember(self())) {
@@ -41,19 +41,19 @@ NodeSet LogRole::followersNow() const
     return followers;
 }
 
-bool LogRole::mayServe(const Moment& moment) const
+bool LogRole::holdsLease(const Moment& moment) const
 {
-    return makes(Mistake::NoFencing) || (leaseUntil() && moment.now < *leaseUntil());
+    return hasBug(Mistake::NoFencing) || (leaseUntil() && moment.now < *leaseUntil());
 }
 
-bool LogRole::serves(const Moment& moment) const
+bool LogRole::isServing(const Moment& moment) const
 {
     const bool first = front() == self();
     const bool last = back() == self();
-    if (!mayServe(moment) || !(first || (isChain() && last))) {
+    if (!holdsLease(moment) || !(first || (isChain() && last))) {
         return false;
     }
-    return isChain() && !last ? true : m_node.confirmed() && m_node.commit() >= readyAt();
+    return isChain() && !last ? true : m_node.confirmed() && m_node.commitIndex() >= readyAt();
 }
 
 /// Whether the view has fewer than the k backups of semiSync.
@@ -68,7 +68,7 @@ bool LogRole::needsEachMember() const
     return isChain() || parameters().acknowledge == Acknowledge::Sync || lacksBackups();
 }
 
-bool LogRole::isHeard(const Moment& moment, const Follower& follower) const
+bool LogRole::isResponsive(const Moment& moment, const Follower& follower) const
 {
     return follower.heardAt && moment.now - *follower.heardAt < parameters().suspectAfter;
 }
@@ -79,8 +79,8 @@ bool LogRole::isAlmostCaughtUp(const Moment& moment, NodeId node, const Follower
 {
     const auto feed = feeds().to.find(node);
     const bool getsSnapshot = feed != feeds().to.end() && feed->second.snapshot;
-    return parameters().admitsUnderLoad && isHeard(moment, follower) && follower.match != 0
-        && follower.next > std::max(m_node.commit(), readyAt()) && !getsSnapshot;
+    return parameters().admitsUnderLoad && isResponsive(moment, follower) && follower.match != 0
+        && follower.next > std::max(m_node.commitIndex(), readyAt()) && !getsSnapshot;
 }
 
 void LogRole::markNoLease(Out& out) const
@@ -91,7 +91,7 @@ void LogRole::markNoLease(Out& out) const
 /// Why this node turns away a request that it should serve.
 void LogRole::markUnserved(const Moment& moment, RequestId id, Out& out) const
 {
-    if (mayServe(moment)) {
+    if (holdsLease(moment)) {
         out.infers(id, "takingOver", subject::service(self()));
     } else {
         markNoLease(out);
@@ -103,7 +103,7 @@ void LogRole::markUnserved(const Moment& moment, RequestId id, Out& out) const
 /// so only if its primary no longer keeps it up to date.
 void LogRole::markRedirect(const Moment& moment, RequestId id, Out& out) const
 {
-    if (out.isMarking() && isMember(self()) && !mayServe(moment)
+    if (out.isMarking() && isMember(self()) && !holdsLease(moment)
         && (isChain() || moment.now - freshAsOf() > parameters().suspectAfter)) {
         markNoLease(out);
         out.infers(id, "", subject::lease(self()));

@@ -36,7 +36,7 @@ protected:
 
     [[nodiscard]] NodeId self() const { return m_node.self(); }
     [[nodiscard]] const Parameters& parameters() const { return m_node.parameters(); }
-    [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
+    [[nodiscard]] bool hasBug(Mistake mistake) const { return parameters().mistake == mistake; }
     [[nodiscard]] bool isChain() const { return parameters().strategy == Strategy::Chain; }
     [[nodiscard]] bool dropsDeaf() const
     {
@@ -69,20 +69,20 @@ public:
     using RoleView::RoleView;
 
 protected:
-    [[nodiscard]] Index last() const { return m_node.last(); }
+    [[nodiscard]] Index lastIndex() const { return m_node.lastIndex(); }
     [[nodiscard]] const Entry* entryAt(Index index) const { return m_node.entryAt(index); }
     [[nodiscard]] Epoch epochAt(Index index) const { return m_node.epochAt(index); }
-    [[nodiscard]] bool holds(const Token& token) const { return m_node.holds(token); }
+    [[nodiscard]] bool containsToken(const Token& token) const { return m_node.containsToken(token); }
     [[nodiscard]] bool handsOver() const { return m_node.handsOver(); }
     [[nodiscard]] bool waitsForMembers() const { return lacksBackups() && !parameters().fallBack; }
     [[nodiscard]] NodeId predecessor() const;
     [[nodiscard]] NodeId successor() const;
-    [[nodiscard]] NodeSet followersNow() const;
-    [[nodiscard]] bool mayServe(const Moment&) const;
-    [[nodiscard]] bool serves(const Moment&) const;
+    [[nodiscard]] NodeSet currentFollowers() const;
+    [[nodiscard]] bool holdsLease(const Moment&) const;
+    [[nodiscard]] bool isServing(const Moment&) const;
     [[nodiscard]] bool lacksBackups() const;
     [[nodiscard]] bool needsEachMember() const;
-    [[nodiscard]] bool isHeard(const Moment&, const Follower&) const;
+    [[nodiscard]] bool isResponsive(const Moment&, const Follower&) const;
     [[nodiscard]] bool isAlmostCaughtUp(const Moment&, NodeId node, const Follower&) const;
     void markNoLease(Out&) const;
     void markUnserved(const Moment&, RequestId, Out&) const;

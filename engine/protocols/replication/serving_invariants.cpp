@@ -17,8 +17,8 @@ public:
     {
         const Step step(observation);
         Verdict verdict;
-        const bool chain = step.isOf(Strategy::Chain);
-        if ((!chain && !step.isOf(Strategy::PrimaryBackup)) || step.machine().isMonitor()) {
+        const bool chain = step.hasStrategy(Strategy::Chain);
+        if ((!chain && !step.hasStrategy(Strategy::PrimaryBackup)) || step.machine().isMonitor()) {
             return verdict;
         }
         const auto news = m_acknowledgements.observe(step);
@@ -50,7 +50,7 @@ public:
         if (!chain || !reads) {
             return verdict;
         }
-        if (!m_newest.has(step.node())) {
+        if (!m_newest.contains(step.node())) {
             return fmt::format("{} answers a read in view {}, but a node has answered in view {}, "
                                "which has removed it",
                                nameOf(step.node()), view.epoch, m_newest.epoch);
@@ -81,9 +81,9 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        m_isQuorum = step.isOf(Strategy::Quorum);
-        const bool chain = step.isOf(Strategy::Chain);
-        if ((!chain && !step.isOf(Strategy::PrimaryBackup)) || step.machine().isMonitor()) {
+        m_isQuorum = step.hasStrategy(Strategy::Quorum);
+        const bool chain = step.hasStrategy(Strategy::Chain);
+        if ((!chain && !step.hasStrategy(Strategy::PrimaryBackup)) || step.machine().isMonitor()) {
             return std::nullopt;
         }
         const auto& parameters = step.parameters();
@@ -93,10 +93,10 @@ public:
         const auto view = machine.view();
         const bool takesOver = epoch != view.epoch && view.front() == step.node();
         epoch = view.epoch;
-        if (all && takesOver && view.epoch > m_view && !machine.holds(m_newest)) {
+        if (all && takesOver && view.epoch > m_view && !machine.containsToken(m_newest)) {
             return fmt::format("{} takes over in view {} with writes up to number {}, and not the "
                                "one of view {} with number {}, which was acknowledged",
-                               nameOf(step.node()), view.epoch, machine.last(), m_newest.epoch,
+                               nameOf(step.node()), view.epoch, machine.lastIndex(), m_newest.epoch,
                                m_newest.index);
         }
         // A step that is seen alone may be older than the acknowledgement.
@@ -135,7 +135,7 @@ private:
         Verdict verdict;
         step.forEachWritten<Discard>([&](const Discard& write) {
             const auto view = step.machine().view();
-            if (view.epoch >= m_view && view.has(step.node()) && write.first <= m_newest.index) {
+            if (view.epoch >= m_view && view.contains(step.node()) && write.first <= m_newest.index) {
                 verdict =
                     fmt::format("{}, a member of view {}, discards write {} of view {}, "
                                 "which was acknowledged",
@@ -199,10 +199,10 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.isOf(Strategy::PrimaryBackup) || !step.machine().isMonitor()) {
+        if (!step.hasStrategy(Strategy::PrimaryBackup) || !step.machine().isMonitor()) {
             return std::nullopt;
         }
-        const auto& watch = *step.machine().watch();
+        const auto& watch = *step.machine().monitorState();
         const auto front = step.machine().view().front();
         const bool changed = m_front && m_front != front;
         m_front = front;

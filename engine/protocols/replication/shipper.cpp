@@ -15,9 +15,9 @@ namespace lightcone::protocols::replication {
 void Shipper::beginShipping(const Moment& moment)
 {
     m_followers.clear();
-    for (const auto node : followersNow()) {
+    for (const auto node : currentFollowers()) {
         auto& follower = m_followers[node];
-        follower.next = last() + 1;
+        follower.next = lastIndex() + 1;
         follower.resentAt = moment.now;
     }
     for (auto feed = m_feeds.to.begin(); feed != m_feeds.to.end();) {
@@ -54,7 +54,7 @@ void Shipper::shipUpdates(const Moment& moment, NodeId to, Follower& follower, O
 /// The entries from `follower.next` on for which the windows have room. Only a feed weighs them.
 kv::Portion Shipper::nextPortion(NodeId to, Follower& follower)
 {
-    follower.next = std::clamp<Index>(follower.next, m_logStart, last() + 1);
+    follower.next = std::clamp<Index>(follower.next, m_logStart, lastIndex() + 1);
     const auto after = follower.next - 1;
     const auto ahead = after > follower.match ? after - follower.match : 0;
     const auto room = parameters().window > ahead ? parameters().window - ahead : 0;
@@ -83,12 +83,12 @@ void Shipper::ship(const Moment& moment, NodeId to, Follower& follower, Out& out
     message.after = after;
     message.afterEpoch = epochAt(after);
     message.entries = m_log.slice(after + 1 - m_logStart, count);
-    message.last = last();
+    message.last = lastIndex();
     message.commit = m_commit;
     message.at = moment.now;
     // A node that has just restarted does not know which writes are committed. So its message must
     // not tell the receiver that its copy is up to date.
-    message.echo = serves(moment) ? follower.echo : Instant{};
+    message.echo = isServing(moment) ? follower.echo : Instant{};
     out.send(to, std::move(message));
     follower.next = after + count + 1;
     if (auto* feed = m_feeds.find(to); feed != nullptr && count != 0) {
@@ -111,20 +111,20 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& 
     if (follower.match > before) {
         watchCongestion(moment, follower, out);
     }
-    hearOfFeed(moment, from, follower);
+    updateFeed(moment, from, follower);
     follower.heardAt = moment.now;
     follower.echo = std::max(follower.echo, ack.at);
     if (from == successor()) {
-        if (std::min(ack.commit, last()) > m_commit) {
-            out.applies("executesCommitted", std::min(ack.commit, last()));
+        if (std::min(ack.commit, lastIndex()) > m_commit) {
+            out.applies("executesCommitted", std::min(ack.commit, lastIndex()));
         }
-        Committer(m_node).commitUpTo(moment, std::min(ack.commit, last()), out);
+        Committer(m_node).commitUpTo(moment, std::min(ack.commit, lastIndex()), out);
     }
-    Committer(m_node).advance(moment, out);
+    Committer(m_node).advanceCommit(moment, out);
     WaitMarks(m_node).markStored(from, before, ack.match, out);
     // A repeated acknowledgement gets no answer. Otherwise, where messages are duplicated, their
     // number would keep growing.
-    if (ack.match > before && follower.next <= last()) {
+    if (ack.match > before && follower.next <= lastIndex()) {
         shipUpdates(moment, from, follower, out);
     }
 }
@@ -135,18 +135,18 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& 
 void Shipper::watchCongestion(const Moment& moment, const Follower& follower, Out& out)
 {
     constexpr int calmHeartbeats = 100;
-    if (m_congestedAt && follower.next <= last()) {
+    if (m_congestedAt && follower.next <= lastIndex()) {
         m_congestedAt = moment.now;
     } else if (m_congestedAt
                && std::chrono::abs(moment.now - *m_congestedAt)
                    > calmHeartbeats * parameters().heartbeat) {
         m_congestedAt.reset();
     }
-    if (m_congestedAt || mayServe(moment) || !node::recoversFromOverload(parameters().release)) {
+    if (m_congestedAt || holdsLease(moment) || !node::recoversFromOverload(parameters().release)) {
         return;
     }
     const auto first = std::max(follower.match + 1, m_logStart);
-    const auto end = std::min(follower.next, last() + 1);
+    const auto end = std::min(follower.next, lastIndex() + 1);
     if (first < end
         && kv::contentBytes(m_log, first - m_logStart, end - first) > kv::Feed::leastWindow) {
         out.applies("pacesFollowers");
@@ -164,7 +164,7 @@ void Shipper::openFeeds()
 
 /// A follower is fed from a gap or a long silence on, until it acknowledges while nothing is left
 /// to send.
-void Shipper::hearOfFeed(const Moment& moment, NodeId from, const Follower& follower)
+void Shipper::updateFeed(const Moment& moment, NodeId from, const Follower& follower)
 {
     const bool wasAway =
         follower.heardAt && moment.now - *follower.heardAt > parameters().suspectAfter;
@@ -172,7 +172,7 @@ void Shipper::hearOfFeed(const Moment& moment, NodeId from, const Follower& foll
     if (feed == nullptr) {
         return;
     }
-    if (follower.next > last() && !m_congestedAt) {
+    if (follower.next > lastIndex() && !m_congestedAt) {
         m_feeds.to.erase(from);
         return;
     }
@@ -197,17 +197,17 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Missing& missin
         // An operator may have replaced its disk. Forgetting a match is always safe.
         follower.match = 0;
     }
-    auto index = std::min(missing.from, last() + 1);
+    auto index = std::min(missing.from, lastIndex() + 1);
     while (index > 1 && epochAt(index - 1) > missing.before) {
         // This node has no entry of that view: continue where the view of its own entry begins.
         index = m_starts.find(epochAt(index - 1))->second;
     }
     const bool needsSnapshot = missing.from == 0 || index < m_logStart;
-    if (isAnswered(moment, from, missing, needsSnapshot ? m_logStart - 1 : index, needsSnapshot)) {
+    if (admitResend(moment, from, missing, needsSnapshot ? m_logStart - 1 : index, needsSnapshot)) {
         out.applies("holdsAnswer");
         out.ignoresBecause("it has just sent that again");
     } else if (needsSnapshot) {
-        sendPiece(moment, from, missing, out);
+        sendSnapshotPiece(moment, from, missing, out);
     } else {
         follower.next = index;
         out.applies("shipsAgain", index);
@@ -217,7 +217,7 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Missing& missin
 
 /// Several complaints about the same gap may be on their way. Each answer can cause the next
 /// complaint, so only one of them gets an answer. If this one does, that is recorded.
-bool Shipper::isAnswered(const Moment& moment, NodeId from, const Missing& missing, Index gap,
+bool Shipper::admitResend(const Moment& moment, NodeId from, const Missing& missing, Index gap,
                          bool needsSnapshot)
 {
     auto& follower = m_followers[from];
@@ -246,7 +246,7 @@ bool Shipper::isAnswered(const Moment& moment, NodeId from, const Missing& missi
     return false;
 }
 
-void Shipper::sendPiece(const Moment& moment, NodeId to, const Missing& missing, Out& out)
+void Shipper::sendSnapshotPiece(const Moment& moment, NodeId to, const Missing& missing, Out& out)
 {
     auto* feed = m_feeds.find(to);
     const bool isInUse = m_image && missing.offset > 0 && missing.snapshot == m_image->last;

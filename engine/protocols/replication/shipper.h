@@ -22,10 +22,10 @@ private:
     void ship(const Moment&, NodeId to, Follower&, Out&);
     void watchCongestion(const Moment&, const Follower&, Out&);
     void openFeeds();
-    void hearOfFeed(const Moment&, NodeId from, const Follower&);
-    [[nodiscard]] bool isAnswered(const Moment&, NodeId from, const Missing&, Index gap,
+    void updateFeed(const Moment&, NodeId from, const Follower&);
+    [[nodiscard]] bool admitResend(const Moment&, NodeId from, const Missing&, Index gap,
                                   bool needsSnapshot);
-    void sendPiece(const Moment&, NodeId to, const Missing&, Out&);
+    void sendSnapshotPiece(const Moment&, NodeId to, const Missing&, Out&);
 
     kv::ImageReader& m_imageReader = m_node.m_imageReader;
     PerNode<Follower>& m_followers = m_node.m_followers;

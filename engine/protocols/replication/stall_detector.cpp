@@ -45,7 +45,7 @@ bool StallDetector::mayStepDown() const
 /// The view that this node asks for if it is stalled. It is the present one if no other would help.
 std::optional<View> StallDetector::viewAfterStall(const Moment& moment) const
 {
-    if (parameters().dropAfter == Duration::zero() || !mayServe(moment) || !isMember(self())) {
+    if (parameters().dropAfter == Duration::zero() || !holdsLease(moment) || !isMember(self())) {
         return std::nullopt;
     }
     auto requested = view();

@@ -16,7 +16,7 @@ bool isNewer(const Version& a, const Version& b)
 
 bool replaces(const Version& a, const Version& b, Versioning versioning)
 {
-    return versioning == Versioning::VectorClock ? a.context.has(b.dot) : isNewer(a, b);
+    return versioning == Versioning::VectorClock ? a.context.contains(b.dot) : isNewer(a, b);
 }
 
 } // namespace
@@ -33,7 +33,7 @@ NodeId coordinatorOf(const Dot& dot)
     return NodeId(dot.node.value % namesPerDisk);
 }
 
-bool Clock::has(const Dot& dot) const
+bool Clock::contains(const Dot& dot) const
 {
     const auto known = upTo.find(dot.node);
     return (known != upTo.end() && dot.number <= known->second) || beyond.contains(dot);
@@ -51,7 +51,7 @@ std::uint64_t Clock::newestOf(NodeId node) const
 
 void Clock::add(const Dot& dot)
 {
-    if (!dot.node || has(dot)) {
+    if (!dot.node || contains(dot)) {
         return;
     }
     beyond.insert(dot);

@@ -35,7 +35,7 @@ struct Clock
     FlatSet<Dot> beyond{};
 
     [[nodiscard]] bool empty() const { return upTo.empty() && beyond.empty(); }
-    [[nodiscard]] bool has(const Dot& dot) const;
+    [[nodiscard]] bool contains(const Dot& dot) const;
     [[nodiscard]] std::uint64_t newestOf(NodeId node) const; ///< 0: it has none of that node
     void add(const Dot& dot);
     void add(const Clock& clock);

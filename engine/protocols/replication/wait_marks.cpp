@@ -18,7 +18,7 @@ void WaitMarks::markWait(const Moment& moment, node::Subject waiter, Index index
     }
     if (successor() && index > m_commit && m_role != Role::Fenced) {
         out.waits(waiter, "successor", successor(), subject::write(index));
-    } else if (!mayServe(moment)) {
+    } else if (!holdsLease(moment)) {
         out.waitsBehind(waiter, "fenced", subject::lease(self()));
     } else if (!m_confirmed) {
         out.waits(waiter, "predecessor", predecessor(), subject::view(m_epoch));
@@ -50,14 +50,14 @@ void WaitMarks::markFollowers(const Moment& moment, node::Subject waiter, Index 
 }
 
 /// The writes after that one, on a link behind the head.
-void WaitMarks::markPassing(const Moment& moment, Index after, Out& out) const
+void WaitMarks::markForwardedWrites(const Moment& moment, Index after, Out& out) const
 {
     if (!out.isMarking() || !predecessor()) {
         return;
     }
     // After a restart the whole log seems uncommitted, but clients wait only for its end.
-    const auto old = last() - std::min<Index>(last(), parameters().window);
-    for (auto index = std::max({after, m_commit, old}) + 1; index <= last(); ++index) {
+    const auto old = lastIndex() - std::min<Index>(lastIndex(), parameters().window);
+    for (auto index = std::max({after, m_commit, old}) + 1; index <= lastIndex(); ++index) {
         markWait(moment, subject::write(index), index, out);
     }
 }
@@ -76,13 +76,13 @@ void WaitMarks::markWaits(const Moment& moment, Out& out) const
         markNoLease(out);
         out.waits(subject::lease(self()), "lease", monitor());
     }
-    if (m_role != Role::Backup && m_role != Role::Middle && !serves(moment)) {
+    if (m_role != Role::Backup && m_role != Role::Middle && !isServing(moment)) {
         markWait(moment, subject::service(self()), m_readyAt, out);
     }
     for (const auto& write : m_writes) {
         markWait(moment, write.request, write.index, out);
     }
-    markPassing(moment, 0, out);
+    markForwardedWrites(moment, 0, out);
 }
 
 /// The follower has stored the writes after `before`, up to `match`.

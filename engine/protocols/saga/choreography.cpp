@@ -22,13 +22,13 @@ std::uint64_t timerOf(const Attempt& attempt)
 
 } // namespace
 
-void Saga::begin(const Moment& moment, Run& run, Out& out)
+void Saga::beginSaga(const Moment& moment, Run& run, Out& out)
 {
     Attempt first;
     first.saga = run.saga;
     first.type = run.type;
     first.values = run.values;
-    attempt(moment, first, out);
+    startAttempt(moment, first, out);
 }
 
 Attempt* Saga::findAttempt(SagaId saga, std::uint32_t step)
@@ -47,20 +47,20 @@ const Entry* Saga::parkedEntry(SagaId saga) const
     return found == m_entries.end() ? nullptr : &*found;
 }
 
-SagaId Saga::belowOf(SagaId saga) const
+SagaId Saga::finishedBoundOf(SagaId saga) const
 {
-    return m_plan->originOf(saga) == self() ? ownBelow() : below(saga);
+    return m_plan->originOf(saga) == self() ? oldestUnfinished() : finishedBelow(saga);
 }
 
-Call Saga::callOf(const Attempt& attempt) const
+StepCall Saga::callOf(const Attempt& attempt) const
 {
     return {attempt.saga,    m_plan->script.find(attempt.type),
             attempt.step,    attempt.tries,
-            &attempt.values, belowOf(attempt.saga)};
+            &attempt.values, finishedBoundOf(attempt.saga)};
 }
 
 /// A node that asks again while the step is being tried gets the answer when it is complete.
-void Saga::attempt(const Moment& moment, const Attempt& requested, Out& out)
+void Saga::startAttempt(const Moment& moment, const Attempt& requested, Out& out)
 {
     m_focus = requested.saga;
     if (auto* known = findAttempt(requested.saga, requested.step)) {
@@ -71,75 +71,75 @@ void Saga::attempt(const Moment& moment, const Attempt& requested, Out& out)
     }
     m_attempts.push_back(requested);
     if (requested.undo) {
-        tryBackward(moment, requested, false, out);
+        tryCompensate(moment, requested, false, out);
     } else {
-        tryForward(moment, requested, out);
+        tryExecute(moment, requested, out);
     }
 }
 
-void Saga::tryForward(const Moment& moment, Attempt attempt, Out& out)
+void Saga::tryExecute(const Moment& moment, Attempt attempt, Out& out)
 {
-    using Came = Outcome::Came;
+    using Kind = Outcome::Kind;
     ++attempt.tries;
     const auto call = callOf(attempt);
     const auto& step = call.stepPlan();
-    auto outcome = act(moment, call, out);
+    auto outcome = executeStep(moment, call, out);
     markStep(call, outcome, out);
-    if (outcome.came == Came::Failed || outcome.came == Came::Busy) {
+    if (outcome.kind == Kind::Failed || outcome.kind == Kind::Busy) {
         out.note("saga {}: {} is not done: {}", call.saga, step.name, outcome.reason);
         const bool retriable =
-            step.kind == StepKind::Retriable && !makes(Mistake::CompensatesAfterPivot);
+            step.kind == StepKind::Retriable && !hasBug(Mistake::CompensatesAfterPivot);
         if (retriable || attempt.tries <= m_plan->policyOf(step).retries) {
             out.applies(retriable ? "insists" : "pausesStep", call.saga, call.step + 1,
                         attempt.tries);
             retryLater(moment, attempt, attempt.tries, out);
             return;
         }
-        if (step.kind != StepKind::Retriable && !makes(Mistake::CompensatesUnrun)) {
+        if (step.kind != StepKind::Retriable && !hasBug(Mistake::CompensatesUnrun)) {
             out.applies("givesUpOwnStep", call.saga, call.step + 1, attempt.tries);
         }
         outcome.commit = commitOf(call, Effect::None, EntryState::Refused);
         outcome.commit->entry.reason = outcome.reason;
-        outcome.came = Came::Refused;
-    } else if (outcome.came == Came::Refused && outcome.commit) {
+        outcome.kind = Kind::Refused;
+    } else if (outcome.kind == Kind::Refused && outcome.commit) {
         out.note("saga {}: {} is not done: {}", call.saga, step.name, outcome.reason);
     }
-    if (makes(Mistake::CompensatesUnrun) && outcome.commit && outcome.came == Came::Refused) {
-        undoRefused(call, outcome, out);
+    if (hasBug(Mistake::CompensatesUnrun) && outcome.commit && outcome.kind == Kind::Refused) {
+        compensateRefused(call, outcome, out);
     }
-    if (outcome.commit && outcome.came == Came::Done) {
-        tellOn(call, outcome.values, *outcome.commit, out);
+    if (outcome.commit && outcome.kind == Kind::Done) {
+        publishDone(call, outcome.values, *outcome.commit, out);
     } else if (outcome.commit) {
-        tellBack(call, false,
+        publishBackward(call, false,
                  Failed{call.saga, step.name, attempt.type, Verdict::Declined, outcome.reason,
                         attempt.tries, call.below, 0},
                  *outcome.commit, out);
     }
-    conclude(moment, attempt, outcome, out);
+    finishAttempt(moment, attempt, outcome, out);
 }
 
 /// With the mistake, the step that was declined is undone like the earlier ones.
-void Saga::undoRefused(const Call& call, Outcome& outcome, Out& out) const
+void Saga::compensateRefused(const StepCall& call, Outcome& outcome, Out& out) const
 {
     if (!call.stepPlan().undo) {
         return;
     }
-    if (auto undone = undoUnrun(call, out); undone.commit) {
-        undone.came = outcome.came;
+    if (auto undone = compensateUnexecuted(call, out); undone.commit) {
+        undone.kind = outcome.kind;
         undone.reason = outcome.reason;
         undone.commit->entry.reason = outcome.reason;
         outcome = std::move(undone);
     }
 }
 
-void Saga::tryBackward(const Moment& moment, Attempt attempt, bool byHand, Out& out)
+void Saga::tryCompensate(const Moment& moment, Attempt attempt, bool byHand, Out& out)
 {
-    using Came = Outcome::Came;
+    using Kind = Outcome::Kind;
     ++attempt.tries;
     const auto call = callOf(attempt);
     const auto& step = call.stepPlan();
-    auto outcome = undo(moment, call, byHand, out);
-    if (outcome.came == Came::Failed) {
+    auto outcome = compensateStep(moment, call, byHand, out);
+    if (outcome.kind == Kind::Failed) {
         ++attempt.failures;
         out.note("saga {}: {} is not undone: {}", call.saga, step.name, outcome.reason);
         if (attempt.failures > m_plan->policyOf(step).retries) {
@@ -154,15 +154,15 @@ void Saga::tryBackward(const Moment& moment, Attempt attempt, bool byHand, Out& 
         outcome.commit->entry.values = attempt.values; // with the receipt for the operator
     }
     if (outcome.commit) {
-        tellBack(call, outcome.ran,
+        publishBackward(call, outcome.ran,
                  Undone{call.saga, step.name, attempt.type, outcome.ran, call.below, 0},
                  *outcome.commit, out);
     }
-    conclude(moment, attempt, outcome, out);
+    finishAttempt(moment, attempt, outcome, out);
 }
 
 /// The result and the events that announce it are on disk. The node that asked need not ask again.
-void Saga::conclude(const Moment& moment, const Attempt& attempt, Outcome& outcome, Out& out)
+void Saga::finishAttempt(const Moment& moment, const Attempt& attempt, Outcome& outcome, Out& out)
 {
     commit(outcome, out);
     std::erase_if(m_attempts, [&](const Attempt& each) {
@@ -171,8 +171,8 @@ void Saga::conclude(const Moment& moment, const Attempt& attempt, Outcome& outco
     out.disarm(Timer::Retry, timerOf(attempt));
     hear(attempt.from, attempt.saga, attempt.post, out);
     if (outcome.commit) {
-        tell(moment, outcome.commit->posts, out);
-        endWhatFailed(attempt.saga, out);
+        sendEvents(moment, outcome.commit->posts, out);
+        endFailedSaga(attempt.saga, out);
     }
 }
 
@@ -188,7 +188,7 @@ void Saga::retryLater(const Moment& moment, const Attempt& attempt, std::uint32_
     const auto& step = callOf(attempt).stepPlan();
     out.infers(subjectOf(attempt.saga), "", forwardOf(attempt.saga));
     out.sleeps(subjectOf(attempt.saga), attempt.undo ? "undoAgain" : "again");
-    out.arm(Timer::Retry, pauseOf(m_plan->policyOf(step), count, moment.dice), timerOf(attempt));
+    out.arm(Timer::Retry, backOffDelay(m_plan->policyOf(step), count, moment.dice), timerOf(attempt));
 }
 
 void Saga::onRetry(const Moment& moment, std::uint64_t about, Out& out)
@@ -199,14 +199,14 @@ void Saga::onRetry(const Moment& moment, std::uint64_t about, Out& out)
         return;
     }
     if (found->undo) {
-        tryBackward(moment, *found, false, out);
+        tryCompensate(moment, *found, false, out);
     } else {
-        tryForward(moment, *found, out);
+        tryExecute(moment, *found, out);
     }
 }
 
 /// Only this service knows that the saga has stopped.
-void Saga::parkHere(const Attempt& attempt, const Call& call, const std::string& reason, Out& out)
+void Saga::parkHere(const Attempt& attempt, const StepCall& call, const std::string& reason, Out& out)
 {
     Outcome outcome;
     outcome.commit = commitOf(call, Effect::None, EntryState::Parked);
@@ -229,7 +229,7 @@ void Saga::parkHere(const Attempt& attempt, const Call& call, const std::string&
 }
 
 /// Tells the next step's service, or the first one's that everything is complete.
-void Saga::tellOn(const Call& call, const Values& values, Commit& commit, Out& out)
+void Saga::publishDone(const StepCall& call, const Values& values, Commit& commit, Out& out)
 {
     const auto& steps = call.plan->steps;
     if (call.step + 1 == call.plan->pointOfNoReturn) {
@@ -243,51 +243,51 @@ void Saga::tellOn(const Call& call, const Values& values, Commit& commit, Out& o
             out.applies("announcesSettled", call.saga);
         }
         for (const auto holder : holders) {
-            post(commit, holder, Confirm{call.saga, call.below, 0});
+            addToOutbox(commit, holder, Confirm{call.saga, call.below, 0});
         }
     }
     if (call.step + 1 < steps.size()) {
-        if (!makes(Mistake::NoSagaLog)) {
+        if (!hasBug(Mistake::NoSagaLog)) {
             out.applies("handsOn", call.saga, m_plan->nodeOf(steps[call.step + 1]));
         }
-        post(commit, m_plan->nodeOf(steps[call.step + 1]),
+        addToOutbox(commit, m_plan->nodeOf(steps[call.step + 1]),
              Done{call.saga, call.stepPlan().name, call.plan->name, values, call.below, 0});
     } else {
         out.applies("reportsEnd", call.saga, m_plan->originOf(call.saga));
-        post(commit, m_plan->originOf(call.saga), Over{call.saga, 0});
+        addToOutbox(commit, m_plan->originOf(call.saga), Over{call.saga, 0});
     }
 }
 
 /// Tells the service of the step that must be undone next.
-void Saga::tellBack(const Call& call, bool ran, Event event, Commit& commit, Out& out)
+void Saga::publishBackward(const StepCall& call, bool ran, Event event, Commit& commit, Out& out)
 {
-    if (const auto next = undoneAfter(*call.plan, call.step, ran)) {
-        if (!makes(Mistake::ForwardCompensation)) {
+    if (const auto next = nextCompensationAfter(*call.plan, call.step, ran)) {
+        if (!hasBug(Mistake::ForwardCompensation)) {
             out.applies("handsBack", call.saga, m_plan->nodeOf(call.plan->steps[*next]));
         }
-        post(commit, m_plan->nodeOf(call.plan->steps[*next]), std::move(event));
+        addToOutbox(commit, m_plan->nodeOf(call.plan->steps[*next]), std::move(event));
     }
 }
 
 /// The next step to undo, once `step` is undone or has not run; none if nothing is left.
-std::optional<std::uint32_t> Saga::undoneAfter(const SagaPlan& plan, std::uint32_t step,
+std::optional<std::uint32_t> Saga::nextCompensationAfter(const SagaPlan& plan, std::uint32_t step,
                                                bool ran) const
 {
-    if (!makes(Mistake::ForwardCompensation)) {
+    if (!hasBug(Mistake::ForwardCompensation)) {
         return step > 0 ? std::optional(step - 1) : std::nullopt;
     }
     const auto next = ran ? step + 1 : 0;
     return next != step && next < plan.steps.size() ? std::optional(next) : std::nullopt;
 }
 
-void Saga::post(Commit& commit, NodeId to, Event event)
+void Saga::addToOutbox(Commit& commit, NodeId to, Event event)
 {
     const auto number = ++m_posts;
     std::visit([&](auto& held) { held.post = number; }, event);
     commit.posts.push_back({number, to, std::move(event), 0});
 }
 
-void Saga::tell(const Moment& moment, const std::vector<Post>& posts, Out& out, bool isRestart)
+void Saga::sendEvents(const Moment& moment, const std::vector<Post>& posts, Out& out, bool isRestart)
 {
     for (const auto& post : posts) {
         if (post.to == self()) {
@@ -308,7 +308,7 @@ void Saga::hear(NodeId to, SagaId saga, std::uint64_t post, Out& out)
 {
     if (to == self()) {
         const Posts heard{{}, {post}};
-        shelf().post(heard);
+        serviceState().updateOutbox(heard);
         out.write(heard, node::Sync::Lazy);
     } else if (to) {
         out.send(to, Heard{saga, post});
@@ -323,7 +323,7 @@ void Saga::onMessage(const Moment&, NodeId, const Heard& message, Out& out)
         m_repeats.answer(message.post, found->to);
         out.applies("dropsEvent");
         const Posts heard{{}, {message.post}};
-        shelf().post(heard);
+        serviceState().updateOutbox(heard);
         out.write(heard, node::Sync::Lazy);
         out.disarm(Timer::Resend, message.post);
     }
@@ -346,7 +346,7 @@ void Saga::onResend(const Moment& moment, std::uint64_t number, Out& out)
         }
         if (m_repeats.admit(number, moment.now, timeout)) {
             out.applies("repeatsEvent", post.to);
-            tell(moment, {post}, out);
+            sendEvents(moment, {post}, out);
             return;
         }
     }
@@ -377,15 +377,15 @@ bool Saga::withdrawNext(const Moment& moment, const Post& waiting, Out& out)
     }
     out.applies("withdrawsNext", done->saga, waiting.to, waiting.tries);
     Commit made;
-    post(made, waiting.to,
-         Withdraw{done->saga, next.name, done->type, done->values, belowOf(done->saga), 0});
+    addToOutbox(made, waiting.to,
+         Withdraw{done->saga, next.name, done->type, done->values, finishedBoundOf(done->saga), 0});
     Posts write{made.posts, {waiting.number}};
-    shelf().post(write);
-    if (makes(Mistake::NoSagaLog)) {
+    serviceState().updateOutbox(write);
+    if (hasBug(Mistake::NoSagaLog)) {
         write.added.clear();
     }
     out.write(std::move(write));
-    tell(moment, made.posts, out);
+    sendEvents(moment, made.posts, out);
     return true;
 }
 
@@ -399,9 +399,9 @@ void Saga::onEvent(const Moment& moment, NodeId from, const Done& message, Out& 
         out.ignoresBecause("the next step is not its own");
         return;
     }
-    learn(message.saga, message.below);
+    pruneFinished(message.saga, message.below);
     const auto next = static_cast<std::uint32_t>(*index + 1);
-    const bool again = makes(Mistake::NotIdempotent);
+    const bool again = hasBug(Mistake::NotIdempotent);
     if (isOver(message.saga) || (entry(message.saga, next) != nullptr && !again)) {
         out.ignoresBecause("it has heard this before");
         out.applies("repeatsResult", message.saga);
@@ -415,25 +415,25 @@ void Saga::onEvent(const Moment& moment, NodeId from, const Done& message, Out& 
     requested.values = message.values;
     requested.from = from;
     requested.post = message.post;
-    attempt(moment, requested, out);
+    startAttempt(moment, requested, out);
 }
 
 /// The step after this node's own was not completed or is undone: now this one must be undone.
 template <class Told>
-void Saga::undoNext(const Moment& moment, NodeId from, const Told& event, bool ran, Out& out)
+void Saga::compensateOnEvent(const Moment& moment, NodeId from, const Told& event, bool ran, Out& out)
 {
-    learn(event.saga, event.below);
+    pruneFinished(event.saga, event.below);
     const auto* plan = m_plan->script.find(event.type);
     const auto index = plan != nullptr ? plan->indexOf(event.step) : std::nullopt;
     const auto mine =
-        index ? undoneAfter(*plan, static_cast<std::uint32_t>(*index), ran) : std::nullopt;
+        index ? nextCompensationAfter(*plan, static_cast<std::uint32_t>(*index), ran) : std::nullopt;
     if (!mine || m_plan->nodeOf(plan->steps[*mine]) != self()) {
         out.ignoresBecause("the next step is not its own");
         return;
     }
     const auto* done = entry(event.saga, *mine);
     const bool again =
-        done != nullptr && done->state == EntryState::Undone && makes(Mistake::NotIdempotent);
+        done != nullptr && done->state == EntryState::Undone && hasBug(Mistake::NotIdempotent);
     if (isOver(event.saga) || done == nullptr || (done->state != EntryState::Done && !again)) {
         out.ignoresBecause("it has nothing left to undo");
         out.applies("repeatsResult", event.saga);
@@ -451,22 +451,22 @@ void Saga::undoNext(const Moment& moment, NodeId from, const Told& event, bool r
     requested.values = done->values;
     requested.from = from;
     requested.post = event.post;
-    attempt(moment, requested, out);
+    startAttempt(moment, requested, out);
 }
 
 void Saga::onEvent(const Moment& moment, NodeId from, const Failed& message, Out& out)
 {
-    undoNext(moment, from, message, false, out);
+    compensateOnEvent(moment, from, message, false, out);
 }
 
 void Saga::onEvent(const Moment& moment, NodeId from, const Undone& message, Out& out)
 {
-    undoNext(moment, from, message, message.ran, out);
+    compensateOnEvent(moment, from, message, message.ran, out);
 }
 
 void Saga::onEvent(const Moment& moment, NodeId from, const Withdraw& message, Out& out)
 {
-    learn(message.saga, message.below);
+    pruneFinished(message.saga, message.below);
     const auto call =
         callOf(message.saga, message.type, message.step, message.values, 1, message.below);
     if (!call || entry(message.saga, call->step) != nullptr) {
@@ -478,12 +478,12 @@ void Saga::onEvent(const Moment& moment, NodeId from, const Withdraw& message, O
     m_focus = message.saga;
     out.note("saga {}: {} is withdrawn before it ran", message.saga, message.step);
     markReportedFailure(out, message.saga);
-    auto outcome = undoUnrun(*call, out);
+    auto outcome = compensateUnexecuted(*call, out);
     if (!outcome.commit) {
         // With the mistake, nothing is remembered, but the event is sent.
         outcome.commit = Commit{};
     }
-    tellBack(*call, false, Undone{message.saga, message.step, message.type, false, call->below, 0},
+    publishBackward(*call, false, Undone{message.saga, message.step, message.type, false, call->below, 0},
              *outcome.commit, out);
     Attempt done;
     done.saga = message.saga;
@@ -491,25 +491,25 @@ void Saga::onEvent(const Moment& moment, NodeId from, const Withdraw& message, O
     done.from = from;
     done.post = message.post;
     if (outcome.commit->entry.saga != 0) {
-        conclude(moment, done, outcome, out);
+        finishAttempt(moment, done, outcome, out);
         return;
     }
     std::erase_if(m_attempts, [&](const Attempt& each) {
         return each.saga == done.saga && each.step == done.step;
     });
     const Posts write{outcome.commit->posts, {}};
-    shelf().post(write);
+    serviceState().updateOutbox(write);
     out.write(write);
     hear(from, message.saga, message.post, out);
-    tell(moment, write.added, out);
+    sendEvents(moment, write.added, out);
 }
 
 void Saga::onMessage(const Moment&, NodeId from, const Over& message, Out& out)
 {
     auto* run = findRun(m_runs, message.saga);
-    if (run != nullptr && run->open() && !m_plan->isOrchestrated()) {
+    if (run != nullptr && run->isOpen() && !m_plan->isOrchestrated()) {
         out.applies("completes", run->saga);
-        finish(*run, SagaState::Completed, out);
+        finishSaga(*run, SagaState::Completed, out);
     } else {
         out.applies("acknowledgesEnd");
     }
@@ -517,44 +517,44 @@ void Saga::onMessage(const Moment&, NodeId from, const Over& message, Out& out)
 }
 
 /// The first step was not completed, or is undone: nothing of the saga is left.
-void Saga::endWhatFailed(SagaId saga, Out& out)
+void Saga::endFailedSaga(SagaId saga, Out& out)
 {
     auto* run = findRun(m_runs, saga);
     const auto* first = entry(saga, 0);
     const bool gone =
         first != nullptr && first->state != EntryState::Done && first->state != EntryState::Parked;
-    if (run != nullptr && run->open() && gone) {
+    if (run != nullptr && run->isOpen() && gone) {
         run->reason = first->reason;
         out.infers(run->request, "", forwardOf(saga));
         out.applies("endsUndone", saga);
-        finish(*run, SagaState::Compensated, out);
+        finishSaga(*run, SagaState::Compensated, out);
     }
 }
 
 /// After a crash: sends unacknowledged events again, and tries unfinished steps that began here.
-void Saga::wakeUp(const Moment& moment, Out& out)
+void Saga::resumeChoreography(const Moment& moment, Out& out)
 {
     for (auto& post : m_outbox) {
         post.tries = 0;
     }
     std::vector<SagaId> open;
     for (const auto& run : m_runs) {
-        if (run.open()) {
+        if (run.isOpen()) {
             open.push_back(run.saga);
         }
     }
     for (const auto saga : open) {
-        endWhatFailed(saga, out);
+        endFailedSaga(saga, out);
         auto* run = findRun(m_runs, saga);
-        if (run->open() && entry(saga, 0) == nullptr) {
-            begin(moment, *run, out);
+        if (run->isOpen() && entry(saga, 0) == nullptr) {
+            beginSaga(moment, *run, out);
         }
     }
     const auto posts = m_outbox;
     if (!posts.empty()) {
         out.applies("resendsOutbox", posts.size());
     }
-    tell(moment, posts, out, true);
+    sendEvents(moment, posts, out, true);
 }
 
 } // namespace lightcone::protocols::saga

@@ -12,19 +12,19 @@ bool isPartOf(const LocalTransaction& deed, const Operation& operation)
 }
 
 /// The last read into that name before the set, if it has read the set's own number.
-std::optional<Basis> readInto(const std::string& name, const SagaPlan& plan, std::uint32_t step,
+std::optional<DifferenceBasis> readInto(const std::string& name, const SagaPlan& plan, std::uint32_t step,
                               const Operation& set, const Values& values)
 {
-    std::optional<Basis> basis;
+    std::optional<DifferenceBasis> basis;
     const auto follow = [&](const LocalTransaction& deed, std::uint32_t at) {
-        Basis here{isPartOf(deed, set), name, at, 0};
+        DifferenceBasis here{isPartOf(deed, set), name, at, 0};
         for (const auto& each : deed.operations) {
             if (&each == &set) {
                 break;
             }
             const bool isOwn = plan.steps[at].service == plan.steps[step].service
                 && keyOf(each, values) == keyOf(set, values);
-            if (each.verb != Verb::Read) {
+            if (each.verb != OperationKind::Read) {
                 here.changesBefore += isOwn ? 1 : 0;
             } else if (each.into == name) {
                 basis = isOwn ? std::optional(here) : std::nullopt;
@@ -48,17 +48,17 @@ const std::string& keyOf(const Operation& operation, const Values& values)
     return operation.keyIsParameter && given != values.end() ? given->second : operation.key;
 }
 
-std::optional<Basis> basisOf(const SagaPlan& plan, std::uint32_t step, const Operation& set,
+std::optional<DifferenceBasis> basisOf(const SagaPlan& plan, std::uint32_t step, const Operation& set,
                              const Values& values)
 {
     int fresh = 0;
     int old = 0;
-    std::optional<Basis> added;
+    std::optional<DifferenceBasis> added;
     for (const auto& term : set.sum) {
-        std::optional<Basis> basis;
-        if (term.kind == Term::Kind::Value) {
+        std::optional<DifferenceBasis> basis;
+        if (term.kind == SumTerm::Kind::Value) {
             basis = readInto(term.name, plan, step, set, values);
-        } else if (term.kind == Term::Kind::Key && term.name == keyOf(set, values)) {
+        } else if (term.kind == SumTerm::Kind::Key && term.name == keyOf(set, values)) {
             basis.emplace();
         }
         if (basis) {
@@ -68,16 +68,16 @@ std::optional<Basis> basisOf(const SagaPlan& plan, std::uint32_t step, const Ope
     }
     // A compensation that uses the present value has counted the changes of all other sagas.
     if (fresh == 1 || (fresh != 0 && !isPartOf(plan.steps[step].action, set))) {
-        return Basis{};
+        return DifferenceBasis{};
     }
     return fresh == 0 && old == 1 ? added : std::nullopt;
 }
 
-bool replaces(const SagaPlan& plan, std::uint32_t step, const LocalTransaction& deed,
+bool overwritesNumber(const SagaPlan& plan, std::uint32_t step, const LocalTransaction& deed,
               const std::string& key, const Values& values)
 {
     return std::ranges::any_of(deed.operations, [&](const Operation& each) {
-        return each.verb == Verb::Set && keyOf(each, values) == key
+        return each.verb == OperationKind::Set && keyOf(each, values) == key
             && !basisOf(plan, step, each, values);
     });
 }
@@ -89,7 +89,7 @@ bool isBuiltOnLater(const SagaPlan& plan, std::uint32_t step, const Operation& o
     bool isBuiltOn = false;
     const auto follow = [&](const LocalTransaction& deed, std::uint32_t at) {
         for (const auto& each : deed.operations) {
-            if (isLater && each.verb == Verb::Set
+            if (isLater && each.verb == OperationKind::Set
                 && plan.steps[at].service == plan.steps[step].service
                 && keyOf(each, values) == keyOf(operation, values)) {
                 const auto basis = basisOf(plan, at, each, values);

@@ -10,7 +10,7 @@
 namespace lightcone::protocols::saga {
 
 /// The value on which a difference builds.
-struct Basis
+struct DifferenceBasis
 {
     bool isFresh = true; ///< it was read in the same transaction, and the other fields are unused
     std::string name{}; ///< under which it was saved
@@ -22,11 +22,11 @@ struct Basis
 const std::string& keyOf(const Operation& operation, const Values& values);
 
 /// Nothing if the set replaces its number. It must be an element of that step's action or undo.
-std::optional<Basis> basisOf(const SagaPlan& plan, std::uint32_t step, const Operation& set,
+std::optional<DifferenceBasis> basisOf(const SagaPlan& plan, std::uint32_t step, const Operation& set,
                              const Values& values);
 
 /// Whether this action or undo of the step has a set that replaces the number.
-bool replaces(const SagaPlan& plan, std::uint32_t step, const LocalTransaction& deed,
+bool overwritesNumber(const SagaPlan& plan, std::uint32_t step, const LocalTransaction& deed,
               const std::string& key, const Values& values);
 
 /// Whether a set that can run after this operation builds on an old value of the same number.

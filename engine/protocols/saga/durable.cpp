@@ -17,11 +17,11 @@ template <class T>
 void toRun(std::vector<Run>& runs, const T& write)
 {
     if (auto* run = findRun(runs, write.saga)) {
-        perform(*run, write);
+        applyLogEntry(*run, write);
     }
 }
 
-void apply(Durable& disk, const Shelf&, const SagaBegins& write)
+void apply(Durable& disk, const ServiceStateRef&, const SagaBegins& write)
 {
     disk.newest = std::max(disk.newest, write.run.saga);
     addRun(disk.runs, write.run);
@@ -30,14 +30,14 @@ void apply(Durable& disk, const Shelf&, const SagaBegins& write)
 template <class T>
     requires requires(Run run, const T& write)
     {
-        perform(run, write);
+        applyLogEntry(run, write);
     }
-void apply(Durable& disk, const Shelf&, const T& write)
+void apply(Durable& disk, const ServiceStateRef&, const T& write)
 {
     toRun(disk.runs, write);
 }
 
-void apply(Durable& disk, const Shelf& shelf, const Commit& write)
+void apply(Durable& disk, const ServiceStateRef& shelf, const Commit& write)
 {
     shelf.commit(write);
     if (disk.below.size() < write.origins) {
@@ -49,14 +49,14 @@ void apply(Durable& disk, const Shelf& shelf, const Commit& write)
     }
 }
 
-void apply(Durable&, const Shelf& shelf, const Settles& write)
+void apply(Durable&, const ServiceStateRef& shelf, const Settles& write)
 {
-    shelf.settle(write.saga);
+    shelf.makePermanent(write.saga);
 }
 
-void apply(Durable& disk, const Shelf& shelf, const Posts& write)
+void apply(Durable& disk, const ServiceStateRef& shelf, const Posts& write)
 {
-    shelf.post(write);
+    shelf.updateOutbox(write);
     for (const auto& post : write.added) {
         disk.posts = std::max(disk.posts, post.number);
     }
@@ -66,11 +66,11 @@ void apply(Durable& disk, const Shelf& shelf, const Posts& write)
 
 void Durable::apply(const Write& write)
 {
-    const Shelf shelf{data, records, entries, outbox, transactions};
+    const ServiceStateRef shelf{data, records, entries, outbox, transactions};
     std::visit([&](const auto& held) { saga::apply(*this, shelf, held); }, write);
 }
 
-void Shelf::commit(const Commit& write) const
+void ServiceStateRef::commit(const Commit& write) const
 {
     for (const auto& change : write.changes) {
         data[change.key] = change.value;
@@ -84,16 +84,16 @@ void Shelf::commit(const Commit& write) const
         entries.insert(found, write.entry);
     }
     if (write.entry.state == EntryState::Undone) {
-        release(write.entry);
+        clearPending(write.entry);
     }
-    post({write.posts, {}});
+    updateOutbox({write.posts, {}});
     ++transactions;
     prune(write.origin, write.origins, write.below);
 }
 
 /// An undone change cannot be undone again, unless another step of the saga has changed the number
 /// too.
-void Shelf::release(const Entry& undone) const
+void ServiceStateRef::clearPending(const Entry& undone) const
 {
     const auto changes = [](const Entry& entry, const std::string& key) {
         return std::any_of(entry.touches.begin(), entry.touches.end(),
@@ -111,14 +111,14 @@ void Shelf::release(const Entry& undone) const
     }
 }
 
-void Shelf::settle(SagaId saga) const
+void ServiceStateRef::makePermanent(SagaId saga) const
 {
     for (auto& [key, record] : records) {
         record.pending.erase(saga);
     }
 }
 
-void Shelf::post(const Posts& write) const
+void ServiceStateRef::updateOutbox(const Posts& write) const
 {
     std::erase_if(outbox, [&](const Post& each) {
         return std::find(write.heard.begin(), write.heard.end(), each.number) != write.heard.end();
@@ -126,7 +126,7 @@ void Shelf::post(const Posts& write) const
     outbox.insert(outbox.end(), write.added.begin(), write.added.end());
 }
 
-void Shelf::prune(std::uint32_t origin, std::uint32_t origins, SagaId below) const
+void ServiceStateRef::prune(std::uint32_t origin, std::uint32_t origins, SagaId below) const
 {
     const auto isOver = [&](SagaId saga) { return saga < below && (saga - 1) % origins == origin; };
     std::erase_if(entries, [&](const Entry& entry) { return isOver(entry.saga); });
@@ -135,7 +135,7 @@ void Shelf::prune(std::uint32_t origin, std::uint32_t origins, SagaId below) con
             each = isOver(*each) ? record.pending.erase(each) : each + 1;
         }
         while (!record.file.empty() && isOver(record.file.front().saga)) {
-            record.base = applied(record.base, record.file.front());
+            record.base = applyFileEntry(record.base, record.file.front());
             record.file.erase(record.file.begin());
         }
     }
@@ -163,7 +163,7 @@ Run* findRun(std::vector<Run>& runs, SagaId saga)
     return found == runs.end() ? nullptr : &*found;
 }
 
-void perform(Run& run, const StepLogged& write)
+void applyLogEntry(Run& run, const StepLogged& write)
 {
     run.steps.at(write.step).state = write.state;
     if (write.state != StepState::Done) {
@@ -174,7 +174,7 @@ void perform(Run& run, const StepLogged& write)
     }
 }
 
-void perform(Run& run, const SagaTurns& write)
+void applyLogEntry(Run& run, const SagaTurns& write)
 {
     run.state = SagaState::Compensating;
     run.at = write.end;
@@ -184,7 +184,7 @@ void perform(Run& run, const SagaTurns& write)
     }
 }
 
-void perform(Run& run, const SagaParks& write)
+void applyLogEntry(Run& run, const SagaParks& write)
 {
     run.state = SagaState::Parked;
     run.at = write.step;
@@ -193,7 +193,7 @@ void perform(Run& run, const SagaParks& write)
     run.steps.at(write.step).state = StepState::Parked;
 }
 
-void perform(Run& run, const SagaResumes& write)
+void applyLogEntry(Run& run, const SagaResumes& write)
 {
     run.state = SagaState::Compensating;
     run.byHand = write.byHand;
@@ -201,13 +201,13 @@ void perform(Run& run, const SagaResumes& write)
     run.steps.at(run.at).state = StepState::Undoing;
 }
 
-void perform(Run& run, const SagaEnds& write)
+void applyLogEntry(Run& run, const SagaEnds& write)
 {
     run.state = write.state;
     run.reason = write.reason;
 }
 
-void perform(Run& run, const SagaSettled&)
+void applyLogEntry(Run& run, const SagaSettled&)
 {
     run.settled = true;
     run.unsettled.clear();
@@ -216,7 +216,7 @@ void perform(Run& run, const SagaSettled&)
 void addRun(std::vector<Run>& runs, const Run& run)
 {
     std::erase_if(runs, [&](const Run& each) {
-        return !each.open() && each.settled && each.request.client == run.request.client;
+        return !each.isOpen() && each.settled && each.request.client == run.request.client;
     });
     runs.push_back(run);
 }

@@ -8,7 +8,7 @@ namespace lightcone::protocols::saga {
 
 /// A service's state: its numbers, its record of steps, and its outbox. A disk and a node change it
 /// by the same rules.
-struct Shelf
+struct ServiceStateRef
 {
     Data& data;
     Records& records;
@@ -19,10 +19,10 @@ struct Shelf
     void commit(const Commit& write) const;
 
     /// The saga's changes become permanent.
-    void settle(SagaId saga) const;
+    void makePermanent(SagaId saga) const;
 
-    void release(const Entry& undone) const;
-    void post(const Posts& write) const;
+    void clearPending(const Entry& undone) const;
+    void updateOutbox(const Posts& write) const;
 
     /// Removes the sagas of `origin` with numbers below `below`, which have ended on all nodes.
     /// `origins` is the number of origins.
@@ -35,12 +35,12 @@ const Run* findRun(const std::vector<Run>& runs, SagaId saga);
 Run* findRun(std::vector<Run>& runs, SagaId saga);
 
 // Applies an entry of the saga log, in memory and on disk.
-void perform(Run& run, const StepLogged& write);
-void perform(Run& run, const SagaTurns& write);
-void perform(Run& run, const SagaParks& write);
-void perform(Run& run, const SagaResumes& write);
-void perform(Run& run, const SagaEnds& write);
-void perform(Run& run, const SagaSettled& write);
+void applyLogEntry(Run& run, const StepLogged& write);
+void applyLogEntry(Run& run, const SagaTurns& write);
+void applyLogEntry(Run& run, const SagaParks& write);
+void applyLogEntry(Run& run, const SagaResumes& write);
+void applyLogEntry(Run& run, const SagaEnds& write);
+void applyLogEntry(Run& run, const SagaSettled& write);
 
 /// Adds a saga. Finished sagas of the same client need no answer any more and are removed.
 void addRun(std::vector<Run>& runs, const Run& run);

@@ -5,14 +5,14 @@
 
 namespace lightcone::protocols::saga {
 
-void Ledger::Book::add(Fact fact)
+void Ledger::ServiceHistory::add(ObservedTransaction fact)
 {
     factsHash = node::fingerprintOf(factsHash, fact);
     facts.push_back(std::move(fact));
 }
 
 template <class Predicate>
-void Ledger::Book::removeIf(Predicate predicate)
+void Ledger::ServiceHistory::removeIf(Predicate predicate)
 {
     if (std::erase_if(facts, predicate) == 0) {
         return;
@@ -23,24 +23,24 @@ void Ledger::Book::removeIf(Predicate predicate)
     }
 }
 
-std::vector<std::pair<Fact, const Commit*>> Ledger::observe(const Step& step)
+std::vector<std::pair<ObservedTransaction, const Commit*>> Ledger::observe(const Step& step)
 {
     auto& book = m_books[step.node()];
-    std::vector<std::pair<Fact, const Commit*>> news;
+    std::vector<std::pair<ObservedTransaction, const Commit*>> news;
     if (!book.durable) {
         std::uint64_t now = 0;
         step.forEachWritten<Commit>([&](const Commit&) { ++now; });
         book.count = step.machine().transactions() - now;
-        book.removeIf([&](const Fact& fact) { return fact.index >= book.count; });
+        book.removeIf([&](const ObservedTransaction& fact) { return fact.index >= book.count; });
     }
     book.durable = step.disk().transactions;
     if (step.restarted()) {
         const auto* disk = step.diskOf(step.node());
         book.count = disk != nullptr ? disk->transactions : 0;
-        book.removeIf([&](const Fact& fact) { return fact.index >= book.count; });
+        book.removeIf([&](const ObservedTransaction& fact) { return fact.index >= book.count; });
     }
     step.forEachWritten<Commit>([&](const Commit& commit) {
-        Fact fact{book.count++, commit.entry.saga, commit.entry.type, commit.entry.step,
+        ObservedTransaction fact{book.count++, commit.entry.saga, commit.entry.type, commit.entry.step,
                   commit.effect};
         news.emplace_back(fact, &commit);
         if (commit.effect != Effect::None) {
@@ -57,19 +57,19 @@ void Ledger::afterGap()
 {
     for (auto& [node, book] : m_books) {
         if (const auto durable = std::exchange(book.durable, std::nullopt)) {
-            book.removeIf([&](const Fact& fact) { return fact.index >= *durable; });
+            book.removeIf([&](const ObservedTransaction& fact) { return fact.index >= *durable; });
         }
     }
 }
 
 /// Nobody asks for sagas that are over everywhere.
-void Ledger::trim(const Saga& machine, Book& book)
+void Ledger::trim(const Saga& machine, ServiceHistory& book)
 {
-    book.removeIf([&](const Fact& fact) { return fact.saga < machine.below(fact.saga); });
+    book.removeIf([&](const ObservedTransaction& fact) { return fact.saga < machine.finishedBelow(fact.saga); });
     book.trimAt = 2 * book.facts.size() + 64;
 }
 
-Ledger::StepCounts Ledger::of(const Step& step, SagaId saga, const SagaPlan& plan,
+Ledger::StepCounts Ledger::countsOf(const Step& step, SagaId saga, const SagaPlan& plan,
                          std::size_t index) const
 {
     StepCounts counts;
@@ -93,7 +93,7 @@ Ledger::StepCounts Ledger::of(const Step& step, SagaId saga, const SagaPlan& pla
     return counts;
 }
 
-std::map<SagaId, std::string> Ledger::begun() const
+std::map<SagaId, std::string> Ledger::begunSagas() const
 {
     std::map<SagaId, std::string> sagas;
     for (const auto& [node, book] : m_books) {
@@ -106,7 +106,7 @@ std::map<SagaId, std::string> Ledger::begun() const
     return sagas;
 }
 
-std::string named(const Plan& plan, SagaId saga, const SagaPlan& type, std::size_t step)
+std::string stepLabel(const Plan& plan, SagaId saga, const SagaPlan& type, std::size_t step)
 {
     return fmt::format("{} of saga {} on {}", type.steps[step].name, saga,
                        plan.nameOf(plan.nodeOf(type.steps[step])));

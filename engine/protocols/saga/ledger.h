@@ -25,7 +25,7 @@ public:
 };
 
 /// A local transaction that a service has made.
-struct Fact
+struct ObservedTransaction
 {
     std::uint64_t index = 0; ///< its index in its service, from 0; on disk when the disk has more
                              ///< than that
@@ -40,7 +40,7 @@ class Ledger
 {
 public:
     /// Returns the transactions of this step in order; none for a start. The step owns the commits.
-    std::vector<std::pair<Fact, const Commit*>> observe(const Step& step);
+    std::vector<std::pair<ObservedTransaction, const Commit*>> observe(const Step& step);
 
     /// How often a step was done and undone, according to a service that still remembers it.
     struct StepCounts
@@ -49,11 +49,11 @@ public:
         std::uint32_t durableActions = 0;
         std::uint32_t undos = 0; ///< by a compensation or by hand
     };
-    [[nodiscard]] StepCounts of(const Step& step, SagaId saga, const SagaPlan& plan,
+    [[nodiscard]] StepCounts countsOf(const Step& step, SagaId saga, const SagaPlan& plan,
                            std::size_t index) const;
 
     /// Sagas with at least one completed step, and their types.
-    [[nodiscard]] std::map<SagaId, std::string> begun() const;
+    [[nodiscard]] std::map<SagaId, std::string> begunSagas() const;
 
     /// Keeps the transactions that were seen on a disk.
     void afterGap();
@@ -61,28 +61,28 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_books); }
 
 private:
-    struct Book
+    struct ServiceHistory
     {
         std::uint64_t count = 0;
         std::size_t trimAt = 64;
-        std::vector<Fact> facts{};
+        std::vector<ObservedTransaction> facts{};
         std::uint64_t factsHash = 0; ///< kept up to date, because a search asks after each step
         /// How many its disk had at its last step; nothing before the first, and after a gap.
         std::optional<std::uint64_t> durable{};
 
-        void add(Fact fact);
+        void add(ObservedTransaction fact);
         template <class Predicate>
         void removeIf(Predicate predicate);
         void addTo(Hasher& hasher) const { node::addFingerprint(hasher, count, trimAt, factsHash); }
     };
 
-    static void trim(const Saga& machine, Book& book);
+    static void trim(const Saga& machine, ServiceHistory& book);
 
-    boost::container::flat_map<NodeId, Book> m_books;
+    boost::container::flat_map<NodeId, ServiceHistory> m_books;
 };
 
 /// "room of saga 3 on hotels", for messages.
-std::string named(const Plan& plan, SagaId saga, const SagaPlan& type, std::size_t step);
+std::string stepLabel(const Plan& plan, SagaId saga, const SagaPlan& type, std::size_t step);
 
 // These functions add the invariants of steps, of compensations, of whole sagas, and of numbers.
 void addStepInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);

@@ -45,9 +45,9 @@ bool tells(const Post& post)
 
 } // namespace
 
-void Saga::markStep(const Call& call, const Outcome& outcome, Out& out) const
+void Saga::markStep(const StepCall& call, const Outcome& outcome, Out& out) const
 {
-    using Came = Outcome::Came;
+    using Kind = Outcome::Kind;
     if (!out.isMarking()) {
         return;
     }
@@ -56,13 +56,13 @@ void Saga::markStep(const Call& call, const Outcome& outcome, Out& out) const
         out.ends(forward);
         out.ends(subjectOf(call.saga));
     }
-    if (outcome.came == Came::Busy) {
+    if (outcome.kind == Kind::Busy) {
         out.infers(forward, "lock",
-                   locksOf(holderOf(call.stepPlan().action, *call.values, m_records, call.saga)));
+                   locksOf(lockHolderOf(call.stepPlan().action, *call.values, m_records, call.saga)));
     } else if (outcome.isOnRequest) {
         out.infers(forward, "", forwardOf(nextSaga));
-    } else if (outcome.came != Came::Done) {
-        out.infers(forward, outcome.came == Came::Failed ? "failed" : "declined");
+    } else if (outcome.kind != Kind::Done) {
+        out.infers(forward, outcome.kind == Kind::Failed ? "failed" : "declined");
     } else if (parameters().semanticLock && outcome.commit
                && call.stepPlan().kind == StepKind::Compensatable) {
         markLocks(call.saga, out);
@@ -87,7 +87,7 @@ void Saga::markRestart(Out& out) const
         return;
     }
     for (const auto& run : m_runs) {
-        if (run.open()) {
+        if (run.isOpen()) {
             markRun(run, out);
         }
     }
@@ -103,7 +103,7 @@ void Saga::markRestart(Out& out) const
 
 void Saga::markRun(const Run& run, Out& out) const
 {
-    if (!orchestrates()) {
+    if (!isOrchestrator()) {
         out.follows(run.request, subjectOf(run.saga));
         return;
     }

@@ -12,14 +12,14 @@ namespace lightcone::protocols::saga {
 namespace {
 
 /// A local transaction, and by how much it changed each number.
-struct Booking
+struct TransactionDeltas
 {
-    Fact fact{};
+    ObservedTransaction fact{};
     Data differences{};
 };
 
 /// The numbers of one service.
-class Account
+class ServiceBalances
 {
 public:
     /// Returns to what the disk has.
@@ -28,22 +28,22 @@ public:
         m_data = disk.data;
         m_data.insert(service.data.begin(), service.data.end());
         std::erase_if(m_bookings,
-                      [&](const Booking& each) { return each.fact.index >= disk.transactions; });
+                      [&](const TransactionDeltas& each) { return each.fact.index >= disk.transactions; });
     }
 
-    Finding book(const Step& step, const Fact& fact, const Commit& commit, const SagaPlan& plan)
+    Finding book(const Step& step, const ObservedTransaction& fact, const Commit& commit, const SagaPlan& plan)
     {
         const auto& planned = plan.steps[fact.step];
         const auto& deed =
             fact.effect == Effect::Undo && planned.undo ? *planned.undo : planned.action;
         for (const auto& change : commit.changes) {
-            if (replaces(plan, fact.step, deed, change.key, commit.entry.values)
+            if (overwritesNumber(plan, fact.step, deed, change.key, commit.entry.values)
                 || std::abs(change.value) > maxAmount / 1000) {
                 m_ordered.insert(change.key);
             }
         }
         auto expected = calculate(fact, plan, deed, commit.entry.values).value_or(Data{});
-        Booking booking{fact, {}};
+        TransactionDeltas booking{fact, {}};
         for (const auto& change : commit.changes) {
             booking.differences[change.key] =
                 change.value - std::exchange(m_data[change.key], change.value);
@@ -52,12 +52,12 @@ public:
         for (const auto& [key, value] : expected) {
             if (!finding && m_data[key] != value) {
                 finding = fmt::format("{} leaves {}={}, expected {}",
-                                      named(step.plan(), fact.saga, plan, fact.step), key,
+                                      stepLabel(step.plan(), fact.saga, plan, fact.step), key,
                                       m_data[key], value);
             }
         }
-        const auto open = std::ranges::find_if(m_bookings, [&](const Booking& each) {
-            return each.fact.saga >= step.machine().below(each.fact.saga);
+        const auto open = std::ranges::find_if(m_bookings, [&](const TransactionDeltas& each) {
+            return each.fact.saga >= step.machine().finishedBelow(each.fact.saga);
         });
         m_bookings.erase(m_bookings.begin(), open);
         m_bookings.push_back(std::move(booking));
@@ -82,7 +82,7 @@ private:
     }
 
     /// The numbers that the deed uses, after it. Nothing if they cannot be known.
-    std::optional<Data> calculate(const Fact& fact, const SagaPlan& plan,
+    std::optional<Data> calculate(const ObservedTransaction& fact, const SagaPlan& plan,
                                   const LocalTransaction& deed, Values values)
     {
         Data data;
@@ -95,31 +95,31 @@ private:
         for (const auto& operation : deed.operations) {
             Amount sum = 0;
             for (const auto& term : operation.sum) {
-                auto value = term.kind == Term::Kind::Key ? number(term.name) : term.number;
-                if (term.kind == Term::Kind::Value) {
+                auto value = term.kind == SumTerm::Kind::Key ? number(term.name) : term.number;
+                if (term.kind == SumTerm::Kind::Value) {
                     used.insert(term.name);
                     value = amountOf(values[term.name]).value_or(0);
                 }
-                sum = bounded(term.minus ? sum - value : sum + value);
+                sum = clampAmount(term.minus ? sum - value : sum + value);
             }
             const auto key = keyOf(operation, values);
-            if (operation.verb == Verb::Read) {
+            if (operation.verb == OperationKind::Read) {
                 // A commit has only the last value of a name.
                 isKnown = isKnown && !used.contains(operation.into);
                 values[operation.into] = std::to_string(number(key));
-            } else if (operation.verb == Verb::Set) {
-                const auto basis = basisOf(plan, fact.step, operation, values).value_or(Basis{});
+            } else if (operation.verb == OperationKind::Set) {
+                const auto basis = basisOf(plan, fact.step, operation, values).value_or(DifferenceBasis{});
                 number(key) =
-                    bounded(sum + (basis.isFresh ? 0 : addedByOthers(fact.saga, basis.step, key)));
-            } else if (operation.verb != Verb::Need) {
-                number(key) = bounded(number(key) + (operation.verb == Verb::Add ? sum : -sum));
+                    clampAmount(sum + (basis.isFresh ? 0 : addedByOthers(fact.saga, basis.step, key)));
+            } else if (operation.verb != OperationKind::Need) {
+                number(key) = clampAmount(number(key) + (operation.verb == OperationKind::Add ? sum : -sum));
             }
         }
         return isKnown ? std::optional(std::move(data)) : std::nullopt;
     }
 
     Data m_data;
-    std::vector<Booking> m_bookings;
+    std::vector<TransactionDeltas> m_bookings;
     std::set<std::string> m_ordered; ///< were replaced or near their limit: the order decides
 };
 
@@ -157,7 +157,7 @@ public:
 
 private:
     Ledger m_ledger;
-    std::map<NodeId, Account> m_accounts;
+    std::map<NodeId, ServiceBalances> m_accounts;
 };
 
 } // namespace

@@ -10,7 +10,7 @@
 // every step is idempotent.
 namespace lightcone::protocols::saga {
 
-void Saga::begin(const Moment& moment, RequestId request, const SagaPlan& plan, Values values,
+void Saga::beginSaga(const Moment& moment, RequestId request, const SagaPlan& plan, Values values,
                  Out& out)
 {
     m_newest = m_plan->numberAfter(m_newest, self());
@@ -26,24 +26,24 @@ void Saga::begin(const Moment& moment, RequestId request, const SagaPlan& plan, 
     }
     addRun(m_runs, run);
     m_focus = m_newest;
-    if (!makes(Mistake::NoSagaLog)) {
+    if (!hasBug(Mistake::NoSagaLog)) {
         out.applies("begins", run.saga);
         out.write(SagaBegins{run});
     }
     out.note("begins saga {}: {}", run.saga, run.type);
     markRun(run, out);
     if (!m_plan->isOrchestrated()) {
-        begin(moment, m_runs.back(), out);
+        beginSaga(moment, m_runs.back(), out);
         return;
     }
     if (plan.pointOfNoReturn == 0) {
         passPointOfNoReturn(moment, m_runs.back(), out);
     }
-    advance(moment, m_runs.back(), out);
+    runNextStep(moment, m_runs.back(), out);
 }
 
 /// Continues with the first step that is not complete.
-void Saga::advance(const Moment& moment, Run& run, Out& out)
+void Saga::runNextStep(const Moment& moment, Run& run, Out& out)
 {
     while (run.at < run.steps.size() && run.steps[run.at].state == StepState::Done) {
         ++run.at;
@@ -53,7 +53,7 @@ void Saga::advance(const Moment& moment, Run& run, Out& out)
     if (run.at == run.steps.size()) {
         --run.at;
         out.applies("completes", run.saga);
-        finish(run, SagaState::Completed, out);
+        finishSaga(run, SagaState::Completed, out);
     } else {
         if (out.isMarking()) {
             out.applies("asksStep", run.saga, run.at + 1, m_plan->nodeOf(stepOf(run)));
@@ -71,12 +71,12 @@ void Saga::ask(const Moment& moment, Run& run, Out& out)
     ++run.tries;
     run.steps[run.at].state = StepState::Asked;
     out.send(m_plan->nodeOf(step),
-             Execute{run.saga, step.name, run.type, run.tries, run.values, ownBelow()});
-    awaitAnswer(moment, run, out);
+             Execute{run.saga, step.name, run.type, run.tries, run.values, oldestUnfinished()});
+    awaitResponse(moment, run, out);
 }
 
 /// The service of the present step was just asked.
-void Saga::awaitAnswer(const Moment& moment, const Run& run, Out& out)
+void Saga::awaitResponse(const Moment& moment, const Run& run, Out& out)
 {
     const auto& step = stepOf(run);
     out.arm(Timer::Answer, m_plan->policyOf(step).timeout, run.saga);
@@ -93,7 +93,7 @@ std::uint64_t Saga::unsettledRuns() const
 
 /// A service that still answers earlier questions is not silent. For a silent one, a step with a
 /// limited number of tries takes its course, and the others back off.
-bool Saga::waitsLonger(const Moment& moment, const Run& run)
+bool Saga::extendsTimeout(const Moment& moment, const Run& run)
 {
     const auto& step = stepOf(run);
     const auto timeout = m_plan->policyOf(step).timeout;
@@ -134,15 +134,15 @@ void Saga::completeStep(const Moment& moment, Run& run, const Values& values, Ou
     // there, the node must know all later steps: so this one is on disk before the next step is
     // requested. After the pivot, nothing is undone.
     const bool maybeUndone = stepOf(run).kind == StepKind::Compensatable;
-    if (!makes(Mistake::NoSagaLog)) {
+    if (!hasBug(Mistake::NoSagaLog)) {
         out.applies("logsStep", run.saga, run.at + 1);
     }
-    log(run, StepLogged{run.saga, run.at, StepState::Done, values},
+    appendToSagaLog(run, StepLogged{run.saga, run.at, StepState::Done, values},
         maybeUndone ? node::Sync::Forced : node::Sync::Lazy, out);
     if (run.at + 1 == planOf(run).pointOfNoReturn) {
         passPointOfNoReturn(moment, run, out);
     }
-    advance(moment, run, out);
+    runNextStep(moment, run, out);
 }
 
 /// From here on the saga only goes forward, so its changes are permanent. The services that still
@@ -156,14 +156,14 @@ void Saga::passPointOfNoReturn(const Moment& moment, Run& run, Out& out)
         }
     }
     if (run.unsettled.empty()) {
-        log(run, SagaSettled{run.saga}, node::Sync::Lazy, out);
+        appendToSagaLog(run, SagaSettled{run.saga}, node::Sync::Lazy, out);
         return;
     }
     out.note("saga {} is past its point of no return", run.saga);
-    tellSettled(moment, run, out);
+    sendConfirms(moment, run, out);
 }
 
-void Saga::tellSettled(const Moment& moment, const Run& run, Out& out, bool isRepeat)
+void Saga::sendConfirms(const Moment& moment, const Run& run, Out& out, bool isRepeat)
 {
     if (isRepeat && !m_repeats.admit(confirmKey(run.saga), moment.now, parameters().timeout)) {
         out.applies("holdsRepeat");
@@ -177,7 +177,7 @@ void Saga::tellSettled(const Moment& moment, const Run& run, Out& out, bool isRe
         }
     }
     out.applies("announcesSettled", run.saga);
-    out.broadcast(run.unsettled, Confirm{run.saga, ownBelow(), 0});
+    out.broadcast(run.unsettled, Confirm{run.saga, oldestUnfinished(), 0});
     out.arm(Timer::Confirm, parameters().timeout, run.saga);
 }
 
@@ -195,7 +195,7 @@ void Saga::onMessage(const Moment&, NodeId from, const Confirmed& message, Out& 
     }
     out.disarm(Timer::Confirm, run->saga);
     const auto focus = m_focus;
-    log(*run, SagaSettled{run->saga}, node::Sync::Lazy, out);
+    appendToSagaLog(*run, SagaSettled{run->saga}, node::Sync::Lazy, out);
     m_focus = focus;
 }
 
@@ -220,25 +220,25 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Failed& message, O
         }
         run->steps[run->at].state = StepState::Refused;
         // With the mistake, the step that was declined is undone like those before it.
-        const bool itself = makes(Mistake::CompensatesUnrun);
+        const bool itself = hasBug(Mistake::CompensatesUnrun);
         if (!itself) {
             out.applies("turnsBack");
         }
-        turnBack(moment, *run, run->at + (itself ? 1 : 0), itself, why, out);
+        beginCompensation(moment, *run, run->at + (itself ? 1 : 0), itself, why, out);
     } else if (run->steps[run->at].state == StepState::Asked && message.tryNumber == run->tries
                && run->failedTry < run->tries) {
         run->failedTry = run->tries; // The network may duplicate it.
         markReportedFailure(out, run->saga);
-        tryAgainOrGiveUp(moment, *run, why, out);
+        retryOrCompensate(moment, *run, why, out);
     } else {
         out.ignoresBecause("it answers an earlier attempt");
     }
 }
 
-void Saga::onAnswerTimeout(const Moment& moment, Run& run, Out& out)
+void Saga::onResponseTimeout(const Moment& moment, Run& run, Out& out)
 {
     const auto& step = stepOf(run);
-    if (waitsLonger(moment, run)) {
+    if (extendsTimeout(moment, run)) {
         out.applies("holdsRepeat");
         out.arm(Timer::Answer, m_plan->policyOf(step).timeout, run.saga);
         return;
@@ -247,26 +247,26 @@ void Saga::onAnswerTimeout(const Moment& moment, Run& run, Out& out)
              m_plan->nameOf(m_plan->nodeOf(step)), toText(m_plan->policyOf(step).timeout));
     out.applies("timesOut", run.saga, m_plan->nodeOf(step));
     if (run.state == SagaState::Running && run.steps[run.at].state == StepState::Asked) {
-        tryAgainOrGiveUp(moment, run, fmt::format("{}: no answer", step.name), out);
+        retryOrCompensate(moment, run, fmt::format("{}: no answer", step.name), out);
     } else if (run.state != SagaState::Parked) {
-        pause(moment, run, out); // A step that must be undone is requested until it is answered.
+        startBackOff(moment, run, out); // A step that must be undone is requested until it is answered.
     }
 }
 
 /// §4.3.2: a retriable step has no way to fail for good, so its tries have no limit.
-void Saga::tryAgainOrGiveUp(const Moment& moment, Run& run, const std::string& reason, Out& out)
+void Saga::retryOrCompensate(const Moment& moment, Run& run, const std::string& reason, Out& out)
 {
     const auto& step = stepOf(run);
     const bool enough = run.tries > m_plan->policyOf(step).retries;
     const bool retriable =
-        step.kind == StepKind::Retriable && !makes(Mistake::CompensatesAfterPivot);
+        step.kind == StepKind::Retriable && !hasBug(Mistake::CompensatesAfterPivot);
     const bool isAnswered = run.failedTry == run.tries;
     if (retriable || !enough) {
         if (isAnswered) {
             out.backsOff(forwardOf(run.saga), "again");
         }
         out.applies(retriable ? "insists" : "pausesStep", run.saga, run.at + 1, run.tries);
-        pause(moment, run, out);
+        startBackOff(moment, run, out);
         return;
     }
     if (!isAnswered) {
@@ -274,31 +274,31 @@ void Saga::tryAgainOrGiveUp(const Moment& moment, Run& run, const std::string& r
     }
     if (step.kind == StepKind::Pivot) {
         out.applies("withdrawsPivot", run.saga, m_plan->nodeOf(step));
-        withdraw(moment, run, reason, out);
+        withdrawPivot(moment, run, reason, out);
     } else {
         // It may have run anyway, or may run later, so it is undone too.
         if (step.kind != StepKind::Retriable) {
             out.applies("givesUpStep", run.saga, m_plan->nodeOf(step), run.tries);
         }
-        turnBack(moment, run, run.at + 1, true, reason, out);
+        beginCompensation(moment, run, run.at + 1, true, reason, out);
     }
 }
 
-void Saga::pause(const Moment& moment, const Run& run, Out& out)
+void Saga::startBackOff(const Moment& moment, const Run& run, Out& out)
 {
     out.disarm(Timer::Answer, run.saga);
-    out.arm(Timer::BackOff, pauseOf(m_plan->policyOf(stepOf(run)), run.tries, moment.dice),
+    out.arm(Timer::BackOff, backOffDelay(m_plan->policyOf(stepOf(run)), run.tries, moment.dice),
             run.saga);
 }
 
-void Saga::onPauseOver(const Moment& moment, Run& run, Out& out)
+void Saga::onBackOffExpired(const Moment& moment, Run& run, Out& out)
 {
     if (run.state == SagaState::Compensating) {
         out.applies("asksUndoAgain", run.saga, m_plan->nodeOf(stepOf(run)));
-        askUndo(moment, run, out);
+        sendCompensate(moment, run, out);
     } else if (run.state == SagaState::Running && run.steps[run.at].state == StepState::Undoing) {
         out.applies("asksUndoAgain", run.saga, m_plan->nodeOf(stepOf(run)));
-        withdraw(moment, run, run.reason, out);
+        withdrawPivot(moment, run, run.reason, out);
     } else if (run.state == SagaState::Running) {
         out.applies("asksAgain", run.saga, m_plan->nodeOf(stepOf(run)), run.tries + 1);
         ask(moment, run, out);
@@ -307,7 +307,7 @@ void Saga::onPauseOver(const Moment& moment, Run& run, Out& out)
 
 /// A pivot cannot be undone. Only its service knows whether it has run. If so, the service answers
 /// Done; if not, it ensures that the pivot never runs.
-void Saga::withdraw(const Moment& moment, Run& run, const std::string& reason, Out& out)
+void Saga::withdrawPivot(const Moment& moment, Run& run, const std::string& reason, Out& out)
 {
     const auto& step = stepOf(run);
     if (run.steps[run.at].state != StepState::Undoing) {
@@ -321,36 +321,36 @@ void Saga::withdraw(const Moment& moment, Run& run, const std::string& reason, O
     }
     ++run.tries;
     out.send(m_plan->nodeOf(step),
-             Withdraw{run.saga, step.name, run.type, run.values, ownBelow(), 0});
-    awaitAnswer(moment, run, out);
+             Withdraw{run.saga, step.name, run.type, run.values, oldestUnfinished(), 0});
+    awaitResponse(moment, run, out);
 }
 
-void Saga::finish(Run& run, SagaState state, Out& out)
+void Saga::finishSaga(Run& run, SagaState state, Out& out)
 {
     out.disarm(Timer::Answer, run.saga);
     out.disarm(Timer::BackOff, run.saga);
     m_repeats.forget(stepKey(run.saga));
     auto reason = state == SagaState::Completed ? std::string() : run.reason;
-    log(run, SagaEnds{run.saga, state, std::move(reason)}, node::Sync::Forced, out);
+    appendToSagaLog(run, SagaEnds{run.saga, state, std::move(reason)}, node::Sync::Forced, out);
     if (state == SagaState::Compensated || !m_plan->isOrchestrated()) {
-        log(run, SagaSettled{run.saga}, node::Sync::Lazy, out);
+        appendToSagaLog(run, SagaSettled{run.saga}, node::Sync::Lazy, out);
     }
     out.note("saga {} is {}{}", run.saga, describe::nameOf(state),
              run.reason.empty() ? "" : " because of " + run.reason);
     out.ends(subjectOf(run.saga));
-    answer(run, out);
+    replyToClient(run, out);
 }
 
 /// The last log entry of a saga is written lazily, so a crash may lose it. Without this entry the
 /// services would keep their records of this saga and all later ones.
-void Saga::settleWhatEnded(Out& out)
+void Saga::settleEndedSagas(Out& out)
 {
     const auto focus = m_focus;
     for (auto& run : m_runs) {
         // The services may still have to be told that a completed saga's changes are permanent.
         const bool tellsNobody = run.state == SagaState::Compensated || !m_plan->isOrchestrated();
-        if (!run.open() && !run.settled && tellsNobody) {
-            log(run, SagaSettled{run.saga}, node::Sync::Lazy, out);
+        if (!run.isOpen() && !run.settled && tellsNobody) {
+            appendToSagaLog(run, SagaSettled{run.saga}, node::Sync::Lazy, out);
         }
     }
     m_focus = focus;
@@ -360,13 +360,13 @@ void Saga::settleWhatEnded(Out& out)
 void Saga::resumeAfterCrash(const Moment& moment, Out& out)
 {
     for (auto& run : m_runs) {
-        if (!run.open() && run.settled) {
+        if (!run.isOpen() && run.settled) {
             run.tries = 0;
             continue; // The script may no longer have this saga.
         }
-        m_focus = run.open() ? run.saga : m_focus;
+        m_focus = run.isOpen() ? run.saga : m_focus;
         run.tries = run.state == SagaState::Parked ? run.tries : 0;
-        if (run.open()) {
+        if (run.isOpen()) {
             out.applies("resumesFromLog", run.saga);
             out.note("goes on with saga {} from its log: {}", run.saga,
                      describe::nameOf(run.state));
@@ -381,9 +381,9 @@ void Saga::resumeAfterCrash(const Moment& moment, Out& out)
         }
         if (run.state == SagaState::Running) {
             run.at = 0;
-            advance(moment, run, out);
+            runNextStep(moment, run, out);
         } else if (run.state == SagaState::Compensating) {
-            unwind(moment, run, out);
+            compensateNextStep(moment, run, out);
         }
     }
 }

@@ -47,7 +47,7 @@ SagaId Plan::numberAfter(SagaId newest, NodeId origin) const
     return static_cast<SagaId>(found - origins.begin()) + 1;
 }
 
-Policy Plan::policyOf(const StepPlan& step) const
+RetryPolicy Plan::policyOf(const StepPlan& step) const
 {
     auto own = policy;
     own.timeout = step.timeout.value_or(own.timeout);

@@ -8,7 +8,7 @@
 namespace lightcone::protocols::saga {
 
 /// How long to wait for a step, and how often to try it.
-struct Policy
+struct RetryPolicy
 {
     Duration timeout{};
     std::uint32_t retries = 0;
@@ -21,7 +21,7 @@ struct Plan
 {
     Script script;
     Mode mode = Mode::Orchestrated;
-    Policy policy;
+    RetryPolicy policy;
     std::vector<NodeId> origins; ///< the nodes that start and number sagas
 
     /// The parameters must be valid.
@@ -56,7 +56,7 @@ struct Plan
     /// The number of the next saga of that origin; 0: it has none yet.
     [[nodiscard]] SagaId numberAfter(SagaId newest, NodeId origin) const;
 
-    [[nodiscard]] Policy policyOf(const StepPlan& step) const;
+    [[nodiscard]] RetryPolicy policyOf(const StepPlan& step) const;
 
     [[nodiscard]] std::string nameOf(NodeId node) const;
     [[nodiscard]] std::string stepName(std::string_view saga, std::size_t step) const;

@@ -8,7 +8,7 @@
 // (Garcia-Molina and Salem 1987, §1).
 namespace lightcone::protocols::saga {
 
-void Saga::turnBack(const Moment& moment, Run& run, std::uint32_t end, bool unsure,
+void Saga::beginCompensation(const Moment& moment, Run& run, std::uint32_t end, bool unsure,
                     const std::string& reason, Out& out)
 {
     out.disarm(Timer::Answer, run.saga);
@@ -17,11 +17,11 @@ void Saga::turnBack(const Moment& moment, Run& run, std::uint32_t end, bool unsu
     out.infers(subjectOf(run.saga), "", forwardOf(run.saga));
     // This decision must survive a crash: continuing forward over undone steps would be neither of
     // the two sequences.
-    log(run, SagaTurns{run.saga, end, unsure, reason}, node::Sync::Forced, out);
-    unwind(moment, run, out);
+    appendToSagaLog(run, SagaTurns{run.saga, end, unsure, reason}, node::Sync::Forced, out);
+    compensateNextStep(moment, run, out);
 }
 
-std::optional<std::uint32_t> Saga::nextToUndo(const Run& run) const
+std::optional<std::uint32_t> Saga::nextToCompensate(const Run& run) const
 {
     const auto& plan = planOf(run);
     const auto needsUndo = [&](std::uint32_t step) {
@@ -31,7 +31,7 @@ std::optional<std::uint32_t> Saga::nextToUndo(const Run& run) const
     };
     const auto count = static_cast<std::uint32_t>(run.steps.size());
     for (std::uint32_t i = 0; i < count; ++i) {
-        const auto step = makes(Mistake::ForwardCompensation) ? i : count - 1 - i;
+        const auto step = hasBug(Mistake::ForwardCompensation) ? i : count - 1 - i;
         if (needsUndo(step)) {
             return step;
         }
@@ -40,29 +40,29 @@ std::optional<std::uint32_t> Saga::nextToUndo(const Run& run) const
 }
 
 /// Continues with the last step that is not undone. Steps that only read leave nothing to undo.
-void Saga::unwind(const Moment& moment, Run& run, Out& out)
+void Saga::compensateNextStep(const Moment& moment, Run& run, Out& out)
 {
     run.failures = 0;
     run.tries = 0;
     run.failedTry = 0;
-    const auto next = nextToUndo(run);
+    const auto next = nextToCompensate(run);
     if (!next) {
         for (auto& mark : run.steps) {
             mark.state = mark.state == StepState::Done ? StepState::Undone : mark.state;
         }
         run.at = 0;
         out.applies("endsUndone", run.saga);
-        finish(run, SagaState::Compensated, out);
+        finishSaga(run, SagaState::Compensated, out);
         return;
     }
     run.at = *next;
-    if (!makes(Mistake::ForwardCompensation)) {
+    if (!hasBug(Mistake::ForwardCompensation)) {
         out.applies("asksUndo", run.saga, run.at + 1, m_plan->nodeOf(stepOf(run)));
     }
-    askUndo(moment, run, out);
+    sendCompensate(moment, run, out);
 }
 
-void Saga::askUndo(const Moment& moment, Run& run, Out& out)
+void Saga::sendCompensate(const Moment& moment, Run& run, Out& out)
 {
     const auto& step = stepOf(run);
     if (run.failedTry == run.tries) { // After silence, the same wait goes on.
@@ -72,8 +72,8 @@ void Saga::askUndo(const Moment& moment, Run& run, Out& out)
     run.steps[run.at].state = StepState::Undoing;
     out.send(
         m_plan->nodeOf(step),
-        Compensate{run.saga, step.name, run.type, run.tries, run.values, run.byHand, ownBelow()});
-    awaitAnswer(moment, run, out);
+        Compensate{run.saga, step.name, run.type, run.tries, run.values, run.byHand, oldestUnfinished()});
+    awaitResponse(moment, run, out);
 }
 
 void Saga::onMessage(const Moment& moment, NodeId from, const Undone& message, Out& out)
@@ -83,14 +83,14 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Undone& message, O
         return;
     }
     auto* run = findRun(m_runs, message.saga);
-    if (run == nullptr || !run->open() || stepOf(*run).name != message.step) {
+    if (run == nullptr || !run->isOpen() || stepOf(*run).name != message.step) {
         out.ignoresBecause("it no longer waits for this answer");
         return;
     }
     if (run->state == SagaState::Parked) {
         // An earlier attempt succeeded late: no person has to undo the step any more.
         out.note("saga {}: {} is undone after all", run->saga, message.step);
-        log(*run, SagaResumes{run->saga, false}, node::Sync::Lazy, out);
+        appendToSagaLog(*run, SagaResumes{run->saga, false}, node::Sync::Lazy, out);
     }
     if (run->steps[run->at].state != StepState::Undoing) {
         out.ignoresBecause("it no longer waits for this answer");
@@ -100,15 +100,15 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Undone& message, O
     if (run->state == SagaState::Running) { // a withdrawn pivot
         run->steps[run->at].state = StepState::Refused;
         out.applies("turnsAtPivot", run->saga);
-        turnBack(moment, *run, run->at, false, run->reason, out);
+        beginCompensation(moment, *run, run->at, false, run->reason, out);
         return;
     }
     out.disarm(Timer::Answer, run->saga);
     out.disarm(Timer::BackOff, run->saga);
     const auto state = message.ran ? StepState::Undone : StepState::Refused;
     out.applies("notesUndone", run->saga, run->at + 1);
-    log(*run, StepLogged{run->saga, run->at, state, {}}, node::Sync::Lazy, out);
-    unwind(moment, *run, out);
+    appendToSagaLog(*run, StepLogged{run->saga, run->at, state, {}}, node::Sync::Lazy, out);
+    compensateNextStep(moment, *run, out);
 }
 
 void Saga::onMessage(const Moment& moment, NodeId from, const CompensationFailed& message, Out& out)
@@ -129,7 +129,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const CompensationFailed
     } else {
         out.sleeps(subjectOf(run->saga), "undoAgain");
         out.applies("pausesUndo", run->saga, run->at + 1, run->failures);
-        pause(moment, *run, out);
+        startBackOff(moment, *run, out);
     }
 }
 
@@ -143,9 +143,9 @@ void Saga::park(Run& run, const std::string& reason, Out& out)
              "a person",
              stepOf(run).name, run.saga, run.failures, reason);
     out.applies("parks", run.saga, run.at + 1);
-    log(run, SagaParks{run.saga, run.at, run.tries, reason}, node::Sync::Forced, out);
+    appendToSagaLog(run, SagaParks{run.saga, run.at, run.tries, reason}, node::Sync::Forced, out);
     out.sleeps(subjectOf(run.saga), "parked");
-    answer(run, out);
+    replyToClient(run, out);
 }
 
 } // namespace lightcone::protocols::saga

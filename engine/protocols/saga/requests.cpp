@@ -39,7 +39,7 @@ bool hasReceipt(const Saga& node, SagaId saga, RequestId id)
 bool canParkBefore(const SagaPlan& plan, std::uint32_t step)
 {
     const auto canDecline = [](const Operation& each) {
-        return each.verb == Verb::Take || each.verb == Verb::Need;
+        return each.verb == OperationKind::Take || each.verb == OperationKind::Need;
     };
     return std::any_of(plan.steps.begin(), plan.steps.begin() + step, [&](const StepPlan& each) {
         return each.undo
@@ -49,7 +49,7 @@ bool canParkBefore(const SagaPlan& plan, std::uint32_t step)
 
 } // namespace
 
-void Saga::answer(const Run& run, Out& out)
+void Saga::replyToClient(const Run& run, Out& out)
 {
     if (run.request) {
         const auto reason = run.reason.empty() ? std::nullopt : std::optional(run.reason);
@@ -58,7 +58,7 @@ void Saga::answer(const Run& run, Out& out)
 }
 
 /// Adds the script's default arguments. Returns one sentence if the arguments do not fit.
-std::optional<std::string> Saga::fill(const SagaPlan& plan, Values& values) const
+std::optional<std::string> Saga::applyDefaults(const SagaPlan& plan, Values& values) const
 {
     for (const auto& argument : values) {
         const auto& name = argument.first;
@@ -75,18 +75,18 @@ std::optional<std::string> Saga::fill(const SagaPlan& plan, Values& values) cons
     }
     for (const auto& parameter : plan.parameters) {
         if (!values.contains(parameter.name)) {
-            if (!parameter.byDefault) {
+            if (!parameter.defaultValue) {
                 return fmt::format("expected '{}', as in: start {} {{{}=1}}", parameter.name,
                                    plan.name, parameter.name);
             }
-            values[parameter.name] = *parameter.byDefault;
+            values[parameter.name] = *parameter.defaultValue;
         }
         const auto& value = values[parameter.name];
-        if (parameter.use == ParameterPlan::Use::Number && !amountOf(value)) {
+        if (parameter.valueType == ParameterPlan::ValueType::Number && !amountOf(value)) {
             return fmt::format("{}: expected a number within {}, found '{}'", parameter.name,
                                maxAmount, value);
         }
-        if (parameter.use == ParameterPlan::Use::Key && !isScriptName(value)) {
+        if (parameter.valueType == ParameterPlan::ValueType::Key && !isScriptName(value)) {
             return fmt::format("{}: expected the name of a number, found '{}'", parameter.name,
                                value);
         }
@@ -94,7 +94,7 @@ std::optional<std::string> Saga::fill(const SagaPlan& plan, Values& values) cons
     return std::nullopt;
 }
 
-void Saga::request(const Moment& moment, RequestId id, const Start& start, Out& out)
+void Saga::handleRequest(const Moment& moment, RequestId id, const Start& start, Out& out)
 {
     const auto* plan = m_plan->script.find(start.saga);
     if (plan == nullptr) {
@@ -115,9 +115,9 @@ void Saga::request(const Moment& moment, RequestId id, const Start& start, Out& 
         if (run.request.client != id.client || run.request.sequence < id.sequence) {
             continue;
         }
-        if (run.request == id && (!run.open() || run.state == SagaState::Parked)) {
+        if (run.request == id && (!run.isOpen() || run.state == SagaState::Parked)) {
             out.applies("repeatsAnswer", run.saga);
-            answer(run, out);
+            replyToClient(run, out);
         } else if (run.request == id) {
             out.ignoresBecause("saga {} is still under way", run.saga);
         } else {
@@ -126,15 +126,15 @@ void Saga::request(const Moment& moment, RequestId id, const Start& start, Out& 
         return; // It is running, or the request came late: the client has sent a newer one.
     }
     auto values = start.arguments;
-    if (auto wrong = fill(*plan, values)) {
+    if (auto wrong = applyDefaults(*plan, values)) {
         out.applies("refusesUnknown");
         out.refuse(id, *wrong);
         return;
     }
-    begin(moment, id, *plan, std::move(values), out);
+    beginSaga(moment, id, *plan, std::move(values), out);
 }
 
-void Saga::request(const Moment&, RequestId id, const Get& get, Out& out)
+void Saga::handleRequest(const Moment&, RequestId id, const Get& get, Out& out)
 {
     const auto found = m_data.find(get.key);
     if (found == m_data.end()) {
@@ -176,7 +176,7 @@ bool Saga::acceptedBefore(RequestId id, Out& out) const
     return true;
 }
 
-void Saga::accept(RequestId id, SagaId saga, Out& out)
+void Saga::acceptRequest(RequestId id, SagaId saga, Out& out)
 {
     std::erase_if(m_accepted, [&](const auto& each) { return each.request.client == id.client; });
     m_accepted.push_back({id, saga});
@@ -186,13 +186,13 @@ void Saga::accept(RequestId id, SagaId saga, Out& out)
     out.reply(id, Accepted{saga});
 }
 
-void Saga::request(const Moment& moment, RequestId id, const Cancel& cancel, Out& out)
+void Saga::handleRequest(const Moment& moment, RequestId id, const Cancel& cancel, Out& out)
 {
-    if (cancel.saga == nextSaga && !orchestrates()) {
+    if (cancel.saga == nextSaga && !isOrchestrator()) {
         if (!acceptedBefore(id, out)) {
             out.applies("plansFailure");
             markReportedFailure(out, nextSaga, "told");
-            accept(id, nextSaga, out);
+            acceptRequest(id, nextSaga, out);
         }
         return;
     }
@@ -201,7 +201,7 @@ void Saga::request(const Moment& moment, RequestId id, const Cancel& cancel, Out
         out.refuse(id, "a choreographed saga has nobody who could cancel it");
         return;
     }
-    if (!orchestrates()) {
+    if (!isOrchestrator()) {
         out.applies("redirects", Plan::orchestrator);
         out.redirect(id, Plan::orchestrator);
         return;
@@ -220,31 +220,31 @@ void Saga::request(const Moment& moment, RequestId id, const Cancel& cancel, Out
         out.refuse(id, fmt::format("saga {} is past its point of no return", cancel.saga));
         return;
     }
-    accept(id, run->saga, out);
+    acceptRequest(id, run->saga, out);
     const std::string reason = "a client cancels it";
     markReportedFailure(out, run->saga, "cancelled");
     out.applies("cancels", run->saga);
     if (stepOf(*run).kind == StepKind::Pivot) {
         out.disarm(Timer::BackOff, run->saga);
-        withdraw(moment, *run, reason, out);
+        withdrawPivot(moment, *run, reason, out);
     } else {
-        turnBack(moment, *run, run->at + 1, true, reason, out);
+        beginCompensation(moment, *run, run->at + 1, true, reason, out);
     }
 }
 
-void Saga::request(const Moment& moment, RequestId id, const Resume& resume, Out& out)
+void Saga::handleRequest(const Moment& moment, RequestId id, const Resume& resume, Out& out)
 {
     resolveParked(moment, id, resume.saga, false, out);
 }
 
-void Saga::request(const Moment& moment, RequestId id, const Settle& settle, Out& out)
+void Saga::handleRequest(const Moment& moment, RequestId id, const Settle& settle, Out& out)
 {
     resolveParked(moment, id, settle.saga, true, out);
 }
 
 void Saga::resolveParked(const Moment& moment, RequestId id, SagaId saga, bool byHand, Out& out)
 {
-    if (m_plan->isOrchestrated() && !orchestrates()) {
+    if (m_plan->isOrchestrated() && !isOrchestrator()) {
         out.applies("redirects", Plan::orchestrator);
         out.redirect(id, Plan::orchestrator);
         return;
@@ -260,14 +260,14 @@ void Saga::resolveParked(const Moment& moment, RequestId id, SagaId saga, bool b
     }
     auto* run = findRun(m_runs, saga);
     const auto* parked = parkedEntry(saga);
-    const bool orchestrated = orchestrates() && run != nullptr && run->state == SagaState::Parked;
+    const bool orchestrated = isOrchestrator() && run != nullptr && run->state == SagaState::Parked;
     if (!orchestrated && parked == nullptr) {
         out.applies("refusesUnparked", saga);
         out.refuse(id, fmt::format("saga {} is not parked here", saga));
         return;
     }
     out.applies("unparks", saga);
-    accept(id, saga, out);
+    acceptRequest(id, saga, out);
     if (byHand) {
         out.note("a person has undone what saga {} could not", saga);
     } else {
@@ -276,12 +276,12 @@ void Saga::resolveParked(const Moment& moment, RequestId id, SagaId saga, bool b
     if (orchestrated) {
         if (logs && canParkBefore(planOf(*run), run->at)) {
             const Values receipt{{receiptName(id), std::to_string(id.sequence)}};
-            log(*run, StepLogged{saga, run->at, StepState::Parked, receipt}, node::Sync::Forced,
+            appendToSagaLog(*run, StepLogged{saga, run->at, StepState::Parked, receipt}, node::Sync::Forced,
                 out);
         }
-        log(*run, SagaResumes{saga, byHand}, node::Sync::Forced, out);
+        appendToSagaLog(*run, SagaResumes{saga, byHand}, node::Sync::Forced, out);
         out.waits(subjectOf(saga), "undo", m_plan->nodeOf(stepOf(*run)));
-        askUndo(moment, *run, out);
+        sendCompensate(moment, *run, out);
         return;
     }
     Attempt requested;
@@ -300,17 +300,17 @@ void Saga::resolveParked(const Moment& moment, RequestId id, SagaId saga, bool b
         m_attempts.push_back(requested);
     }
     m_focus = saga;
-    tryBackward(moment, requested, byHand, out);
+    tryCompensate(moment, requested, byHand, out);
 }
 
-void Saga::request(const Moment&, RequestId id, const Status& status, Out& out)
+void Saga::handleRequest(const Moment&, RequestId id, const Status& status, Out& out)
 {
     Known known;
     known.saga = status.saga;
     if (const auto* run = findRun(m_runs, status.saga)) {
         known.state = run->state;
     }
-    known.steps = marksOf(status.saga);
+    known.steps = stepStatesOf(status.saga);
     out.applies("reportsStatus");
     out.reply(id, std::move(known));
 }

@@ -21,7 +21,7 @@ std::string fixedText(const Sum& sum)
     std::string text;
     for (const auto& term : sum) {
         text += term.minus ? " -" : text.empty() ? " " : " +";
-        text += term.kind == Term::Kind::Number ? std::to_string(term.number) : term.name;
+        text += term.kind == SumTerm::Kind::Number ? std::to_string(term.number) : term.name;
     }
     return text;
 }
@@ -35,10 +35,10 @@ std::string fixedText(const LocalTransaction& action)
     for (const auto& each : action.operations) {
         text += text.empty() ? "" : ", ";
         text += verbs.at(static_cast<std::size_t>(each.verb)) + each.key + fixedText(each.sum);
-        if (each.verb == Verb::Need) {
+        if (each.verb == OperationKind::Need) {
             text +=
                 comparisons.at(static_cast<std::size_t>(each.comparison)) + fixedText(each.right);
-        } else if (each.verb == Verb::Read) {
+        } else if (each.verb == OperationKind::Read) {
             text += " as " + each.into;
         }
     }
@@ -67,7 +67,7 @@ std::map<SagaId, std::string> unfinishedSagas(const Durable& disk)
 {
     std::map<SagaId, std::string> open;
     for (const auto& run : disk.runs) {
-        if (run.open() || !run.settled) {
+        if (run.isOpen() || !run.settled) {
             open[run.saga] = run.type;
         }
     }
@@ -90,7 +90,7 @@ std::map<SagaId, std::string> unfinishedSagas(const Durable& disk)
 bool canChange(const LocalTransaction& action, const std::string& key, const Values& values)
 {
     return std::ranges::any_of(action.operations, [&](const Operation& each) {
-        if (each.verb == Verb::Read || each.verb == Verb::Need) {
+        if (each.verb == OperationKind::Read || each.verb == OperationKind::Need) {
             return false;
         }
         const auto named = values.find(each.key);
@@ -163,7 +163,7 @@ NumbersByOrigin numbersKnownTo(const Saga& machine)
     const auto& plan = machine.plan();
     NumbersByOrigin known;
     for (const auto origin : plan.origins) {
-        const auto below = machine.below(plan.numberAfter(0, origin));
+        const auto below = machine.finishedBelow(plan.numberAfter(0, origin));
         known[origin] = {below, below};
     }
     const auto add = [&](const auto& records) {
@@ -262,7 +262,7 @@ node::Opening skipUsedNumbers(const node::Node& stored, const node::Positions& p
     };
     writePlaceholder({});
     for (const auto& run : machine.runs()) {
-        if (run.open() && run.saga < all.below) {
+        if (run.isOpen() && run.saga < all.below) {
             write(SagaEnds{run.saga});
             write(SagaSettled{run.saga});
             write(Settles{run.saga});

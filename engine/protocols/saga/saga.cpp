@@ -30,23 +30,23 @@ void Saga::onStart(const Moment& moment, const Durable& disk, Out& out)
     m_below = disk.below;
     m_below.resize(m_plan->origins.size());
     out.applies("starts");
-    settleWhatEnded(out);
+    settleEndedSagas(out);
     markRestart(out);
-    if (orchestrates()) {
+    if (isOrchestrator()) {
         resumeAfterCrash(moment, out);
     } else if (!m_plan->isOrchestrated()) {
-        wakeUp(moment, out);
+        resumeChoreography(moment, out);
     }
-    show();
+    updateSummary();
 }
 
 void Saga::onMessage(const Moment& moment, NodeId from, const Message& message, Out& out)
 {
-    if (orchestrates() || std::holds_alternative<Heard>(message)) {
+    if (isOrchestrator() || std::holds_alternative<Heard>(message)) {
         m_repeats.hear(from, moment.now);
     }
     std::visit([&](const auto& held) { onMessage(moment, from, held, out); }, message);
-    show();
+    updateSummary();
 }
 
 void Saga::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& out)
@@ -54,18 +54,18 @@ void Saga::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& 
     auto* run = findRun(m_runs, about);
     switch (timer) {
     case Timer::Answer:
-        if (run != nullptr && run->open()) {
-            onAnswerTimeout(moment, *run, out);
+        if (run != nullptr && run->isOpen()) {
+            onResponseTimeout(moment, *run, out);
         }
         break;
     case Timer::BackOff:
-        if (run != nullptr && run->open()) {
-            onPauseOver(moment, *run, out);
+        if (run != nullptr && run->isOpen()) {
+            onBackOffExpired(moment, *run, out);
         }
         break;
     case Timer::Confirm:
         if (run != nullptr && !run->unsettled.empty()) {
-            tellSettled(moment, *run, out, true);
+            sendConfirms(moment, *run, out, true);
         }
         break;
     case Timer::Retry:
@@ -75,38 +75,38 @@ void Saga::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& 
         onResend(moment, about, out);
         break;
     }
-    show();
+    updateSummary();
 }
 
 void Saga::onRequest(const Moment& moment, RequestId id, const Request& held, Out& out)
 {
-    std::visit([&](const auto& each) { request(moment, id, each, out); }, held);
-    show();
+    std::visit([&](const auto& each) { handleRequest(moment, id, each, out); }, held);
+    updateSummary();
 }
 
-SagaId Saga::below(SagaId saga) const
+SagaId Saga::finishedBelow(SagaId saga) const
 {
     return m_below[m_plan->originIndex(saga)];
 }
 
 bool Saga::isOver(SagaId saga) const
 {
-    return saga == 0 || saga < below(saga);
+    return saga == 0 || saga < finishedBelow(saga);
 }
 
 /// The lowest number of this node's sagas that is not over everywhere.
-SagaId Saga::ownBelow() const
+SagaId Saga::oldestUnfinished() const
 {
     auto lowest = m_plan->numberAfter(m_newest, self());
     for (const auto& run : m_runs) {
-        if (run.open() || !run.settled) {
+        if (run.isOpen() || !run.settled) {
             lowest = std::min(lowest, run.saga);
         }
     }
     return lowest;
 }
 
-Duration Saga::pauseOf(const Policy& policy, std::uint32_t count, Dice& dice)
+Duration Saga::backOffDelay(const RetryPolicy& policy, std::uint32_t count, Dice& dice)
 {
     auto pause = policy.backOff;
     for (std::uint32_t i = 1; i < count && pause < policy.maxBackOff; ++i) {
@@ -118,7 +118,7 @@ Duration Saga::pauseOf(const Policy& policy, std::uint32_t count, Dice& dice)
 }
 
 /// Updates the summary that users see.
-void Saga::show()
+void Saga::updateSummary()
 {
     m_alarm.clear();
     m_waitingFor.clear();
@@ -139,7 +139,7 @@ void Saga::show()
     m_waitingFor.erase(self());
     for (const auto& run : m_runs) {
         m_saga = std::max(m_saga, run.saga);
-        if (!orchestrates() || (!run.open() && run.unsettled.empty())) {
+        if (!isOrchestrator() || (!run.isOpen() && run.unsettled.empty())) {
             continue;
         }
         m_waitingFor.insert(run.unsettled.begin(), run.unsettled.end());
@@ -147,7 +147,7 @@ void Saga::show()
             m_alarm = m_alarm.empty()
                 ? fmt::format("saga {}: undo {}: {}", run.saga, stepOf(run).name, run.reason)
                 : m_alarm;
-        } else if (run.open()) {
+        } else if (run.isOpen()) {
             m_waitingFor.insert(m_plan->nodeOf(stepOf(run)));
         }
         const auto role = run.state == SagaState::Parked ? Role::Parked
@@ -164,12 +164,12 @@ void Saga::show()
                                   m_plan->stepName(entry.type, entry.step), entry.reason);
         }
     }
-    showSteps();
+    updateProgress();
 }
 
-void Saga::showSteps()
+void Saga::updateProgress()
 {
-    auto marks = marksOf(m_focus);
+    auto marks = stepStatesOf(m_focus);
     if (!marks.empty()) {
         m_progress = std::move(marks);
     }
@@ -177,9 +177,9 @@ void Saga::showSteps()
 
 /// The steps of a saga that this node knows: all of them on an orchestrator, its own ones on a
 /// service.
-std::vector<StepMark> Saga::marksOf(SagaId saga) const
+std::vector<StepMark> Saga::stepStatesOf(SagaId saga) const
 {
-    if (const auto* run = findRun(m_runs, saga); run != nullptr && orchestrates()) {
+    if (const auto* run = findRun(m_runs, saga); run != nullptr && isOrchestrator()) {
         return run->steps;
     }
     std::vector<StepMark> marks;

@@ -31,7 +31,7 @@ enum class Timer : std::uint8_t {
 BOOST_DESCRIBE_ENUM(Timer, Answer, BackOff, Confirm, Retry, Resend)
 
 /// A step that a service must execute or undo.
-struct Call
+struct StepCall
 {
     SagaId saga = 0;
     const SagaPlan* plan = nullptr;
@@ -46,20 +46,20 @@ struct Call
 /// The result, before it is on disk.
 struct Outcome
 {
-    enum class Came : std::uint8_t {
+    enum class Kind : std::uint8_t {
         Done,
         Refused, ///< permanently
         Failed, ///< this time
         Busy, ///< another saga has a semantic lock
-        Passed, ///< it cannot be undone, because it is the pivot and has run
+        PastPivot, ///< it cannot be undone, because it is the pivot and has run
     };
-    Came came = Came::Done;
+    Kind kind = Kind::Done;
     bool ran = true; ///< for a compensation: there was something to undo
     bool isOnRequest = false; ///< a client has asked for this failure
     std::string reason{};
     std::optional<Commit> commit{}; ///< none: it was done earlier, or there was nothing to do
     std::vector<std::string> remarks{};
-    Anomalies anomalies{};
+    AnomalyCounts anomalies{};
     Values values{}; ///< the values that the action has read, and its arguments
 };
 
@@ -117,41 +117,41 @@ public:
     [[nodiscard]] std::uint32_t fuzzyReads() const { return m_fuzzyReads; }
 
     /// Sagas of the same origin below this number are over everywhere, as far as this node knows.
-    [[nodiscard]] SagaId below(SagaId saga) const;
+    [[nodiscard]] SagaId finishedBelow(SagaId saga) const;
 
 private:
     // orchestrator.cpp: forward
-    void begin(const Moment&, RequestId, const SagaPlan&, Values, Out&);
-    void advance(const Moment&, Run&, Out&);
+    void beginSaga(const Moment&, RequestId, const SagaPlan&, Values, Out&);
+    void runNextStep(const Moment&, Run&, Out&);
     void ask(const Moment&, Run&, Out&);
     void completeStep(const Moment&, Run&, const Values&, Out&);
-    void tryAgainOrGiveUp(const Moment&, Run&, const std::string& reason, Out&);
-    void withdraw(const Moment&, Run&, const std::string& reason, Out&);
+    void retryOrCompensate(const Moment&, Run&, const std::string& reason, Out&);
+    void withdrawPivot(const Moment&, Run&, const std::string& reason, Out&);
     void passPointOfNoReturn(const Moment&, Run&, Out&);
-    void tellSettled(const Moment&, const Run&, Out&, bool isRepeat = false);
-    void awaitAnswer(const Moment&, const Run&, Out&);
-    [[nodiscard]] bool waitsLonger(const Moment&, const Run&);
+    void sendConfirms(const Moment&, const Run&, Out&, bool isRepeat = false);
+    void awaitResponse(const Moment&, const Run&, Out&);
+    [[nodiscard]] bool extendsTimeout(const Moment&, const Run&);
     [[nodiscard]] std::uint64_t unsettledRuns() const;
 
     // An orchestrator's keys in m_repeats. A service uses the numbers of its posts.
     static constexpr kv::Repeats::Key stepKey(SagaId saga) { return 2 * saga; }
     static constexpr kv::Repeats::Key confirmKey(SagaId saga) { return 2 * saga + 1; }
-    void finish(Run&, SagaState, Out&);
-    void pause(const Moment&, const Run&, Out&);
+    void finishSaga(Run&, SagaState, Out&);
+    void startBackOff(const Moment&, const Run&, Out&);
     void resumeAfterCrash(const Moment&, Out&);
-    void settleWhatEnded(Out&);
+    void settleEndedSagas(Out&);
     void onMessage(const Moment&, NodeId, const Done&, Out&);
     void onMessage(const Moment&, NodeId, const Failed&, Out&);
     void onMessage(const Moment&, NodeId, const Confirmed&, Out&);
-    void onAnswerTimeout(const Moment&, Run&, Out&);
-    void onPauseOver(const Moment&, Run&, Out&);
+    void onResponseTimeout(const Moment&, Run&, Out&);
+    void onBackOffExpired(const Moment&, Run&, Out&);
 
     // recovery.cpp: backward
-    void turnBack(const Moment&, Run&, std::uint32_t end, bool unsure, const std::string& reason,
+    void beginCompensation(const Moment&, Run&, std::uint32_t end, bool unsure, const std::string& reason,
                   Out&);
-    void unwind(const Moment&, Run&, Out&);
-    [[nodiscard]] std::optional<std::uint32_t> nextToUndo(const Run&) const;
-    void askUndo(const Moment&, Run&, Out&);
+    void compensateNextStep(const Moment&, Run&, Out&);
+    [[nodiscard]] std::optional<std::uint32_t> nextToCompensate(const Run&) const;
+    void sendCompensate(const Moment&, Run&, Out&);
     void park(Run&, const std::string& reason, Out&);
     void onMessage(const Moment&, NodeId, const Undone&, Out&);
     void onMessage(const Moment&, NodeId, const CompensationFailed&, Out&);
@@ -161,40 +161,40 @@ private:
     void onMessage(const Moment&, NodeId, const Compensate&, Out&);
     void onMessage(const Moment&, NodeId, const Withdraw&, Out&);
     void onMessage(const Moment&, NodeId, const Confirm&, Out&);
-    [[nodiscard]] std::optional<Call> callOf(SagaId, const std::string& type,
+    [[nodiscard]] std::optional<StepCall> callOf(SagaId, const std::string& type,
                                              const std::string& step, const Values&,
                                              std::uint32_t tryNumber, SagaId below) const;
-    [[nodiscard]] Outcome act(const Moment&, const Call&, Out&);
-    [[nodiscard]] Outcome undo(const Moment&, const Call&, bool byHand, Out&) const;
-    [[nodiscard]] Outcome undoUnrun(const Call&, Out&) const;
-    [[nodiscard]] Outcome compensate(const Call&, const Entry&, Out&) const;
-    [[nodiscard]] Commit commitOf(const Call&, Effect, EntryState) const;
+    [[nodiscard]] Outcome executeStep(const Moment&, const StepCall&, Out&);
+    [[nodiscard]] Outcome compensateStep(const Moment&, const StepCall&, bool byHand, Out&) const;
+    [[nodiscard]] Outcome compensateUnexecuted(const StepCall&, Out&) const;
+    [[nodiscard]] Outcome runCompensation(const StepCall&, const Entry&, Out&) const;
+    [[nodiscard]] Commit commitOf(const StepCall&, Effect, EntryState) const;
     void commit(Outcome&, Out&);
-    void remarkReaders(const Commit&, Out&) const;
+    void noteDirtyReaders(const Commit&, Out&) const;
 
     // choreography.cpp
-    void begin(const Moment&, Run&, Out&);
-    void attempt(const Moment&, const Attempt&, Out&);
-    void tryForward(const Moment&, Attempt, Out&);
-    void tryBackward(const Moment&, Attempt, bool byHand, Out&);
+    void beginSaga(const Moment&, Run&, Out&);
+    void startAttempt(const Moment&, const Attempt&, Out&);
+    void tryExecute(const Moment&, Attempt, Out&);
+    void tryCompensate(const Moment&, Attempt, bool byHand, Out&);
     void retryLater(const Moment&, const Attempt&, std::uint32_t count, Out&);
-    void parkHere(const Attempt&, const Call&, const std::string& reason, Out&);
-    void conclude(const Moment&, const Attempt&, Outcome&, Out&);
-    void tellOn(const Call&, const Values&, Commit&, Out&);
-    void undoRefused(const Call&, Outcome&, Out&) const;
-    void tellBack(const Call&, bool ran, Event, Commit&, Out&);
-    [[nodiscard]] std::optional<std::uint32_t> undoneAfter(const SagaPlan&, std::uint32_t step,
+    void parkHere(const Attempt&, const StepCall&, const std::string& reason, Out&);
+    void finishAttempt(const Moment&, const Attempt&, Outcome&, Out&);
+    void publishDone(const StepCall&, const Values&, Commit&, Out&);
+    void compensateRefused(const StepCall&, Outcome&, Out&) const;
+    void publishBackward(const StepCall&, bool ran, Event, Commit&, Out&);
+    [[nodiscard]] std::optional<std::uint32_t> nextCompensationAfter(const SagaPlan&, std::uint32_t step,
                                                            bool ran) const;
-    void endWhatFailed(SagaId, Out&);
-    void post(Commit&, NodeId to, Event);
-    void tell(const Moment&, const std::vector<Post>&, Out&, bool isRestart = false);
+    void endFailedSaga(SagaId, Out&);
+    void addToOutbox(Commit&, NodeId to, Event);
+    void sendEvents(const Moment&, const std::vector<Post>&, Out&, bool isRestart = false);
     void hear(NodeId to, SagaId, std::uint64_t post, Out&);
     void onEvent(const Moment&, NodeId, const Done&, Out&);
     void onEvent(const Moment&, NodeId, const Failed&, Out&);
     void onEvent(const Moment&, NodeId, const Undone&, Out&);
     void onEvent(const Moment&, NodeId, const Withdraw&, Out&);
     template <class Told>
-    void undoNext(const Moment&, NodeId, const Told&, bool ran, Out&);
+    void compensateOnEvent(const Moment&, NodeId, const Told&, bool ran, Out&);
     void onMessage(const Moment&, NodeId, const Over&, Out&);
     void onMessage(const Moment&, NodeId, const Heard&, Out&);
     void onResend(const Moment&, std::uint64_t post, Out&);
@@ -202,62 +202,62 @@ private:
     void onRetry(const Moment&, std::uint64_t about, Out&);
     [[nodiscard]] Attempt* findAttempt(SagaId, std::uint32_t step);
     [[nodiscard]] const Entry* parkedEntry(SagaId) const;
-    [[nodiscard]] SagaId belowOf(SagaId) const;
-    void learn(SagaId, SagaId below);
-    [[nodiscard]] Call callOf(const Attempt&) const;
-    void wakeUp(const Moment&, Out&);
+    [[nodiscard]] SagaId finishedBoundOf(SagaId) const;
+    void pruneFinished(SagaId, SagaId below);
+    [[nodiscard]] StepCall callOf(const Attempt&) const;
+    void resumeChoreography(const Moment&, Out&);
 
     // requests.cpp
-    void request(const Moment&, RequestId, const Start&, Out&);
-    void request(const Moment&, RequestId, const Get&, Out&);
-    void request(const Moment&, RequestId, const Cancel&, Out&);
-    void request(const Moment&, RequestId, const Resume&, Out&);
-    void request(const Moment&, RequestId, const Settle&, Out&);
-    void request(const Moment&, RequestId, const Status&, Out&);
+    void handleRequest(const Moment&, RequestId, const Start&, Out&);
+    void handleRequest(const Moment&, RequestId, const Get&, Out&);
+    void handleRequest(const Moment&, RequestId, const Cancel&, Out&);
+    void handleRequest(const Moment&, RequestId, const Resume&, Out&);
+    void handleRequest(const Moment&, RequestId, const Settle&, Out&);
+    void handleRequest(const Moment&, RequestId, const Status&, Out&);
     void resolveParked(const Moment&, RequestId, SagaId, bool byHand, Out&);
     bool acceptedBefore(RequestId, Out&) const;
-    void accept(RequestId, SagaId, Out&);
-    [[nodiscard]] std::optional<std::string> fill(const SagaPlan&, Values&) const;
-    static void answer(const Run&, Out&);
+    void acceptRequest(RequestId, SagaId, Out&);
+    [[nodiscard]] std::optional<std::string> applyDefaults(const SagaPlan&, Values&) const;
+    static void replyToClient(const Run&, Out&);
 
     // marks.cpp
     void markRun(const Run&, Out&) const;
-    void markStep(const Call&, const Outcome&, Out&) const;
+    void markStep(const StepCall&, const Outcome&, Out&) const;
     void markLocks(SagaId, Out&) const;
     void markRestart(Out&) const;
     void markPost(const Post&, bool isRestart, Out&) const;
     void markHeard(const Post&, Out&) const;
 
     // saga.cpp
-    void show();
-    void showSteps();
-    [[nodiscard]] std::vector<StepMark> marksOf(SagaId) const;
+    void updateSummary();
+    void updateProgress();
+    [[nodiscard]] std::vector<StepMark> stepStatesOf(SagaId) const;
 
     template <class T>
-    void log(Run& run, const T& write, node::Sync sync, Out& out)
+    void appendToSagaLog(Run& run, const T& write, node::Sync sync, Out& out)
     {
-        perform(run, write);
+        applyLogEntry(run, write);
         m_focus = run.saga;
-        if (!makes(Mistake::NoSagaLog)) {
+        if (!hasBug(Mistake::NoSagaLog)) {
             out.write(write, sync);
         }
     }
 
-    [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
-    [[nodiscard]] bool orchestrates() const
+    [[nodiscard]] bool hasBug(Mistake mistake) const { return parameters().mistake == mistake; }
+    [[nodiscard]] bool isOrchestrator() const
     {
         return m_plan->isOrchestrated() && self() == Plan::orchestrator;
     }
-    [[nodiscard]] bool serves() const { return m_plan->serviceOf(self()) != nullptr; }
+    [[nodiscard]] bool isService() const { return m_plan->serviceOf(self()) != nullptr; }
     [[nodiscard]] bool isOver(SagaId saga) const;
-    [[nodiscard]] SagaId ownBelow() const;
+    [[nodiscard]] SagaId oldestUnfinished() const;
     [[nodiscard]] const SagaPlan& planOf(const Run& run) const
     {
         return *m_plan->script.find(run.type);
     }
     [[nodiscard]] const StepPlan& stepOf(const Run& run) const { return planOf(run).steps[run.at]; }
-    [[nodiscard]] static Duration pauseOf(const Policy&, std::uint32_t count, Dice&);
-    [[nodiscard]] Shelf shelf() { return {m_data, m_records, m_entries, m_outbox, m_transactions}; }
+    [[nodiscard]] static Duration backOffDelay(const RetryPolicy&, std::uint32_t count, Dice&);
+    [[nodiscard]] ServiceStateRef serviceState() { return {m_data, m_records, m_entries, m_outbox, m_transactions}; }
 
     node::Seat<Saga> m_seat;
     std::shared_ptr<const Plan> m_plan;

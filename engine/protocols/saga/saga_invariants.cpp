@@ -11,7 +11,7 @@ namespace lightcone::protocols::saga {
 namespace {
 
 /// Sagas that have ended, except those whose end a crash undid before anyone was told.
-class Ends
+class EndedSagas
 {
 public:
     /// Called before the step's effects are judged.
@@ -26,7 +26,7 @@ public:
                 return false;
             }
             const auto* run = findRun(disk->runs, ended.first);
-            return run != nullptr ? run->open() : ended.first > disk->newest;
+            return run != nullptr ? run->isOpen() : ended.first > disk->newest;
         });
     }
 
@@ -74,7 +74,7 @@ public:
 private:
     Finding checkRemembered(const Step& step) const
     {
-        for (const auto& [saga, type] : m_ledger.begun()) {
+        for (const auto& [saga, type] : m_ledger.begunSagas()) {
             const bool ours = step.plan().originOf(saga) == step.node();
             const bool known = step.machine().run(saga) != nullptr;
             if (ours && !known && m_ends.find(saga) == nullptr) {
@@ -127,11 +127,11 @@ private:
     }
 
     Ledger m_ledger;
-    Ends m_ends;
+    EndedSagas m_ends;
     std::map<NodeId, std::map<std::uint64_t, std::uint64_t>> m_waiting;
 };
 
-class AnEndIsWhole
+class SagaEndsAtomically
 {
 public:
     static constexpr bool needsWholeRun = true;
@@ -164,12 +164,12 @@ public:
             const bool isParked = m_parked.contains({fact.saga, fact.step});
             if (!finding && plan != nullptr && fact.effect == Effect::ByHand && !isParked) {
                 finding = fmt::format("{} counts as undone by hand, and was never parked",
-                                      named(step.plan(), fact.saga, *plan, fact.step));
+                                      stepLabel(step.plan(), fact.saga, *plan, fact.step));
             }
             const auto* ended = m_ends.find(fact.saga);
             if (!finding && plan != nullptr && fact.effect != Effect::None && ended != nullptr) {
                 finding = fmt::format("{} {} after the saga was {}",
-                                      named(step.plan(), fact.saga, *plan, fact.step),
+                                      stepLabel(step.plan(), fact.saga, *plan, fact.step),
                                       fact.effect == Effect::Action ? "is done" : "is undone",
                                       describe::nameOf(*ended));
             }
@@ -223,24 +223,24 @@ private:
     Finding checkEnd(const Step& step, const SagaEnds& end, const SagaPlan& plan) const
     {
         for (std::size_t i = 0; i < plan.steps.size(); ++i) {
-            const auto story = m_ledger.of(step, end.saga, plan, i);
+            const auto story = m_ledger.countsOf(step, end.saga, plan, i);
             const bool done = story.durableActions > story.undos;
             const bool leaves = story.actions > story.undos && plan.steps[i].action.changesData();
             if (end.state == SagaState::Completed && !done) {
                 return fmt::format("saga {} is completed, and {} is not done{}", end.saga,
-                                   named(step.plan(), end.saga, plan, i),
+                                   stepLabel(step.plan(), end.saga, plan, i),
                                    story.actions > 0 ? " on disk" : "");
             }
             if (end.state == SagaState::Compensated && leaves) {
                 return fmt::format("saga {} is compensated, and {} is not undone", end.saga,
-                                   named(step.plan(), end.saga, plan, i));
+                                   stepLabel(step.plan(), end.saga, plan, i));
             }
         }
         return std::nullopt;
     }
 
     Ledger m_ledger;
-    Ends m_ends;
+    EndedSagas m_ends;
     std::set<std::pair<SagaId, std::uint32_t>> m_parked; ///< steps that a person may have undone
     /// By origin and client: the sequence of the newest request whose saga is undone, and that
     /// saga.
@@ -255,7 +255,7 @@ void addSagaInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
                                      "After a crash, a node still knows the unfinished sagas that "
                                      "it began and the events that it has not delivered.",
                                      "Garcia-Molina and Salem 1987, §4");
-    addInvariant<AnEndIsWhole>(list, "an end is whole",
+    addInvariant<SagaEndsAtomically>(list, "an end is whole",
                                "When a saga ends, every step is done, or every finished step is "
                                "compensated. Nothing runs after that. A parked saga raises an "
                                "alarm, and only a parked step can be compensated manually.",

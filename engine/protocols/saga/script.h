@@ -20,7 +20,7 @@ using Amount = std::int64_t;
 /// The absolute limit of numbers.
 constexpr Amount maxAmount = 1'000'000'000'000'000;
 
-constexpr std::size_t longestScript = 1 << 16;
+constexpr std::size_t maxScriptLength = 1 << 16;
 constexpr std::size_t maxServices = 32;
 constexpr std::size_t maxSagas = 32;
 constexpr std::size_t maxSteps = 32;
@@ -36,7 +36,7 @@ enum class StepKind : std::uint8_t {
 };
 
 /// One part of a sum.
-struct Term
+struct SumTerm
 {
     enum class Kind : std::uint8_t { Number, Value, Key };
     Kind kind = Kind::Number;
@@ -44,9 +44,9 @@ struct Term
     Amount number = 0;
     std::string name{}; ///< a parameter, a value that was read, or one of the service's numbers
 };
-using Sum = std::vector<Term>;
+using Sum = std::vector<SumTerm>;
 
-enum class Verb : std::uint8_t {
+enum class OperationKind : std::uint8_t {
     Add, ///< adds to a number
     Take, ///< subtracts from a number if there is enough, or declines
     Set, ///< overwrites a number
@@ -58,7 +58,7 @@ enum class Comparison : std::uint8_t { Less, LessEqual, Greater, GreaterEqual, E
 
 struct Operation
 {
-    Verb verb = Verb::Add;
+    OperationKind verb = OperationKind::Add;
     std::string key{}; ///< for Need: none
     bool keyIsParameter = false; ///< the key is the value of that parameter
     Sum sum{}; ///< for Need: the left side
@@ -68,7 +68,7 @@ struct Operation
 };
 
 /// Injected failures, by the number of the attempt, from 1.
-struct Failures
+struct InjectedFailures
 {
     bool always = false;
     double chance = 0;
@@ -81,8 +81,8 @@ struct Failures
 struct LocalTransaction
 {
     std::vector<Operation> operations{};
-    Failures fails{}; ///< temporary failures
-    Failures declines{}; ///< permanent refusals
+    InjectedFailures fails{}; ///< temporary failures
+    InjectedFailures declines{}; ///< permanent refusals
 
     [[nodiscard]] bool changesData() const;
 };
@@ -102,10 +102,10 @@ struct StepPlan
 
 struct ParameterPlan
 {
-    enum class Use : std::uint8_t { None, Number, Key };
+    enum class ValueType : std::uint8_t { None, Number, Key };
     std::string name;
-    Use use = Use::None;
-    std::optional<std::string> byDefault{};
+    ValueType valueType = ValueType::None;
+    std::optional<std::string> defaultValue{};
 };
 
 struct SagaPlan

@@ -13,12 +13,12 @@ namespace {
 constexpr std::size_t longestShown = 40;
 
 /// What word processors and the keyboards of other languages type, and what is meant.
-struct TypedSign
+struct SymbolAlias
 {
     std::string_view typed;
     std::string_view meant;
 };
-constexpr std::array<TypedSign, 13> typedSigns{{
+constexpr std::array<SymbolAlias, 13> typedSigns{{
     {"−", "-"},
     {"：", ":"},
     {"，", ","},
@@ -34,10 +34,10 @@ constexpr std::array<TypedSign, 13> typedSigns{{
     {"≥", ">="},
 }};
 
-const TypedSign* typedSignAt(std::string_view text)
+const SymbolAlias* typedSignAt(std::string_view text)
 {
     const auto found = std::ranges::find_if(
-        typedSigns, [&](const TypedSign& each) { return text.starts_with(each.typed); });
+        typedSigns, [&](const SymbolAlias& each) { return text.starts_with(each.typed); });
     return found == typedSigns.end() ? nullptr : &*found;
 }
 
@@ -123,7 +123,7 @@ Token next(std::string_view text, std::size_t at)
 
 } // namespace
 
-std::string shown(const Token& token)
+std::string tokenLabel(const Token& token)
 {
     if (token.kind == Token::Kind::End) {
         return "the end of the script";
@@ -133,9 +133,9 @@ std::string shown(const Token& token)
 
 Result<std::vector<Token>> tokenize(std::string_view text)
 {
-    if (text.size() > longestScript) {
-        return fail("script: expected at most " + std::to_string(longestScript) + " bytes", 0,
-                    longestScript + 1);
+    if (text.size() > maxScriptLength) {
+        return fail("script: expected at most " + std::to_string(maxScriptLength) + " bytes", 0,
+                    maxScriptLength + 1);
     }
     std::vector<Token> tokens;
     for (std::size_t at = 0; at < text.size();) {

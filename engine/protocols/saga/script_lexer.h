@@ -26,7 +26,7 @@ struct Token
 };
 
 /// How errors show a token.
-std::string shown(const Token& token);
+std::string tokenLabel(const Token& token);
 
 /// The tokens of a script, followed by an End.
 Result<std::vector<Token>> tokenize(std::string_view text);

@@ -36,7 +36,7 @@ public:
     {
     }
 
-    Script whole()
+    Script parseAll()
     {
         while (!isAt(Token::Kind::End)) {
             if (acceptWord("service")) {
@@ -56,14 +56,14 @@ public:
     }
 
 private:
-    [[noreturn]] static void stop(const Token& where, std::string message)
+    [[noreturn]] static void throwError(const Token& where, std::string message)
     {
         throw fail("script: " + std::move(message), 0, where.column);
     }
 
     [[noreturn]] void expected(const std::string& what) const
     {
-        stop(peek(), "expected " + what + ", found " + shown(peek()));
+        throwError(peek(), "expected " + what + ", found " + tokenLabel(peek()));
     }
 
     [[nodiscard]] const Token& peek() const { return m_tokens[m_at]; }
@@ -102,7 +102,7 @@ private:
     void checkLimit(const List& list, std::size_t maximum, const std::string& what) const
     {
         if (list.size() >= maximum) {
-            stop(peek(), "expected at most " + std::to_string(maximum) + " " + what);
+            throwError(peek(), "expected at most " + std::to_string(maximum) + " " + what);
         }
     }
 
@@ -143,21 +143,21 @@ private:
         checkLimit(m_script.services, maxServices, "services");
         const auto token = name("a service's name");
         if (token.text == "orchestrator" || resemblesNodeName(token.text)) {
-            stop(token, "expected a service's name, found " + shown(token) + ", which is a node's");
+            throwError(token, "expected a service's name, found " + tokenLabel(token) + ", which is a node's");
         }
         for (const auto& each : m_script.services) {
             if (each.name == token.text) {
-                stop(token, "there are two services called " + shown(token));
+                throwError(token, "there are two services called " + tokenLabel(token));
             }
         }
         ServicePlan plan{std::string(token.text), {}};
         while (isAt(Token::Kind::Name) && !isKeyword(peek().text)) {
             const auto key = take();
             if (!acceptSymbol("=")) {
-                expected("'=' and a number after " + shown(key));
+                expected("'=' and a number after " + tokenLabel(key));
             }
             if (!plan.data.emplace(key.text, number("a number")).second) {
-                stop(key, shown(key) + " is given twice");
+                throwError(key, tokenLabel(key) + " is given twice");
             }
         }
         acceptSymbol(";");
@@ -169,7 +169,7 @@ private:
         checkLimit(m_script.sagas, maxSagas, "sagas");
         const auto token = name("a saga's name");
         if (m_script.find(token.text) != nullptr) {
-            stop(token, "there are two sagas called " + shown(token));
+            throwError(token, "there are two sagas called " + tokenLabel(token));
         }
         m_plan = SagaPlan{};
         m_plan.name = std::string(token.text);
@@ -200,13 +200,13 @@ private:
             checkLimit(m_plan.parameters, maxParameters, "parameters");
             const auto token = name("a parameter's name");
             if (findParameter(token.text) != nullptr) {
-                stop(token, "there are two parameters called " + shown(token));
+                throwError(token, "there are two parameters called " + tokenLabel(token));
             }
-            ParameterPlan plan{std::string(token.text), ParameterPlan::Use::None, {}};
+            ParameterPlan plan{std::string(token.text), ParameterPlan::ValueType::None, {}};
             m_defaults.push_back(peek());
             if (acceptSymbol("=")) {
                 m_defaults.back() = peek();
-                plan.byDefault = isAt(Token::Kind::Name)
+                plan.defaultValue = isAt(Token::Kind::Name)
                     ? std::string(take().text)
                     : std::to_string(number("a number or a name"));
             }
@@ -222,15 +222,15 @@ private:
     {
         for (std::size_t i = 0; i < m_plan.parameters.size(); ++i) {
             const auto& parameter = m_plan.parameters[i];
-            if (!parameter.byDefault || parameter.use == ParameterPlan::Use::None) {
+            if (!parameter.defaultValue || parameter.valueType == ParameterPlan::ValueType::None) {
                 continue;
             }
-            const bool isNumber = amountOf(*parameter.byDefault).has_value();
-            if (isNumber != (parameter.use == ParameterPlan::Use::Number)) {
-                stop(m_defaults[i],
+            const bool isNumber = amountOf(*parameter.defaultValue).has_value();
+            if (isNumber != (parameter.valueType == ParameterPlan::ValueType::Number)) {
+                throwError(m_defaults[i],
                      "expected " + std::string(isNumber ? "a name" : "a number") + " for '"
                          + parameter.name + "', which is used as one, found "
-                         + shown(m_defaults[i]));
+                         + tokenLabel(m_defaults[i]));
             }
         }
     }
@@ -242,12 +242,12 @@ private:
         return found == m_plan.parameters.end() ? nullptr : &*found;
     }
 
-    void use(const Token& token, ParameterPlan& parameter, ParameterPlan::Use requested)
+    void setValueType(const Token& token, ParameterPlan& parameter, ParameterPlan::ValueType requested)
     {
-        if (parameter.use != ParameterPlan::Use::None && parameter.use != requested) {
-            stop(token, shown(token) + " is used as a number and as the name of one");
+        if (parameter.valueType != ParameterPlan::ValueType::None && parameter.valueType != requested) {
+            throwError(token, tokenLabel(token) + " is used as a number and as the name of one");
         }
-        parameter.use = requested;
+        parameter.valueType = requested;
     }
 
     void step()
@@ -255,7 +255,7 @@ private:
         checkLimit(m_plan.steps, maxSteps, "steps");
         const auto token = name("a step's name");
         if (m_plan.indexOf(token.text)) {
-            stop(token, "there are two steps called " + shown(token));
+            throwError(token, "there are two steps called " + tokenLabel(token));
         }
         StepPlan plan;
         plan.name = std::string(token.text);
@@ -267,7 +267,7 @@ private:
         if (!acceptSymbol(":")) {
             expected("':' and what the step does");
         }
-        plan.action = deed();
+        plan.action = localTransaction();
         clauses(plan);
         acceptSymbol(";");
         checkStepKind(token, plan);
@@ -296,14 +296,14 @@ private:
             const auto token = peek();
             const bool found = acceptWord(clause);
             if (found && !given.insert(clause).second) {
-                stop(token, shown(token) + " is given twice");
+                throwError(token, tokenLabel(token) + " is given twice");
             }
             return found;
         };
         while (true) {
             const auto token = peek();
             if (once("undo")) {
-                plan.undo = deed();
+                plan.undo = localTransaction();
                 deedAtHand = &*plan.undo;
             } else if (once("pivot")) {
                 plan.kind = StepKind::Pivot;
@@ -322,24 +322,24 @@ private:
                 const auto word = take();
                 auto& into = word.text == "fails" ? deedAtHand->fails : deedAtHand->declines;
                 if (!into.none()) {
-                    stop(token, shown(token) + " is given twice");
+                    throwError(token, tokenLabel(token) + " is given twice");
                 }
                 into = failures();
                 if (word.text == "declines" && deedAtHand != &plan.action) {
-                    stop(token, "a compensation cannot decline: expected fails");
+                    throwError(token, "a compensation cannot decline: expected fails");
                 }
             } else {
                 return;
             }
             if (plan.kind == StepKind::Pivot && given.contains("retriable")) {
-                stop(token, "a step is either the pivot or retriable");
+                throwError(token, "a step is either the pivot or retriable");
             }
         }
     }
 
-    Failures failures()
+    InjectedFailures failures()
     {
-        Failures plan;
+        InjectedFailures plan;
         if (acceptWord("always")) {
             plan.always = true;
             return plan;
@@ -370,26 +370,26 @@ private:
     /// Checks which kind of step is allowed here, and whether it can be undone.
     void checkStepKind(const Token& token, const StepPlan& plan)
     {
-        const auto named = "step " + shown(token);
+        const auto named = "step " + tokenLabel(token);
         const bool past =
             std::any_of(m_plan.steps.begin(), m_plan.steps.end(),
                         [](const auto& each) { return each.kind != StepKind::Compensatable; });
         if (past && plan.kind == StepKind::Pivot) {
-            stop(token,
+            throwError(token,
                  named + " is a pivot after the pivot or a retriable step: expected one "
                      + "pivot, and what follows it retriable");
         }
         if (past && plan.kind != StepKind::Retriable) {
-            stop(token, named + " follows the pivot or a retriable step: expected retriable");
+            throwError(token, named + " follows the pivot or a retriable step: expected retriable");
         }
         if (plan.kind != StepKind::Compensatable && plan.undo) {
-            stop(token,
+            throwError(token,
                  named + " is never undone, as it is "
                      + (plan.kind == StepKind::Pivot ? "the pivot" : "retriable")
                      + ": expected no undo");
         }
         if (plan.kind == StepKind::Compensatable && !plan.undo && plan.action.changesData()) {
-            stop(token, named + " changes numbers: expected undo, pivot or retriable");
+            throwError(token, named + " changes numbers: expected undo, pivot or retriable");
         }
         if (plan.kind != StepKind::Retriable) {
             return;
@@ -397,16 +397,16 @@ private:
         const auto& operations = plan.action.operations;
         const bool mayDecline = !plan.action.declines.none()
             || std::any_of(operations.begin(), operations.end(), [](const auto& each) {
-                   return each.verb == Verb::Take || each.verb == Verb::Need;
+                   return each.verb == OperationKind::Take || each.verb == OperationKind::Need;
                });
         if (mayDecline) {
-            stop(token,
+            throwError(token,
                  named + " is retriable, so it must succeed in the end: expected no take, "
                      + "need or declines");
         }
     }
 
-    LocalTransaction deed()
+    LocalTransaction localTransaction()
     {
         LocalTransaction plan;
         if (acceptWord("nothing")) {
@@ -423,14 +423,14 @@ private:
     {
         Operation plan;
         if (acceptWord("need")) {
-            plan.verb = Verb::Need;
+            plan.verb = OperationKind::Need;
             plan.sum = sum();
             plan.comparison = comparison();
             plan.right = sum();
             return plan;
         }
         if (acceptWord("read")) {
-            plan.verb = Verb::Read;
+            plan.verb = OperationKind::Read;
             key(plan);
             plan.into = plan.key;
             if (acceptWord("as")) {
@@ -438,13 +438,13 @@ private:
                 plan.into = std::string(into.text);
             }
             if (findParameter(plan.into) != nullptr) {
-                stop(m_tokens[m_at - 1],
+                throwError(m_tokens[m_at - 1],
                      "'" + plan.into + "' is a parameter: expected 'as' and another name");
             }
             m_values.insert(plan.into);
             return plan;
         }
-        plan.verb = isWord("add") ? Verb::Add : isWord("take") ? Verb::Take : Verb::Set;
+        plan.verb = isWord("add") ? OperationKind::Add : isWord("take") ? OperationKind::Take : OperationKind::Set;
         if (!acceptWord("add") && !acceptWord("take") && !acceptWord("set")) {
             expected("add, take, set, read, need or nothing");
         }
@@ -458,10 +458,10 @@ private:
         const auto token = name("the name of a number");
         plan.key = std::string(token.text);
         if (auto* parameter = findParameter(token.text)) {
-            use(token, *parameter, ParameterPlan::Use::Key);
+            setValueType(token, *parameter, ParameterPlan::ValueType::Key);
             plan.keyIsParameter = true;
         } else if (!m_service->data.contains(token.text)) {
-            stop(token, m_service->name + " has no number " + shown(token) + numbersOf());
+            throwError(token, m_service->name + " has no number " + tokenLabel(token) + numbersOf());
         }
     }
 
@@ -507,25 +507,25 @@ private:
         }
     }
 
-    Term term()
+    SumTerm term()
     {
-        Term plan;
+        SumTerm plan;
         if (isAt(Token::Kind::Number)) {
             plan.number = number("a number");
             return plan;
         }
         const auto token = name("a number, a parameter or a value that was read");
         plan.name = std::string(token.text);
-        plan.kind = Term::Kind::Value;
+        plan.kind = SumTerm::Kind::Value;
         if (auto* parameter = findParameter(token.text)) {
-            use(token, *parameter, ParameterPlan::Use::Number);
+            setValueType(token, *parameter, ParameterPlan::ValueType::Number);
         } else if (m_values.contains(plan.name)) {
             return plan;
         } else if (m_service->data.contains(token.text)) {
-            plan.kind = Term::Kind::Key;
+            plan.kind = SumTerm::Kind::Key;
         } else {
-            stop(token,
-                 shown(token) + " is no parameter of '" + m_plan.name
+            throwError(token,
+                 tokenLabel(token) + " is no parameter of '" + m_plan.name
                      + "', was not read before, and " + m_service->name + " has no such number"
                      + numbersOf());
         }
@@ -546,7 +546,7 @@ private:
 bool LocalTransaction::changesData() const
 {
     return std::any_of(operations.begin(), operations.end(), [](const Operation& each) {
-        return each.verb != Verb::Read && each.verb != Verb::Need;
+        return each.verb != OperationKind::Read && each.verb != OperationKind::Need;
     });
 }
 
@@ -593,7 +593,7 @@ Result<Script> parseScript(std::string_view text)
         return tokens.error();
     }
     try {
-        return Parser(std::move(*tokens)).whole();
+        return Parser(std::move(*tokens)).parseAll();
     } catch (Error& error) {
         return std::move(error);
     }

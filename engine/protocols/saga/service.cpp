@@ -9,21 +9,21 @@
 namespace lightcone::protocols::saga {
 namespace {
 
-bool strikes(const Failures& plan, std::uint32_t tryNumber, Dice& dice)
+bool strikes(const InjectedFailures& plan, std::uint32_t tryNumber, Dice& dice)
 {
     return plan.always
         || std::find(plan.tries.begin(), plan.tries.end(), tryNumber) != plan.tries.end()
         || (plan.chance > 0 && dice.chance(plan.chance));
 }
 
-Verdict verdictOf(Outcome::Came came)
+Verdict verdictOf(Outcome::Kind came)
 {
-    return came == Outcome::Came::Refused ? Verdict::Declined
-        : came == Outcome::Came::Busy     ? Verdict::Busy
+    return came == Outcome::Kind::Refused ? Verdict::Declined
+        : came == Outcome::Kind::Busy     ? Verdict::Busy
                                           : Verdict::Failed;
 }
 
-Rules rulesOf(const Saga& service)
+Countermeasures rulesOf(const Saga& service)
 {
     const auto& given = service.parameters();
     return {given.commutative, given.reread, given.versionFile, given.countsOnce, &service.plan()};
@@ -33,19 +33,19 @@ Rules rulesOf(const Saga& service)
 
 /// Sagas that are over elsewhere are removed here. A crash may have restored the state in which one
 /// of them could still be undone, with a semantic lock that nobody would ever release.
-void Saga::learn(SagaId saga, SagaId below)
+void Saga::pruneFinished(SagaId saga, SagaId below)
 {
     const auto origin = m_plan->originIndex(saga);
     auto& known = m_below[origin];
     if (known < below) {
         known = below;
-        shelf().prune(static_cast<std::uint32_t>(origin),
+        serviceState().prune(static_cast<std::uint32_t>(origin),
                       static_cast<std::uint32_t>(m_plan->origins.size()), below);
     }
 }
 
 /// Nothing if the script has no such step, or it belongs to another service.
-std::optional<Call> Saga::callOf(SagaId saga, const std::string& type, const std::string& step,
+std::optional<StepCall> Saga::callOf(SagaId saga, const std::string& type, const std::string& step,
                                  const Values& values, std::uint32_t tryNumber, SagaId below) const
 {
     const auto* plan = m_plan->script.find(type);
@@ -53,46 +53,46 @@ std::optional<Call> Saga::callOf(SagaId saga, const std::string& type, const std
     if (!index || isOver(saga) || m_plan->nodeOf(plan->steps[*index]) != self()) {
         return std::nullopt;
     }
-    return Call{saga, plan, static_cast<std::uint32_t>(*index), tryNumber, &values, below};
+    return StepCall{saga, plan, static_cast<std::uint32_t>(*index), tryNumber, &values, below};
 }
 
 void Saga::onMessage(const Moment& moment, NodeId from, const Execute& message, Out& out)
 {
-    learn(message.saga, message.below);
+    pruneFinished(message.saga, message.below);
     const auto call = callOf(message.saga, message.type, message.step, message.values,
                              message.tryNumber, message.below);
     if (!call || !m_plan->isOrchestrated()) {
         out.ignoresBecause("saga {} is over", message.saga);
         return; // The saga is over: nobody waits for an answer.
     }
-    auto outcome = act(moment, *call, out);
+    auto outcome = executeStep(moment, *call, out);
     markStep(*call, outcome, out);
     commit(outcome, out);
     m_focus = message.saga;
-    if (outcome.came == Outcome::Came::Done) {
+    if (outcome.kind == Outcome::Kind::Done) {
         out.send(from, Done{message.saga, message.step, message.type, outcome.values, 0, 0});
         return;
     }
     out.note("saga {}: {} is not done: {}", message.saga, message.step, outcome.reason);
     out.refusesBecause("{}", outcome.reason);
     out.send(from,
-             Failed{message.saga, message.step, message.type, verdictOf(outcome.came),
+             Failed{message.saga, message.step, message.type, verdictOf(outcome.kind),
                     outcome.reason, message.tryNumber, 0, 0});
 }
 
 void Saga::onMessage(const Moment& moment, NodeId from, const Compensate& message, Out& out)
 {
-    learn(message.saga, message.below);
+    pruneFinished(message.saga, message.below);
     const auto call = callOf(message.saga, message.type, message.step, message.values,
                              message.tryNumber, message.below);
     if (!call || !m_plan->isOrchestrated()) {
         out.ignoresBecause("saga {} is over", message.saga);
         return;
     }
-    auto outcome = undo(moment, *call, message.byHand, out);
+    auto outcome = compensateStep(moment, *call, message.byHand, out);
     commit(outcome, out);
     m_focus = message.saga;
-    if (outcome.came == Outcome::Came::Done) {
+    if (outcome.kind == Outcome::Kind::Done) {
         out.send(from, Undone{message.saga, message.step, message.type, outcome.ran, 0, 0});
     } else {
         out.note("saga {}: {} is not undone: {}", message.saga, message.step, outcome.reason);
@@ -108,17 +108,17 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Withdraw& message,
         onEvent(moment, from, message, out);
         return;
     }
-    learn(message.saga, message.below);
+    pruneFinished(message.saga, message.below);
     const auto call =
         callOf(message.saga, message.type, message.step, message.values, 1, message.below);
     if (!call) {
         out.ignoresBecause("saga {} is over", message.saga);
         return;
     }
-    auto outcome = undo(moment, *call, false, out);
+    auto outcome = compensateStep(moment, *call, false, out);
     commit(outcome, out);
     m_focus = message.saga;
-    if (outcome.came == Outcome::Came::Passed) {
+    if (outcome.kind == Outcome::Kind::PastPivot) {
         out.send(from, Done{message.saga, message.step, message.type, outcome.values, 0, 0});
     } else {
         out.send(from, Undone{message.saga, message.step, message.type, outcome.ran, 0, 0});
@@ -127,14 +127,14 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Withdraw& message,
 
 void Saga::onMessage(const Moment&, NodeId from, const Confirm& message, Out& out)
 {
-    learn(message.saga, message.below);
+    pruneFinished(message.saga, message.below);
     const bool news = std::any_of(m_records.begin(), m_records.end(), [&](const auto& each) {
         return each.second.pending.contains(message.saga);
     });
     out.applies("settles", message.saga);
     if (news) {
         // If a crash loses this, the next command repairs it: it says which sagas are over.
-        shelf().settle(message.saga);
+        serviceState().makePermanent(message.saga);
         out.write(Settles{message.saga}, node::Sync::Lazy);
         out.note("the changes of saga {} stay", message.saga);
     }
@@ -145,7 +145,7 @@ void Saga::onMessage(const Moment&, NodeId from, const Confirm& message, Out& ou
     }
 }
 
-Commit Saga::commitOf(const Call& call, Effect effect, EntryState state) const
+Commit Saga::commitOf(const StepCall& call, Effect effect, EntryState state) const
 {
     Commit commit;
     commit.effect = effect;
@@ -157,17 +157,17 @@ Commit Saga::commitOf(const Call& call, Effect effect, EntryState state) const
 }
 
 /// Executes a step once, even if it is requested several times.
-Outcome Saga::act(const Moment& moment, const Call& call, Out& out)
+Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
 {
-    using Came = Outcome::Came;
+    using Kind = Outcome::Kind;
     Outcome outcome;
     const auto& step = call.stepPlan();
     const auto* before = entry(call.saga, call.step);
     const bool again =
-        before != nullptr && before->state == EntryState::Done && makes(Mistake::NotIdempotent);
+        before != nullptr && before->state == EntryState::Done && hasBug(Mistake::NotIdempotent);
     if (before != nullptr && !again) {
         out.applies("repeatsResult", call.saga);
-        outcome.came = before->state == EntryState::Done ? Came::Done : Came::Refused;
+        outcome.kind = before->state == EntryState::Done ? Kind::Done : Kind::Refused;
         outcome.reason = before->reason;
         outcome.values = before->values;
         return outcome;
@@ -184,18 +184,18 @@ Outcome Saga::act(const Moment& moment, const Call& call, Out& out)
         if (!outcome.isOnRequest) {
             out.applies("failsStep", call.saga, call.step + 1, call.tryNumber);
         }
-        outcome.came = Came::Failed;
+        outcome.kind = Kind::Failed;
         outcome.reason = "it fails this time";
         return outcome;
     }
     const bool looks =
-        parameters().semanticLock && (step.action.changesData() || !makes(Mistake::ReadsPastLocks));
+        parameters().semanticLock && (step.action.changesData() || !hasBug(Mistake::ReadsPastLocks));
     const auto holder = looks && !outcome.isOnRequest
-        ? holderOf(step.action, *call.values, m_records, call.saga)
+        ? lockHolderOf(step.action, *call.values, m_records, call.saga)
         : 0;
     if (holder != 0) {
         out.applies("respectsLock", call.saga, call.step + 1, holder);
-        outcome.came = Came::Busy;
+        outcome.kind = Kind::Busy;
         outcome.reason = fmt::format("saga {} holds a semantic lock", holder);
         return outcome;
     }
@@ -209,13 +209,13 @@ Outcome Saga::act(const Moment& moment, const Call& call, Out& out)
     outcome.anomalies = work.anomalies();
     if (declined) {
         out.applies("declines", call.saga, call.step + 1);
-        outcome.came = Came::Refused;
+        outcome.kind = Kind::Refused;
         outcome.commit = commitOf(call, Effect::None, EntryState::Refused);
         outcome.commit->entry.reason = *declined;
         outcome.reason = *declined;
         return outcome;
     }
-    if (!again && !makes(Mistake::AnswersBeforeDurable)) {
+    if (!again && !hasBug(Mistake::AnswersBeforeDurable)) {
         out.applies("executes", call.saga, call.step + 1);
     }
     outcome.commit = commitOf(call, Effect::Action, EntryState::Done);
@@ -227,26 +227,26 @@ Outcome Saga::act(const Moment& moment, const Call& call, Out& out)
 }
 
 /// Undoes a step once. If the step has not run, ensures that it never will.
-Outcome Saga::undo(const Moment& moment, const Call& call, bool byHand, Out& out) const
+Outcome Saga::compensateStep(const Moment& moment, const StepCall& call, bool byHand, Out& out) const
 {
-    using Came = Outcome::Came;
+    using Kind = Outcome::Kind;
     const auto* before = entry(call.saga, call.step);
     const auto state = before != nullptr ? std::optional(before->state) : std::nullopt;
     if (!state || state == EntryState::Refused) {
-        return undoUnrun(call, out);
+        return compensateUnexecuted(call, out);
     }
     Outcome outcome;
     const auto& step = call.stepPlan();
     const bool again =
-        state == EntryState::Undone && makes(Mistake::NotIdempotent) && step.undo.has_value();
+        state == EntryState::Undone && hasBug(Mistake::NotIdempotent) && step.undo.has_value();
     if (!again && (state == EntryState::Undone || state == EntryState::Withdrawn)) {
         out.applies("repeatsResult", call.saga);
         outcome.ran = state == EntryState::Undone;
         return outcome;
     }
-    if (step.kind == StepKind::Pivot && !makes(Mistake::CompensatesAfterPivot)) {
+    if (step.kind == StepKind::Pivot && !hasBug(Mistake::CompensatesAfterPivot)) {
         out.applies("keepsPivot", call.saga);
-        outcome.came = Came::Passed;
+        outcome.kind = Kind::PastPivot;
         outcome.values = before->values;
         return outcome;
     }
@@ -259,11 +259,11 @@ Outcome Saga::undo(const Moment& moment, const Call& call, bool byHand, Out& out
     }
     if (step.undo && strikes(step.undo->fails, call.tryNumber, moment.dice)) {
         out.applies("failsUndo", call.saga, call.step + 1);
-        outcome.came = Came::Failed;
+        outcome.kind = Kind::Failed;
         outcome.reason = "it fails this time";
         return outcome;
     }
-    auto undone = compensate(call, *before, out);
+    auto undone = runCompensation(call, *before, out);
     if (undone.commit && !again) {
         out.applies("compensates", call.saga, call.step + 1);
     }
@@ -272,27 +272,27 @@ Outcome Saga::undo(const Moment& moment, const Call& call, bool byHand, Out& out
 
 /// A step that has never run leaves nothing to undo. The tombstone prevents a late request from
 /// executing it.
-Outcome Saga::undoUnrun(const Call& call, Out& out) const
+Outcome Saga::compensateUnexecuted(const StepCall& call, Out& out) const
 {
     const auto& step = call.stepPlan();
-    if (makes(Mistake::CompensatesUnrun) && step.undo) {
+    if (hasBug(Mistake::CompensatesUnrun) && step.undo) {
         Entry never;
         never.values = *call.values;
-        return compensate(call, never, out);
+        return runCompensation(call, never, out);
     }
     Outcome outcome;
     outcome.ran = false;
-    if (entry(call.saga, call.step) == nullptr && !makes(Mistake::NoTombstone)) {
+    if (entry(call.saga, call.step) == nullptr && !hasBug(Mistake::NoTombstone)) {
         out.applies("leavesTombstone", call.saga, call.step + 1);
         outcome.commit = commitOf(call, Effect::None, EntryState::Withdrawn);
         outcome.commit->entry.reason = "it was withdrawn";
-    } else if (!makes(Mistake::NoTombstone)) {
+    } else if (!hasBug(Mistake::NoTombstone)) {
         out.applies("repeatsResult", call.saga);
     }
     return outcome;
 }
 
-Outcome Saga::compensate(const Call& call, const Entry& before, Out& out) const
+Outcome Saga::runCompensation(const StepCall& call, const Entry& before, Out& out) const
 {
     Outcome outcome;
     const auto& step = call.stepPlan();
@@ -300,7 +300,7 @@ Outcome Saga::compensate(const Call& call, const Entry& before, Out& out) const
                      {call.saga, call.step, step.kind, true, call.plan, &out}, before.values);
     if (auto declined = step.undo ? work.run(*step.undo) : std::nullopt) {
         out.applies("failsUndo", call.saga, call.step + 1);
-        outcome.came = Outcome::Came::Failed;
+        outcome.kind = Outcome::Kind::Failed;
         outcome.reason = *declined;
         return outcome;
     }
@@ -328,20 +328,20 @@ void Saga::commit(Outcome& outcome, Out& out)
         return;
     }
     const auto& write = *outcome.commit;
-    remarkReaders(write, out);
-    shelf().commit(write);
-    learn(write.entry.saga, write.below);
+    noteDirtyReaders(write, out);
+    serviceState().commit(write);
+    pruneFinished(write.entry.saga, write.below);
     auto kept = write;
-    if (makes(Mistake::NoSagaLog)) {
+    if (hasBug(Mistake::NoSagaLog)) {
         kept.posts.clear(); // In a choreographed saga, all outboxes together are the log.
     }
     out.write(std::move(kept),
-              makes(Mistake::AnswersBeforeDurable) ? node::Sync::Lazy : node::Sync::Forced);
+              hasBug(Mistake::AnswersBeforeDurable) ? node::Sync::Lazy : node::Sync::Forced);
 }
 
 /// Sagas that have read an undone change go on as if nothing had happened (Garcia-Molina and Salem
 /// 1987, §1). The user sees a note.
-void Saga::remarkReaders(const Commit& write, Out& out) const
+void Saga::noteDirtyReaders(const Commit& write, Out& out) const
 {
     if (write.effect != Effect::Undo) {
         return;

@@ -106,7 +106,7 @@ struct Run
     std::uint32_t failures = 0; ///< failures of this compensation since a person last resumed it
     NodeSet unsettled{}; ///< services that have yet to be told
 
-    [[nodiscard]] bool open() const
+    [[nodiscard]] bool isOpen() const
     {
         return state != SagaState::Completed && state != SagaState::Compensated;
     }

@@ -12,7 +12,7 @@ concept ChecksOneService = Judge::isOfOneService;
 
 /// Calls a judge for each local transaction that has an effect.
 template <class Judge>
-class EachEffect
+class PerEffectChecker
 {
 public:
     static constexpr bool needsWholeRun = Judge::needsWholeRun;
@@ -40,7 +40,7 @@ private:
     Ledger m_ledger;
 };
 
-bool undoes(const Fact& fact)
+bool undoes(const ObservedTransaction& fact)
 {
     return fact.effect == Effect::Undo || fact.effect == Effect::ByHand;
 }
@@ -49,15 +49,15 @@ struct StepsInOrder
 {
     static constexpr bool needsWholeRun = true;
 
-    static Finding checkEffect(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
+    static Finding checkEffect(const Step& step, const Ledger& ledger, const ObservedTransaction& fact, const Commit&,
                          const SagaPlan& plan)
     {
         for (std::size_t i = 0; i < fact.step && fact.effect == Effect::Action; ++i) {
-            const auto story = ledger.of(step, fact.saga, plan, i);
+            const auto story = ledger.countsOf(step, fact.saga, plan, i);
             if (story.durableActions <= story.undos) {
                 return fmt::format("{} is done, and {} before it {}",
-                                   named(step.plan(), fact.saga, plan, fact.step),
-                                   named(step.plan(), fact.saga, plan, i),
+                                   stepLabel(step.plan(), fact.saga, plan, fact.step),
+                                   stepLabel(step.plan(), fact.saga, plan, i),
                                    story.undos > 0         ? "is undone"
                                        : story.actions > 0 ? "is on no disk yet"
                                                            : "is not");
@@ -71,31 +71,31 @@ struct CompensationsInReverse
 {
     static constexpr bool needsWholeRun = true;
 
-    static Finding checkEffect(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
+    static Finding checkEffect(const Step& step, const Ledger& ledger, const ObservedTransaction& fact, const Commit&,
                          const SagaPlan& plan)
     {
         for (std::size_t i = fact.step + 1; i < plan.steps.size() && undoes(fact); ++i) {
-            const auto story = ledger.of(step, fact.saga, plan, i);
+            const auto story = ledger.countsOf(step, fact.saga, plan, i);
             if (plan.steps[i].undo && story.actions > story.undos) {
                 return fmt::format("{} is undone before {}, which came after it",
-                                   named(step.plan(), fact.saga, plan, fact.step),
-                                   named(step.plan(), fact.saga, plan, i));
+                                   stepLabel(step.plan(), fact.saga, plan, fact.step),
+                                   stepLabel(step.plan(), fact.saga, plan, i));
             }
         }
         return std::nullopt;
     }
 };
 
-struct OnlyWhatRan
+struct OnlyExecutedAreCompensated
 {
     static constexpr bool needsWholeRun = true;
 
-    static Finding checkEffect(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
+    static Finding checkEffect(const Step& step, const Ledger& ledger, const ObservedTransaction& fact, const Commit&,
                          const SagaPlan& plan)
     {
-        if (undoes(fact) && ledger.of(step, fact.saga, plan, fact.step).actions == 0) {
+        if (undoes(fact) && ledger.countsOf(step, fact.saga, plan, fact.step).actions == 0) {
             return fmt::format("{} is undone, and never ran",
-                               named(step.plan(), fact.saga, plan, fact.step));
+                               stepLabel(step.plan(), fact.saga, plan, fact.step));
         }
         return std::nullopt;
     }
@@ -106,12 +106,12 @@ struct ExactlyOnce
     static constexpr bool needsWholeRun = false;
     static constexpr bool isOfOneService = true;
 
-    static Finding checkEffect(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
+    static Finding checkEffect(const Step& step, const Ledger& ledger, const ObservedTransaction& fact, const Commit&,
                          const SagaPlan& plan)
     {
-        const auto story = ledger.of(step, fact.saga, plan, fact.step);
+        const auto story = ledger.countsOf(step, fact.saga, plan, fact.step);
         if (story.actions > 1 || story.undos > 1) {
-            return fmt::format("{} is {} twice", named(step.plan(), fact.saga, plan, fact.step),
+            return fmt::format("{} is {} twice", stepLabel(step.plan(), fact.saga, plan, fact.step),
                                undoes(fact) ? "undone" : "done");
         }
         return std::nullopt;
@@ -122,15 +122,15 @@ struct NoReturnAfterThePivot
 {
     static constexpr bool needsWholeRun = false;
 
-    static Finding checkEffect(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
+    static Finding checkEffect(const Step& step, const Ledger& ledger, const ObservedTransaction& fact, const Commit&,
                          const SagaPlan& plan)
     {
         for (std::size_t i = 0; i < plan.steps.size() && undoes(fact); ++i) {
             const bool final = plan.steps[i].kind != StepKind::Compensatable;
-            if (final && ledger.of(step, fact.saga, plan, i).actions > 0) {
+            if (final && ledger.countsOf(step, fact.saga, plan, i).actions > 0) {
                 return fmt::format("{} is undone, and {} has run",
-                                   named(step.plan(), fact.saga, plan, fact.step),
-                                   named(step.plan(), fact.saga, plan, i));
+                                   stepLabel(step.plan(), fact.saga, plan, fact.step),
+                                   stepLabel(step.plan(), fact.saga, plan, i));
             }
         }
         return std::nullopt;
@@ -141,7 +141,7 @@ struct LockedNumbersAreLeftAlone
 {
     static constexpr bool needsWholeRun = false;
 
-    static Finding checkEffect(const Step& step, const Ledger&, const Fact& fact, const Commit& commit,
+    static Finding checkEffect(const Step& step, const Ledger&, const ObservedTransaction& fact, const Commit& commit,
                          const SagaPlan& plan)
     {
         if (!step.machine().parameters().semanticLock || fact.effect != Effect::Action) {
@@ -149,7 +149,7 @@ struct LockedNumbersAreLeftAlone
         }
         const auto broken = [&](const std::string& key, SagaId holder) {
             return fmt::format("{} uses {}, which saga {} has locked",
-                               named(step.plan(), fact.saga, plan, fact.step), key, holder);
+                               stepLabel(step.plan(), fact.saga, plan, fact.step), key, holder);
         };
         for (const auto& touch : commit.entry.touches) {
             if (touch.dirty != 0) {
@@ -171,26 +171,26 @@ struct LockedNumbersAreLeftAlone
 
 void addStepInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
-    addInvariant<EachEffect<StepsInOrder>>(list, "steps in order",
+    addInvariant<PerEffectChecker<StepsInOrder>>(list, "steps in order",
                                            "A step runs only when all earlier steps are done and "
                                            "on disk, and none of them is compensated.",
                                            "Garcia-Molina and Salem 1987, §1: T1, T2, … Tn");
-    addInvariant<EachEffect<OnlyWhatRan>>(list, "only what ran is undone",
+    addInvariant<PerEffectChecker<OnlyExecutedAreCompensated>>(list, "only what ran is undone",
                                           "A compensation runs only after its step has run.",
                                           "Garcia-Molina and Salem 1987, §1: … Tj, Cj, … C2, C1");
-    addInvariant<EachEffect<NoReturnAfterThePivot>>(
+    addInvariant<PerEffectChecker<NoReturnAfterThePivot>>(
         list, "no return after the pivot",
         "Nothing is compensated once the pivot, or a step that follows it, has run.",
         "Richardson 2018, §4.1.3");
-    addInvariant<EachEffect<CompensationsInReverse>>(
+    addInvariant<PerEffectChecker<CompensationsInReverse>>(
         list, "compensations in reverse",
         "A step is compensated only after all later steps that ran are compensated.",
         "Garcia-Molina and Salem 1987, §1: … Tj, Cj, … C2, C1");
-    addInvariant<EachEffect<ExactlyOnce>>(
+    addInvariant<PerEffectChecker<ExactlyOnce>>(
         list, "effects exactly once",
         "A step and its compensation take effect at most once, however often they are requested.",
         "Richardson 2018, §3.3.6");
-    addInvariant<EachEffect<LockedNumbersAreLeftAlone>>(
+    addInvariant<PerEffectChecker<LockedNumbersAreLeftAlone>>(
         list, "locked numbers are left alone",
         "With semanticLock, no step reads or changes a value that another saga may still "
         "compensate.",

@@ -40,12 +40,12 @@ SagaId otherThan(SagaId saga, const SagaSet& pending)
 
 } // namespace
 
-Amount bounded(Amount value)
+Amount clampAmount(Amount value)
 {
     return std::clamp(value, -maxAmount, maxAmount);
 }
 
-SagaId holderOf(const LocalTransaction& deed, const Values& values, const Records& records,
+SagaId lockHolderOf(const LocalTransaction& deed, const Values& values, const Records& records,
                 SagaId saga)
 {
     SagaId holder = 0;
@@ -56,12 +56,12 @@ SagaId holderOf(const LocalTransaction& deed, const Values& values, const Record
         }
     };
     for (const auto& operation : deed.operations) {
-        if (operation.verb != Verb::Need) {
+        if (operation.verb != OperationKind::Need) {
             look(keyOf(operation, values));
         }
         for (const auto* sum : {&operation.sum, &operation.right}) {
             for (const auto& term : *sum) {
-                if (term.kind == Term::Kind::Key) {
+                if (term.kind == SumTerm::Kind::Key) {
                     look(term.name);
                 }
             }
@@ -71,13 +71,13 @@ SagaId holderOf(const LocalTransaction& deed, const Values& values, const Record
 }
 
 Transaction::Transaction(const Data& data, const Records& records,
-                         const std::vector<Entry>& entries, const Rules& rules, const Doer& doer,
+                         const std::vector<Entry>& entries, const Countermeasures& rules, const ExecutingStep& doer,
                          Values values)
     : m_data(&data)
     , m_records(&records)
     , m_entries(&entries)
-    , m_rules(rules)
-    , m_doer(doer)
+    , m_countermeasures(rules)
+    , m_step(doer)
     , m_values(std::move(values))
 {
 }
@@ -107,11 +107,11 @@ std::optional<std::string> Transaction::perform(const Operation& operation)
 {
     const auto& key = keyOf(operation, m_values);
     switch (operation.verb) {
-    case Verb::Add:
-        noteOthers(operation);
+    case OperationKind::Add:
+        recordPriorValue(operation);
         add(key, valueOf(operation.sum));
         return std::nullopt;
-    case Verb::Take: {
+    case OperationKind::Take: {
         const auto amount = valueOf(operation.sum);
         const auto there = read(key, false);
         if (there < amount) {
@@ -120,13 +120,13 @@ std::optional<std::string> Transaction::perform(const Operation& operation)
         add(key, -amount);
         return std::nullopt;
     }
-    case Verb::Set:
-        noteOthers(operation);
+    case OperationKind::Set:
+        recordPriorValue(operation);
         return set(operation, valueOf(operation.sum));
-    case Verb::Read:
+    case OperationKind::Read:
         m_values[operation.into] = std::to_string(read(key, true));
         return std::nullopt;
-    case Verb::Need: {
+    case OperationKind::Need: {
         const auto left = valueOf(operation.sum);
         const auto right = valueOf(operation.right);
         if (!holds(operation.comparison, left, right)) {
@@ -155,10 +155,10 @@ void Transaction::put(const std::string& key, Number& number, Amount value, bool
     number.value = value;
     number.changed = true;
     ++number.record.version;
-    number.record.writer = m_doer.saga;
+    number.record.writer = m_step.saga;
     // After the pivot nothing is undone, so these changes are permanent at once.
-    if (!m_doer.undo && m_doer.kind == StepKind::Compensatable) {
-        number.record.pending.insert(m_doer.saga);
+    if (!m_step.undo && m_step.kind == StepKind::Compensatable) {
+        number.record.pending.insert(m_step.saga);
     }
     m_touches.push_back({key, number.record.version, value, true, seen, 0});
 }
@@ -166,38 +166,38 @@ void Transaction::put(const std::string& key, Number& number, Amount value, bool
 void Transaction::add(const std::string& key, Amount amount)
 {
     auto& number = at(key);
-    if (m_rules.versionFile) {
-        file(key, false, amount);
+    if (m_countermeasures.versionFile) {
+        addFileEntry(key, false, amount);
     }
-    put(key, number, m_rules.versionFile ? replayed(number.record) : bounded(number.value + amount),
+    put(key, number, m_countermeasures.versionFile ? replayVersionFile(number.record) : clampAmount(number.value + amount),
         false);
 }
 
 std::optional<std::string> Transaction::set(const Operation& operation, Amount requested)
 {
     const auto& key = keyOf(operation, m_values);
-    const auto basis = m_rules.countsOnce && (m_rules.versionFile || m_rules.commutative)
-        ? basisOf(*m_doer.plan, m_doer.step, operation, m_values)
+    const auto basis = m_countermeasures.countsOnce && (m_countermeasures.versionFile || m_countermeasures.commutative)
+        ? basisOf(*m_step.plan, m_step.step, operation, m_values)
         : std::nullopt;
-    if (m_rules.versionFile && m_doer.undo) {
-        strike(key, requested, basis);
+    if (m_countermeasures.versionFile && m_step.undo) {
+        removeFileEntries(key, requested, basis);
     } else if (!basis) {
         return overwrite(key, requested);
-    } else if (m_rules.versionFile) {
+    } else if (m_countermeasures.versionFile) {
         fileDifference(key, requested, *basis);
     } else {
-        commute(key, requested, *basis);
+        setCommutatively(key, requested, *basis);
     }
     return std::nullopt;
 }
 
 /// Keeps what other sagas have added since the basis was read: the gaps between this saga's
 /// touches.
-void Transaction::commute(const std::string& key, Amount requested, const Basis& basis)
+void Transaction::setCommutatively(const std::string& key, Amount requested, const DifferenceBasis& basis)
 {
     auto& number = at(key);
     const Touch* since = nullptr;
-    if (const auto* entry = findEntry(*m_entries, m_doer.saga, basis.step);
+    if (const auto* entry = findEntry(*m_entries, m_step.saga, basis.step);
         entry != nullptr && !basis.isFresh) {
         const auto found = std::ranges::find(entry->touches, key, &Touch::key);
         since = found == entry->touches.end() ? nullptr : &*found;
@@ -218,9 +218,9 @@ void Transaction::commute(const std::string& key, Amount requested, const Basis&
 }
 
 /// Records the value before a change, where commute() could not tell it from those of others.
-void Transaction::noteOthers(const Operation& operation)
+void Transaction::recordPriorValue(const Operation& operation)
 {
-    if (!m_rules.commutative || !m_rules.countsOnce) {
+    if (!m_countermeasures.commutative || !m_countermeasures.countsOnce) {
         return;
     }
     const auto& key = keyOf(operation, m_values);
@@ -229,7 +229,7 @@ void Transaction::noteOthers(const Operation& operation)
     forEachTouch(key, [&](const Touch& touch) {
         isKnown = isKnown || touch.version == number.record.version;
     });
-    if (!isKnown && isBuiltOnLater(*m_doer.plan, m_doer.step, operation, m_values)) {
+    if (!isKnown && isBuiltOnLater(*m_step.plan, m_step.step, operation, m_values)) {
         m_touches.push_back({key, number.record.version, number.value, false, false, 0});
     }
 }
@@ -238,9 +238,9 @@ void Transaction::addDifference(const std::string& key, Amount seen, Amount requ
 {
     auto& number = at(key);
     m_remarks.push_back(fmt::format("{} has become {} since saga {} saw {}: it adds {} to it", key,
-                                    number.value, m_doer.saga, seen, requested - seen));
-    marker().applies("addsDifference", m_doer.saga, requested - seen);
-    put(key, number, bounded(number.value + requested - seen), true);
+                                    number.value, m_step.saga, seen, requested - seen));
+    marker().applies("addsDifference", m_step.saga, requested - seen);
+    put(key, number, clampAmount(number.value + requested - seen), true);
 }
 
 /// An update is lost if this saga replaces a value of another one that it has not seen (§4.3.1).
@@ -249,14 +249,14 @@ std::optional<std::string> Transaction::overwrite(const std::string& key, Amount
     auto& number = at(key);
     const auto* seen = lastSeen(key);
     const bool lost = seen != nullptr ? changedByOthers(key, *seen, number)
-                                      : otherThan(m_doer.saga, number.record.pending) != 0;
-    if (lost && seen != nullptr && m_rules.commutative) {
+                                      : otherThan(m_step.saga, number.record.pending) != 0;
+    if (lost && seen != nullptr && m_countermeasures.commutative) {
         addDifference(key, seen->value, requested);
         return std::nullopt;
     }
-    const bool checks = m_rules.reread && !m_doer.undo && m_doer.kind != StepKind::Retriable;
+    const bool checks = m_countermeasures.reread && !m_step.undo && m_step.kind != StepKind::Retriable;
     if (lost && checks) {
-        marker().applies("rereads", m_doer.saga, number.record.writer);
+        marker().applies("rereads", m_step.saga, number.record.writer);
         return fmt::format("{} was changed by saga {} since it was read", key,
                            number.record.writer);
     }
@@ -264,13 +264,13 @@ std::optional<std::string> Transaction::overwrite(const std::string& key, Amount
         ++m_anomalies.lostUpdates;
         m_remarks.push_back(fmt::format("lost update: saga {} overwrites {}={} of saga {} with {}, "
                                         "and has not read it",
-                                        m_doer.saga, key, number.value, number.record.writer,
+                                        m_step.saga, key, number.value, number.record.writer,
                                         requested));
     }
-    if (m_rules.versionFile) {
-        file(key, true, requested);
+    if (m_countermeasures.versionFile) {
+        addFileEntry(key, true, requested);
     }
-    put(key, number, m_rules.versionFile ? replayed(number.record) : bounded(requested), true);
+    put(key, number, m_countermeasures.versionFile ? replayVersionFile(number.record) : clampAmount(requested), true);
     return std::nullopt;
 }
 
@@ -279,23 +279,23 @@ std::optional<std::string> Transaction::overwrite(const std::string& key, Amount
 Amount Transaction::read(const std::string& key, bool keeps)
 {
     const auto& number = at(key);
-    const auto dirty = otherThan(m_doer.saga, number.record.pending);
-    if (dirty != 0 && !m_doer.undo) {
+    const auto dirty = otherThan(m_step.saga, number.record.pending);
+    if (dirty != 0 && !m_step.undo) {
         ++m_anomalies.dirtyReads;
         m_remarks.push_back(fmt::format("dirty read: saga {} reads {}={}, which saga {} has "
                                         "changed and may still undo",
-                                        m_doer.saga, key, number.value, dirty));
+                                        m_step.saga, key, number.value, dirty));
     }
     const auto* seen = keeps ? lastSeen(key) : nullptr;
     if (seen != nullptr && changedByOthers(key, *seen, number)) {
         ++m_anomalies.fuzzyReads;
         m_remarks.push_back(fmt::format("fuzzy read: saga {} has read {}={} before and reads {} "
                                         "now, changed by saga {}",
-                                        m_doer.saga, key, seen->value, number.value,
+                                        m_step.saga, key, seen->value, number.value,
                                         number.record.writer));
     }
     m_touches.push_back(
-        {key, number.record.version, number.value, false, keeps, m_doer.undo ? 0 : dirty});
+        {key, number.record.version, number.value, false, keeps, m_step.undo ? 0 : dirty});
     return number.value;
 }
 
@@ -304,17 +304,17 @@ Amount Transaction::valueOf(const Sum& sum)
     Amount total = 0;
     for (const auto& term : sum) {
         auto value = term.number;
-        if (term.kind == Term::Kind::Value) {
-            value = saved(term.name);
-        } else if (term.kind == Term::Kind::Key) {
+        if (term.kind == SumTerm::Kind::Value) {
+            value = savedValue(term.name);
+        } else if (term.kind == SumTerm::Kind::Key) {
             value = read(term.name, false);
         }
-        total = bounded(term.minus ? total - value : total + value);
+        total = clampAmount(term.minus ? total - value : total + value);
     }
     return total;
 }
 
-Amount Transaction::saved(const std::string& name) const
+Amount Transaction::savedValue(const std::string& name) const
 {
     const auto found = m_values.find(name);
     return found == m_values.end() ? 0 : amountOf(found->second).value_or(0);
@@ -325,7 +325,7 @@ template <class Function>
 void Transaction::forEachTouch(const std::string& key, Function function) const
 {
     for (const auto& entry : *m_entries) {
-        if (entry.saga == m_doer.saga) {
+        if (entry.saga == m_step.saga) {
             for (const auto& touch : entry.touches) {
                 if (touch.key == key) {
                     function(touch);

@@ -11,7 +11,7 @@
 namespace lightcone::protocols::saga {
 
 /// Countermeasures against the lack of isolation (Microservices Patterns §4.3.2).
-struct Rules
+struct Countermeasures
 {
     bool commutative = false;
     bool reread = false;
@@ -21,7 +21,7 @@ struct Rules
 };
 
 /// The step that executes the action.
-struct Doer
+struct ExecutingStep
 {
     SagaId saga = 0;
     std::uint32_t step = 0;
@@ -31,7 +31,7 @@ struct Doer
     node::Marker* marks = nullptr; ///< nullptr: no rules are marked
 };
 
-struct Anomalies
+struct AnomalyCounts
 {
     std::uint32_t lostUpdates = 0;
     std::uint32_t dirtyReads = 0;
@@ -39,17 +39,17 @@ struct Anomalies
 };
 
 /// The nearest value within mostAmount.
-Amount bounded(Amount value);
+Amount clampAmount(Amount value);
 
 /// The number after that entry of a version file.
-Amount applied(Amount value, const Mark& mark);
+Amount applyFileEntry(Amount value, const Mark& mark);
 
 /// The number after all of them.
-Amount replayed(const Record& record);
+Amount replayVersionFile(const Record& record);
 
 /// Another saga that may still undo its change of a number that the action reads or changes; 0 if
 /// there is none. That saga has a semantic lock.
-SagaId holderOf(const LocalTransaction& deed, const Values& values, const Records& records,
+SagaId lockHolderOf(const LocalTransaction& deed, const Values& values, const Records& records,
                 SagaId saga);
 
 /// One local transaction of a service, in memory: the changes of an action. It also detects
@@ -58,7 +58,7 @@ class Transaction
 {
 public:
     Transaction(const Data& data, const Records& records, const std::vector<Entry>& entries,
-                const Rules& rules, const Doer& doer, Values values);
+                const Countermeasures& rules, const ExecutingStep& doer, Values values);
 
     /// The reason if it is declined.
     std::optional<std::string> run(const LocalTransaction& deed);
@@ -67,7 +67,7 @@ public:
     [[nodiscard]] const std::vector<Touch>& touches() const { return m_touches; }
     [[nodiscard]] const Values& values() const { return m_values; }
     [[nodiscard]] const std::vector<std::string>& remarks() const { return m_remarks; }
-    [[nodiscard]] const Anomalies& anomalies() const { return m_anomalies; }
+    [[nodiscard]] const AnomalyCounts& anomalies() const { return m_anomalies; }
 
 private:
     struct Number
@@ -79,20 +79,20 @@ private:
 
     [[nodiscard]] node::Marker marker() const
     {
-        return m_doer.marks != nullptr ? *m_doer.marks : node::Marker(nullptr);
+        return m_step.marks != nullptr ? *m_step.marks : node::Marker(nullptr);
     }
     Number& at(const std::string& key);
     std::optional<std::string> perform(const Operation& operation);
     std::optional<std::string> set(const Operation& operation, Amount requested);
-    void commute(const std::string& key, Amount requested, const Basis& basis);
-    void noteOthers(const Operation& operation);
+    void setCommutatively(const std::string& key, Amount requested, const DifferenceBasis& basis);
+    void recordPriorValue(const Operation& operation);
     void addDifference(const std::string& key, Amount seen, Amount requested);
     std::optional<std::string> overwrite(const std::string& key, Amount requested);
     void add(const std::string& key, Amount amount);
     void put(const std::string& key, Number& number, Amount value, bool seen);
     Amount read(const std::string& key, bool keeps);
     Amount valueOf(const Sum& sum);
-    [[nodiscard]] Amount saved(const std::string& name) const;
+    [[nodiscard]] Amount savedValue(const std::string& name) const;
     [[nodiscard]] const Touch* lastSeen(const std::string& key) const;
     [[nodiscard]] bool changedByOthers(const std::string& key, const Touch& since,
                                        const Number& number) const;
@@ -100,14 +100,14 @@ private:
     void forEachTouch(const std::string& key, Function function) const;
 
     // version_file.cpp
-    Record& openFile(const std::string& key);
-    std::size_t file(const std::string& key, bool overwrites, Amount amount);
-    void fileDifference(const std::string& key, Amount requested, const Basis& basis);
-    void strike(const std::string& key, Amount requested, const std::optional<Basis>& basis);
-    bool restores(const std::string& key, Amount requested, const std::optional<Basis>& basis,
+    Record& openVersionFile(const std::string& key);
+    std::size_t addFileEntry(const std::string& key, bool overwrites, Amount amount);
+    void fileDifference(const std::string& key, Amount requested, const DifferenceBasis& basis);
+    void removeFileEntries(const std::string& key, Amount requested, const std::optional<DifferenceBasis>& basis);
+    bool restoresOldValue(const std::string& key, Amount requested, const std::optional<DifferenceBasis>& basis,
                   std::size_t first);
     void rebase(const std::string& key, std::size_t place);
-    Amount differenceOf(const std::string& key, Amount requested, const Basis& basis);
+    Amount differenceOf(const std::string& key, Amount requested, const DifferenceBasis& basis);
     [[nodiscard]] bool mustFollow(const std::string& key, const Mark& mark, bool overwrites,
                                   bool cancels) const;
     [[nodiscard]] bool hasRead(SagaId saga, const std::string& key, std::uint64_t version) const;
@@ -118,13 +118,13 @@ private:
     const Data* m_data;
     const Records* m_records;
     const std::vector<Entry>* m_entries;
-    Rules m_rules;
-    Doer m_doer;
+    Countermeasures m_countermeasures;
+    ExecutingStep m_step;
     Values m_values;
     std::map<std::string, Number, std::less<>> m_numbers;
     std::vector<Touch> m_touches;
     std::vector<std::string> m_remarks;
-    Anomalies m_anomalies;
+    AnomalyCounts m_anomalies;
 };
 
 } // namespace lightcone::protocols::saga

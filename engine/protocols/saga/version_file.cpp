@@ -14,7 +14,7 @@ Amount valueBefore(const Record& record, std::size_t place)
 {
     auto value = record.base;
     for (std::size_t i = 0; i < place; ++i) {
-        value = applied(value, record.file[i]);
+        value = applyFileEntry(value, record.file[i]);
     }
     return value;
 }
@@ -26,7 +26,7 @@ Amount effectOfMarks(const Record& record, Predicate isChosen)
     Amount effect = 0;
     auto value = record.base;
     for (const auto& mark : record.file) {
-        const auto before = std::exchange(value, applied(value, mark));
+        const auto before = std::exchange(value, applyFileEntry(value, mark));
         effect += isChosen(mark) ? value - before : 0;
     }
     return effect;
@@ -39,20 +39,20 @@ void insertMark(Record& record, std::size_t place, const Mark& mark)
 
 } // namespace
 
-Amount applied(Amount value, const Mark& mark)
+Amount applyFileEntry(Amount value, const Mark& mark)
 {
-    return bounded(mark.overwrites ? mark.amount : value + mark.amount);
+    return clampAmount(mark.overwrites ? mark.amount : value + mark.amount);
 }
 
-Amount replayed(const Record& record)
+Amount replayVersionFile(const Record& record)
 {
     return valueBefore(record, record.file.size());
 }
 
-Record& Transaction::openFile(const std::string& key)
+Record& Transaction::openVersionFile(const std::string& key)
 {
     auto& number = at(key);
-    if (m_rules.countsOnce && replayed(number.record) != number.value) {
+    if (m_countermeasures.countsOnce && replayVersionFile(number.record) != number.value) {
         number.record.file.clear(); // The number has changed while versionFile was off.
     }
     if (number.record.file.empty()) {
@@ -63,27 +63,27 @@ Record& Transaction::openFile(const std::string& key)
 
 bool Transaction::isOwnStep(const Mark& mark) const
 {
-    return mark.saga == m_doer.saga && mark.step == m_doer.step;
+    return mark.saga == m_step.saga && mark.step == m_step.step;
 }
 
 /// Only the numbers of one origin tell which saga began first.
 bool Transaction::hasOwnOrigin(const Mark& mark) const
 {
-    return m_rules.plan->originIndex(mark.saga) == m_rules.plan->originIndex(m_doer.saga);
+    return m_countermeasures.plan->originIndex(mark.saga) == m_countermeasures.plan->originIndex(m_step.saga);
 }
 
 /// A mark can hold the result of a difference. The script tells that from a replacement.
 bool Transaction::isReplacement(const std::string& key, const Mark& mark) const
 {
     const auto* entry = mark.overwrites ? findEntry(*m_entries, mark.saga, mark.step) : nullptr;
-    const auto* plan = entry != nullptr ? m_rules.plan->script.find(entry->type) : nullptr;
+    const auto* plan = entry != nullptr ? m_countermeasures.plan->script.find(entry->type) : nullptr;
     if (plan == nullptr || mark.step >= plan->steps.size()) {
         return mark.overwrites;
     }
     const auto& step = plan->steps[mark.step];
-    return replaces(*plan, mark.step, step.action, key, entry->values)
+    return overwritesNumber(*plan, mark.step, step.action, key, entry->values)
         || (entry->state == EntryState::Undone && step.undo
-            && replaces(*plan, mark.step, *step.undo, key, entry->values));
+            && overwritesNumber(*plan, mark.step, *step.undo, key, entry->values));
 }
 
 /// The marks from that place on are about to be replayed on another value, so results become the
@@ -92,9 +92,9 @@ void Transaction::rebase(const std::string& key, std::size_t place)
 {
     auto& record = at(key).record;
     auto value = valueBefore(record, place);
-    for (; m_rules.countsOnce && place < record.file.size(); ++place) {
+    for (; m_countermeasures.countsOnce && place < record.file.size(); ++place) {
         auto& mark = record.file[place];
-        const auto before = std::exchange(value, applied(value, mark));
+        const auto before = std::exchange(value, applyFileEntry(value, mark));
         if (mark.overwrites && !isReplacement(key, mark)) {
             mark = {mark.saga, mark.step, false, value - before};
         }
@@ -107,7 +107,7 @@ bool Transaction::hasRead(SagaId saga, const std::string& key, std::uint64_t ver
     const auto reads = [&](const Touch& touch) {
         return touch.key == key && !touch.changed && touch.version >= version;
     };
-    return (saga == m_doer.saga && std::ranges::any_of(m_touches, reads))
+    return (saga == m_step.saga && std::ranges::any_of(m_touches, reads))
         || std::ranges::any_of(*m_entries, [&](const Entry& entry) {
                return entry.saga == saga && std::ranges::any_of(entry.touches, reads);
            });
@@ -118,117 +118,117 @@ bool Transaction::hasRead(SagaId saga, const std::string& key, std::uint64_t ver
 bool Transaction::mustFollow(const std::string& key, const Mark& mark, bool overwrites,
                              bool cancels) const
 {
-    if (isOwnStep(mark) || (mark.saga == m_doer.saga && !m_doer.undo)) {
+    if (isOwnStep(mark) || (mark.saga == m_step.saga && !m_step.undo)) {
         return true;
     }
     const bool hides = isReplacement(key, mark);
     if (!overwrites && !hides) {
         return false; // Differences commute.
     }
-    if (mark.saga == m_doer.saga || (hides && hasRead(mark.saga, key, 0))) {
+    if (mark.saga == m_step.saga || (hides && hasRead(mark.saga, key, 0))) {
         return true;
     }
     if (cancels) {
         return false;
     }
     const auto* entry = findEntry(*m_entries, mark.saga, mark.step);
-    return entry == nullptr || !hasOwnOrigin(mark) || mark.saga < m_doer.saga
+    return entry == nullptr || !hasOwnOrigin(mark) || mark.saga < m_step.saga
         || std::ranges::any_of(entry->touches, [&](const Touch& touch) {
-               return touch.key == key && touch.changed && hasRead(m_doer.saga, key, touch.version);
+               return touch.key == key && touch.changed && hasRead(m_step.saga, key, touch.version);
            });
 }
 
 /// Returns the place of the new mark.
-std::size_t Transaction::file(const std::string& key, bool overwrites, Amount amount)
+std::size_t Transaction::addFileEntry(const std::string& key, bool overwrites, Amount amount)
 {
-    marker().applies("filesChange", m_doer.saga);
-    auto& record = openFile(key);
+    marker().applies("filesChange", m_step.saga);
+    auto& record = openVersionFile(key);
     const auto& marks = record.file;
     const auto later = std::ranges::find_if(marks, [&](const Mark& mark) {
-        return std::pair(mark.saga, mark.step) > std::pair(m_doer.saga, m_doer.step);
+        return std::pair(mark.saga, mark.step) > std::pair(m_step.saga, m_step.step);
     });
     auto place = static_cast<std::size_t>(later - marks.begin());
-    const bool cancels = m_doer.undo
+    const bool cancels = m_step.undo
         && std::ranges::any_of(marks, [&](const Mark& mark) { return isOwnStep(mark); });
-    for (auto i = place; m_rules.countsOnce && i < marks.size(); ++i) {
+    for (auto i = place; m_countermeasures.countsOnce && i < marks.size(); ++i) {
         place = mustFollow(key, marks[i], overwrites, cancels) ? i + 1 : place;
     }
     rebase(key, place);
     // A replacement cannot go before a take for which it leaves too little.
     auto value = amount;
-    for (auto i = place; m_rules.countsOnce && overwrites && i < marks.size(); ++i) {
-        value = applied(value, marks[i]);
+    for (auto i = place; m_countermeasures.countsOnce && overwrites && i < marks.size(); ++i) {
+        value = applyFileEntry(value, marks[i]);
         if (value < 0 && marks[i].amount < 0 && hasRead(marks[i].saga, key, 0)) {
             place = i + 1;
             value = amount;
         }
     }
-    insertMark(record, place, {m_doer.saga, m_doer.step, overwrites, amount});
+    insertMark(record, place, {m_step.saga, m_step.step, overwrites, amount});
     return place;
 }
 
 /// By how much the set would change the number if no other saga had changed it since the read.
-Amount Transaction::differenceOf(const std::string& key, Amount requested, const Basis& basis)
+Amount Transaction::differenceOf(const std::string& key, Amount requested, const DifferenceBasis& basis)
 {
     if (basis.isFresh) {
         return requested - at(key).value;
     }
     std::uint32_t changes = 0;
-    const auto own = effectOfMarks(openFile(key), [&](const Mark& mark) {
-        return mark.saga == m_doer.saga
+    const auto own = effectOfMarks(openVersionFile(key), [&](const Mark& mark) {
+        return mark.saga == m_step.saga
             && (mark.step > basis.step
                 || (mark.step == basis.step && ++changes > basis.changesBefore));
     });
-    return requested - saved(basis.name) - own;
+    return requested - savedValue(basis.name) - own;
 }
 
-void Transaction::fileDifference(const std::string& key, Amount requested, const Basis& basis)
+void Transaction::fileDifference(const std::string& key, Amount requested, const DifferenceBasis& basis)
 {
-    const auto place = file(key, false, differenceOf(key, requested, basis));
+    const auto place = addFileEntry(key, false, differenceOf(key, requested, basis));
     auto& record = at(key).record;
     // The mark shows the value that the script has set, if rebase() can still find this step's
     // entry whenever a mark before it is undone.
     bool showsResult = valueBefore(record, place + 1) == requested
-        && !replaces(*m_doer.plan, m_doer.step, m_doer.plan->steps[m_doer.step].action, key,
+        && !overwritesNumber(*m_step.plan, m_step.step, m_step.plan->steps[m_step.step].action, key,
                      m_values);
     for (std::size_t i = 0; i < place && showsResult; ++i) {
         const auto& mark = record.file[i];
         showsResult =
-            !record.pending.contains(mark.saga) || (hasOwnOrigin(mark) && mark.saga <= m_doer.saga);
+            !record.pending.contains(mark.saga) || (hasOwnOrigin(mark) && mark.saga <= m_step.saga);
     }
     if (showsResult) {
-        record.file[place] = {m_doer.saga, m_doer.step, true, requested};
+        record.file[place] = {m_step.saga, m_step.step, true, requested};
     }
-    put(key, at(key), replayed(record), true);
+    put(key, at(key), replayVersionFile(record), true);
 }
 
 /// A compensation that restores an old value removes the marks of its step instead. If it sets
 /// another value, it is a change like any other.
-void Transaction::strike(const std::string& key, Amount requested, const std::optional<Basis>& basis)
+void Transaction::removeFileEntries(const std::string& key, Amount requested, const std::optional<DifferenceBasis>& basis)
 {
-    auto& record = openFile(key);
+    auto& record = openVersionFile(key);
     const auto isOwn = [&](const Mark& mark) { return isOwnStep(mark); };
     const auto first =
         static_cast<std::size_t>(std::ranges::find_if(record.file, isOwn) - record.file.begin());
-    if (m_rules.countsOnce && !restores(key, requested, basis, first)) {
+    if (m_countermeasures.countsOnce && !restoresOldValue(key, requested, basis, first)) {
         rebase(key, first);
-        file(key, !basis, basis ? differenceOf(key, requested, *basis) : requested);
+        addFileEntry(key, !basis, basis ? differenceOf(key, requested, *basis) : requested);
     } else if (first < record.file.size()) {
         rebase(key, first);
         std::erase_if(record.file, isOwn);
     } else {
         return;
     }
-    put(key, at(key), replayed(record), true);
+    put(key, at(key), replayVersionFile(record), true);
 }
 
 /// Whether removing the marks of this step, which begin at `first`, does what the set asks for.
-bool Transaction::restores(const std::string& key, Amount requested, const std::optional<Basis>& basis,
+bool Transaction::restoresOldValue(const std::string& key, Amount requested, const std::optional<DifferenceBasis>& basis,
                            std::size_t first)
 {
     const auto& record = at(key).record;
     const auto isLaterStep = [&](const Mark& mark) {
-        return mark.saga == m_doer.saga && mark.step > m_doer.step;
+        return mark.saga == m_step.saga && mark.step > m_step.step;
     };
     if (std::ranges::any_of(record.file, [&](const Mark& mark) {
             return isLaterStep(mark) && isReplacement(key, mark);
@@ -243,8 +243,8 @@ bool Transaction::restores(const std::string& key, Amount requested, const std::
     auto value = record.base;
     bool isOld = value == requested;
     for (std::size_t i = 0; i < first; ++i) {
-        value = applied(value, record.file[i]);
-        isOld = value == requested || (isOld && record.file[i].saga != m_doer.saga);
+        value = applyFileEntry(value, record.file[i]);
+        isOld = value == requested || (isOld && record.file[i].saga != m_step.saga);
     }
     if (first == record.file.size()) {
         return value == requested;

@@ -14,7 +14,7 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        if (!step.there() || !step.machine().coordinates()) {
+        if (!step.there() || !step.machine().isCoordinator()) {
             return std::nullopt;
         }
         followDisk(step);
@@ -23,7 +23,7 @@ public:
             if (record.outcome != Outcome::Committed) {
                 return;
             }
-            const auto sent = std::ranges::find(m_sent, record.request, &Answer::request);
+            const auto sent = std::ranges::find(m_sent, record.request, &AbortResponse::request);
             if (sent != m_sent.end()) {
                 verdict = fmt::format("{} commits a request as transaction {}, and has answered it "
                                       "with the abort of transaction {}",
@@ -39,16 +39,16 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_waiting, m_sent); }
 
 private:
-    struct Answer
+    struct AbortResponse
     {
         RequestId request{};
         TransactionId transaction = 0;
     };
 
-    void noteAnswer(const Step& step, const Answer& answer)
+    void noteAnswer(const Step& step, const AbortResponse& answer)
     {
-        const auto has = [&](const std::vector<Answer>& answers) {
-            return std::ranges::count(answers, answer.transaction, &Answer::transaction) != 0;
+        const auto has = [&](const std::vector<AbortResponse>& answers) {
+            return std::ranges::count(answers, answer.transaction, &AbortResponse::transaction) != 0;
         };
         if (has(m_waiting) || has(m_sent)) {
             return;
@@ -63,7 +63,7 @@ private:
     /// An answer leaves when its record is durable. A crash before that takes it back.
     void followDisk(const Step& step)
     {
-        std::erase_if(m_waiting, [&](const Answer& answer) {
+        std::erase_if(m_waiting, [&](const AbortResponse& answer) {
             if (step.machine().placement().coordinatorOf(answer.transaction) != step.node()) {
                 return false;
             }
@@ -75,7 +75,7 @@ private:
         });
     }
 
-    static bool isDurable(const Durable& disk, const Answer& answer)
+    static bool isDurable(const Durable& disk, const AbortResponse& answer)
     {
         const auto session = disk.sessions.find(answer.request.client);
         const auto pact = disk.pacts.find(answer.transaction);
@@ -84,7 +84,7 @@ private:
             || (pact != disk.pacts.end() && pact->second.outcome);
     }
 
-    static void remember(std::vector<Answer>& answers, const Answer& answer)
+    static void remember(std::vector<AbortResponse>& answers, const AbortResponse& answer)
     {
         constexpr std::size_t maxAnswers = 512; // so that a step costs no more late in a run
         if (answers.size() == maxAnswers) {
@@ -93,8 +93,8 @@ private:
         answers.push_back(answer);
     }
 
-    std::vector<Answer> m_waiting; ///< for their records
-    std::vector<Answer> m_sent;
+    std::vector<AbortResponse> m_waiting; ///< for their records
+    std::vector<AbortResponse> m_sent;
 };
 
 } // namespace

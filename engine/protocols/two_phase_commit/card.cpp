@@ -173,7 +173,7 @@ Result<std::vector<node::Member>> TwoPhaseCommit::members(const Parameters& para
     if (auto result = validate(parameters); !result) {
         return result.error();
     }
-    const auto placement = Placement::of(parameters);
+    const auto placement = Placement::fromParameters(parameters);
     std::vector<node::Member> members;
     for (std::uint32_t number = 1; number <= parameters.coordinators + parameters.participants;
          ++number) {

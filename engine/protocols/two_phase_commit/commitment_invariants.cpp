@@ -13,7 +13,7 @@ std::string wordOf(Outcome outcome)
 
 /// The decisions of each node that its disk will not lose. A decision that a crash undid before
 /// anyone was told does not count.
-class Decisions
+class DurableDecisions
 {
 public:
     struct Decision
@@ -29,7 +29,7 @@ public:
     {
         m_all.forgetOld(step);
         if (step.restarted()) {
-            takeBack(step);
+            rollBackToDisk(step);
         }
         step.forEachDecision([&](TransactionId id, Outcome outcome, bool isOperators) {
             auto& all = m_all[id];
@@ -47,7 +47,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_all); }
 
 private:
-    void takeBack(const Step& step)
+    void rollBackToDisk(const Step& step)
     {
         for (auto& [id, all] : m_all) {
             const auto own = all.find(step.node());
@@ -57,14 +57,14 @@ private:
             const auto pact = step.disk().pacts.find(id);
             const bool decided = pact != step.disk().pacts.end() && pact->second.outcome;
             const bool kept =
-                step.machine().coordinates() ? decided : !step.disk().prepared.contains(id);
+                step.machine().isCoordinator() ? decided : !step.disk().prepared.contains(id);
             if (!kept) {
                 all.erase(own);
             }
         }
     }
 
-    Recent<PerNode<Decision>> m_all;
+    RecentTransactions<PerNode<Decision>> m_all;
 };
 
 class OneDecision
@@ -95,7 +95,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_decisions); }
 
 private:
-    Decisions m_decisions;
+    DurableDecisions m_decisions;
 };
 
 class NoReversal
@@ -123,7 +123,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_decisions); }
 
 private:
-    Decisions m_decisions;
+    DurableDecisions m_decisions;
 };
 
 /// The first vote counts: a node that has lost a read-only vote in a crash may vote no when it is
@@ -141,9 +141,9 @@ public:
         step.forEachSent<Prepare>([&](NodeId to, const Prepare& prepare) {
             m_votes[prepare.transaction].emplace(to, Ballot::None);
         });
-        note<VoteYes>(step, Ballot::Yes);
-        note<VoteNo>(step, Ballot::No);
-        note<VoteReadOnly>(step, Ballot::ReadOnly);
+        recordVote<VoteYes>(step, Ballot::Yes);
+        recordVote<VoteNo>(step, Ballot::No);
+        recordVote<VoteReadOnly>(step, Ballot::ReadOnly);
         step.forEachDecision([&](TransactionId id, Outcome outcome, bool isOperators) {
             const auto* votes = m_votes.find(id);
             if (outcome == Outcome::Aborted || isOperators || votes == nullptr) {
@@ -169,7 +169,7 @@ public:
 
 private:
     template <class Vote>
-    void note(const Step& step, Ballot ballot)
+    void recordVote(const Step& step, Ballot ballot)
     {
         step.forEachSent<Vote>([&](NodeId, const Vote& vote) {
             auto& known = m_votes[vote.transaction][step.node()];
@@ -177,7 +177,7 @@ private:
         });
     }
 
-    Recent<PerNode<Ballot>> m_votes;
+    RecentTransactions<PerNode<Ballot>> m_votes;
 };
 
 /// The converse: each abort must have a reason (a failure or a no vote) that really occurred.
@@ -210,11 +210,11 @@ public:
             [&](NodeId, const WorkFailed& failed) { m_known[failed.transaction].failed = true; });
         step.forEachSent<Abort>([&](NodeId, const Abort& abort) {
             auto& known = m_known[abort.transaction];
-            known.decided = known.decided || !step.machine().coordinates();
+            known.decided = known.decided || !step.machine().isCoordinator();
         });
         step.forEachReply<Aborted>([&](RequestId, const Aborted& reply) {
             const auto* known = m_known.find(reply.transaction);
-            if (known != nullptr && known->begun && !isSo(step, *known, reply.reason) && !verdict) {
+            if (known != nullptr && known->begun && !reasonOccurred(step, *known, reply.reason) && !verdict) {
                 verdict =
                     fmt::format("{} aborts transaction {} ({}), and nothing of the kind has "
                                 "happened",
@@ -228,7 +228,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_known); }
 
 private:
-    struct Known
+    struct AbortEvidence
     {
         std::optional<Instant> begun{};
         bool votedNo = false;
@@ -265,7 +265,7 @@ private:
         }
     }
 
-    static bool isSo(const Step& step, const Known& known, Reason reason)
+    static bool reasonOccurred(const Step& step, const AbortEvidence& evidence, Reason reason)
     {
         const auto& parameters = step.machine().parameters();
         const auto timeout = std::min(parameters.voteTimeout, parameters.workTimeout);
@@ -273,33 +273,33 @@ private:
         case Reason::None:
             return false;
         case Reason::VotedNo:
-            return known.votedNo;
+            return evidence.votedNo;
         case Reason::Died:
         case Reason::LockTimeout:
         case Reason::Restarted:
-            return known.failed;
+            return evidence.failed;
         case Reason::Silence:
-            return known.failed || known.timedOut
-                || (known.begun && step.at() >= *known.begun + timeout);
+            return evidence.failed || evidence.timedOut
+                || (evidence.begun && step.at() >= *evidence.begun + timeout);
         case Reason::Recovered:
-            return known.recovered || known.decided;
+            return evidence.recovered || evidence.decided;
         }
         return false;
     }
 
-    Recent<Known> m_known;
+    RecentTransactions<AbortEvidence> m_known;
 };
 
 /// The part of AC5 that single steps can show. Random runs check that all nodes decide once
 /// everything is repaired.
-class DoubtIsAsked
+class InDoubtKeepsAsking
 {
 public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
         Verdict verdict;
-        if (!step.there() || step.machine().coordinates()) {
+        if (!step.there() || step.machine().isCoordinator()) {
             return verdict;
         }
         auto& place = m_times[step.node()];
@@ -364,7 +364,7 @@ void addCommitmentInvariants(std::vector<std::unique_ptr<node::Invariant>>& list
     addInvariant<AbortNeedsAReason>(list, "AC4: abort needs a reason",
                                     "A transaction aborts only after a failure or a no vote.",
                                     "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC4");
-    addInvariant<DoubtIsAsked>(list, "AC5: doubt asks",
+    addInvariant<InDoubtKeepsAsking>(list, "AC5: doubt asks",
                                "A participant in doubt keeps asking for the decision.",
                                "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC5");
 }

@@ -50,25 +50,25 @@ std::uint64_t writtenBytes(const Operations& operations)
 } // namespace
 
 /// R*, §2: the first phase. All participants are asked at once.
-void TwoPhaseCommit::prepare(const Moment& moment, TransactionId id, Out& out)
+void TwoPhaseCommit::beginVoting(const Moment& moment, TransactionId id, Out& out)
 {
     auto& transaction = m_transactions.at(id);
     const auto hearers = hearersOf(transaction, parameters().readOnlyVotes);
-    const bool collects = is(Variant::PresumedCommit) || is(Variant::ThreePhase);
+    const bool collects = isVariant(Variant::PresumedCommit) || isVariant(Variant::ThreePhase);
     if (collects && !hearers.empty()) {
         // R*, PC: without this record, a coordinator that crashed would presume a commit that never
         // happened.
         out.applies("savesParticipants", id);
         out.write(CollectingRecord{id, hearers, transaction.request, transaction.values});
     }
-    enter(moment, transaction, Phase::Collecting);
+    enterPhase(moment, transaction, Phase::Collecting);
     out.note("asks for votes on transaction {}", id);
     out.disarm(Timer::Work, id);
     markRound(out, id, "votes", transaction);
     out.applies("asksForVotes", id);
     sendPrepare(id, transaction, out);
     out.arm(Timer::Votes, parameters().voteTimeout, id);
-    awaitAnswers(moment, id, out);
+    awaitResponses(moment, id, out);
 }
 
 void TwoPhaseCommit::sendPrepare(TransactionId id, const Transaction& transaction, Out& out) const
@@ -76,32 +76,32 @@ void TwoPhaseCommit::sendPrepare(TransactionId id, const Transaction& transactio
     const auto hearers = hearersOf(transaction, parameters().readOnlyVotes);
     for (const auto& [node, part] : transaction.parts) {
         if (part.vote == Ballot::None) {
-            out.send(node, Prepare{id, part.boot, hearers, oldest()});
+            out.send(node, Prepare{id, part.boot, hearers, oldestActiveId()});
         }
     }
 }
 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const VoteYes& message, Out& out)
 {
-    count(moment, from, message.transaction, Ballot::Yes, out);
+    countVote(moment, from, message.transaction, Ballot::Yes, out);
 }
 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const VoteReadOnly& message,
                                Out& out)
 {
-    count(moment, from, message.transaction, Ballot::ReadOnly, out);
+    countVote(moment, from, message.transaction, Ballot::ReadOnly, out);
 }
 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const VoteNo& message, Out& out)
 {
-    count(moment, from, message.transaction, Ballot::No, out);
+    countVote(moment, from, message.transaction, Ballot::No, out);
 }
 
 /// Bernstein et al., §7.4: Commit when all votes are yes, Abort as soon as one is no.
-void TwoPhaseCommit::count(const Moment& moment, NodeId from, TransactionId id, Ballot ballot,
+void TwoPhaseCommit::countVote(const Moment& moment, NodeId from, TransactionId id, Ballot ballot,
                            Out& out)
 {
-    auto* transaction = find(id, {Phase::Collecting});
+    auto* transaction = findInPhase(id, {Phase::Collecting});
     if (transaction == nullptr) {
         out.ignoresBecause("it collects no votes on transaction {}", id);
         return;
@@ -116,7 +116,7 @@ void TwoPhaseCommit::count(const Moment& moment, NodeId from, TransactionId id, 
     if (ballot == Ballot::No) {
         markReportedFailure(out, id);
         out.applies("abortsOnNo", id);
-        abort(moment, id, Reason::VotedNo, out);
+        decideAbort(moment, id, Reason::VotedNo, out);
         return;
     }
     const bool all = std::all_of(transaction->parts.begin(), transaction->parts.end(),
@@ -129,16 +129,16 @@ void TwoPhaseCommit::count(const Moment& moment, NodeId from, TransactionId id, 
     const bool hears =
         std::any_of(transaction->parts.begin(), transaction->parts.end(),
                     [](const auto& each) { return each.second.vote == Ballot::Yes; });
-    if (is(Variant::ThreePhase) && hears) {
+    if (isVariant(Variant::ThreePhase) && hears) {
         preCommit(moment, id, out);
     } else {
-        commit(moment, id, out);
+        decideCommit(moment, id, out);
     }
 }
 
 void TwoPhaseCommit::onMessage(const Moment&, NodeId from, const Ack& message, Out& out)
 {
-    auto* transaction = find(message.transaction, {Phase::Committing, Phase::Aborting});
+    auto* transaction = findInPhase(message.transaction, {Phase::Committing, Phase::Aborting});
     if (transaction == nullptr || !transaction->parts.contains(from)) {
         out.ignoresBecause("it has forgotten transaction {}", message.transaction);
         return;
@@ -150,11 +150,11 @@ void TwoPhaseCommit::onMessage(const Moment&, NodeId from, const Ack& message, O
     }
     part.acknowledged = true;
     m_repeats.answer(message.transaction, from);
-    considerEnd(message.transaction, out);
+    endIfAcknowledged(message.transaction, out);
 }
 
 /// A participant has not answered: the message or the answer may be lost.
-void TwoPhaseCommit::retry(const Moment& moment, TransactionId id, Out& out)
+void TwoPhaseCommit::resendRequests(const Moment& moment, TransactionId id, Out& out)
 {
     const auto found = m_transactions.find(id);
     if (found == m_transactions.end()) {
@@ -187,7 +187,7 @@ void TwoPhaseCommit::retry(const Moment& moment, TransactionId id, Out& out)
     case Phase::Committing:
     case Phase::Aborting:
         out.applies("repeatsDecision", id);
-        tell(id, transaction, out);
+        sendDecision(id, transaction, out);
         break;
     case Phase::Recovering:
         out.applies("asksAfterCrash", id);
@@ -198,11 +198,11 @@ void TwoPhaseCommit::retry(const Moment& moment, TransactionId id, Out& out)
     default:
         return;
     }
-    awaitAnswers(moment, id, out, true);
+    awaitResponses(moment, id, out, true);
 }
 
 /// The questions of the transaction's present phase were just sent.
-void TwoPhaseCommit::awaitAnswers(const Moment& moment, TransactionId id, Out& out, bool isRepeat)
+void TwoPhaseCommit::awaitResponses(const Moment& moment, TransactionId id, Out& out, bool isRepeat)
 {
     out.arm(Timer::Retry, parameters().retry, id);
     if (!node::recoversFromOverload(parameters().release)) {
@@ -231,7 +231,7 @@ bool TwoPhaseCommit::extendsTimeout(const Moment& moment, Timer timer, Transacti
     // In a three-phase commit, participants rely on the coordinator's time-outs once they have
     // voted.
     const bool isExtensible =
-        timer == Timer::Work || (timer == Timer::Votes && !is(Variant::ThreePhase));
+        timer == Timer::Work || (timer == Timer::Votes && !isVariant(Variant::ThreePhase));
     if (!isExtensible || !m_repeats.isQueued(id, moment.now, timeout)) {
         return false;
     }

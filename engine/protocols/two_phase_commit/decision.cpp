@@ -17,10 +17,10 @@ bool isTriedAgain(const Transaction& aborted, const Parameters& parameters)
 
 /// R*, §2: all votes are yes. The coordinator forces a commit record and then sends COMMIT to all
 /// subordinates.
-void TwoPhaseCommit::commit(const Moment& moment, TransactionId id, Out& out)
+void TwoPhaseCommit::decideCommit(const Moment& moment, TransactionId id, Out& out)
 {
     auto& transaction = m_transactions.at(id);
-    enter(moment, transaction, Phase::Committing);
+    enterPhase(moment, transaction, Phase::Committing);
     out.ends(subjectOf(id));
     NodeSet hearers;
     for (auto& [node, part] : transaction.parts) {
@@ -34,38 +34,38 @@ void TwoPhaseCommit::commit(const Moment& moment, TransactionId id, Out& out)
     out.note("decides: transaction {} is committed", id);
     if (hearers.empty()) { // R*, PA: there is no second phase if all participants have only read.
         out.applies("commitsReadOnly", id);
-        answerCommitted(id, transaction, out);
-        forget(id, out);
+        replyCommitted(id, transaction, out);
+        forgetTransaction(id, out);
         return;
     }
-    const bool waits = acknowledges(Outcome::Committed);
-    const auto sync = makes(Mistake::TellsBeforeLogging) ? node::Sync::Lazy : node::Sync::Forced;
+    const bool waits = needsAck(Outcome::Committed);
+    const auto sync = hasBug(Mistake::TellsBeforeLogging) ? node::Sync::Lazy : node::Sync::Forced;
     if (sync == node::Sync::Forced) {
         out.applies("commits", id);
     }
     out.write(DecisionRecord{id, Outcome::Committed, waits ? hearers : NodeSet{},
                              transaction.request, transaction.values},
               sync);
-    tell(id, transaction, out);
-    answerCommitted(id, transaction, out);
-    if (makes(Mistake::ForgetsTooEarly) && waits) {
+    sendDecision(id, transaction, out);
+    replyCommitted(id, transaction, out);
+    if (hasBug(Mistake::ForgetsTooEarly) && waits) {
         out.write(EndRecord{id}, node::Sync::Lazy);
-        forget(id, out);
+        forgetTransaction(id, out);
     } else if (waits) {
-        awaitAnswers(moment, id, out);
+        awaitResponses(moment, id, out);
     } else {
         out.applies("forgetsCommit", id);
-        forget(id, out); // R*, PC: an unknown transaction was committed.
+        forgetTransaction(id, out); // R*, PC: an unknown transaction was committed.
     }
 }
 
 /// Before the first Prepare, nothing needs to be remembered: participants that do not receive the
 /// abort may abort alone.
-void TwoPhaseCommit::abort(const Moment& moment, TransactionId id, Reason reason, Out& out)
+void TwoPhaseCommit::decideAbort(const Moment& moment, TransactionId id, Reason reason, Out& out)
 {
     auto& transaction = m_transactions.at(id);
     const bool asked = transaction.phase != Phase::Working;
-    enter(moment, transaction, Phase::Aborting);
+    enterPhase(moment, transaction, Phase::Aborting);
     transaction.reason = reason;
     NodeSet hearers;
     for (auto& [node, part] : transaction.parts) {
@@ -77,27 +77,27 @@ void TwoPhaseCommit::abort(const Moment& moment, TransactionId id, Reason reason
     out.disarm(Timer::Work, id);
     out.disarm(Timer::Votes, id);
     out.note("decides: transaction {} is aborted ({})", id, describe::nameOf(reason));
-    const bool waits = asked && acknowledges(Outcome::Aborted) && !hearers.empty();
+    const bool waits = asked && needsAck(Outcome::Aborted) && !hearers.empty();
     const bool logsAnswer = parameters().logsAborts && !isTriedAgain(transaction, parameters());
     if (waits || logsAnswer) {
         out.write(DecisionRecord{id, Outcome::Aborted, waits ? hearers : NodeSet{},
                                  transaction.request, logsAnswer ? finalAbort(reason) : Values{}});
     }
-    if (!waits && asked && !is(Variant::PresumedAbort) && !is(Variant::PresumedNothing)) {
+    if (!waits && asked && !isVariant(Variant::PresumedAbort) && !isVariant(Variant::PresumedNothing)) {
         out.write(EndRecord{id}, node::Sync::Lazy); // completes the collecting record
     }
-    tell(id, transaction, out);
-    answerAborted(moment, id, transaction, out);
+    sendDecision(id, transaction, out);
+    replyAborted(moment, id, transaction, out);
     if (waits) {
         out.applies("savesAbort", id);
-        awaitAnswers(moment, id, out);
+        awaitResponses(moment, id, out);
     } else {
         out.applies("forgetsAbort", id);
-        forget(id, out); // R*, PA: an unknown transaction was aborted.
+        forgetTransaction(id, out); // R*, PA: an unknown transaction was aborted.
     }
 }
 
-void TwoPhaseCommit::tell(TransactionId id, const Transaction& transaction, Out& out) const
+void TwoPhaseCommit::sendDecision(TransactionId id, const Transaction& transaction, Out& out) const
 {
     for (const auto& [node, part] : transaction.parts) {
         if (part.acknowledged) {
@@ -113,7 +113,7 @@ void TwoPhaseCommit::tell(TransactionId id, const Transaction& transaction, Out&
 
 /// R*, §2: when all participants that were told have acknowledged, the coordinator writes an end
 /// record and forgets the transaction.
-void TwoPhaseCommit::considerEnd(TransactionId id, Out& out)
+void TwoPhaseCommit::endIfAcknowledged(TransactionId id, Out& out)
 {
     for (const auto& [node, part] : m_transactions.at(id).parts) {
         if (!part.acknowledged) {
@@ -123,17 +123,17 @@ void TwoPhaseCommit::considerEnd(TransactionId id, Out& out)
     }
     out.applies("forgetsWhenConfirmed", id);
     out.write(EndRecord{id}, node::Sync::Lazy);
-    forget(id, out);
+    forgetTransaction(id, out);
 }
 
-void TwoPhaseCommit::forget(TransactionId id, Out& out)
+void TwoPhaseCommit::forgetTransaction(TransactionId id, Out& out)
 {
     out.disarm(Timer::Retry, id);
     m_transactions.erase(id);
     m_repeats.forget(id);
 }
 
-void TwoPhaseCommit::answerCommitted(TransactionId id, const Transaction& transaction, Out& out)
+void TwoPhaseCommit::replyCommitted(TransactionId id, const Transaction& transaction, Out& out)
 {
     auto& session = m_sessions[transaction.request.client];
     if (session.sequence <= transaction.request.sequence) {
@@ -145,7 +145,7 @@ void TwoPhaseCommit::answerCommitted(TransactionId id, const Transaction& transa
 
 /// A transaction that died because of a lock is tried again with its old age, so it will not be the
 /// youngest forever (Rosenkrantz, Stearns, Lewis 1978).
-void TwoPhaseCommit::answerAborted(const Moment& moment, TransactionId id,
+void TwoPhaseCommit::replyAborted(const Moment& moment, TransactionId id,
                                    const Transaction& transaction, Out& out)
 {
     if (isTriedAgain(transaction, parameters())) {

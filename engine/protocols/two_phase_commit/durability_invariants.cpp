@@ -24,7 +24,7 @@ public:
         if (step.restarted()) {
             forced = {};
         } else if (isNew) {
-            recollect(step, forced);
+            initFromState(step, forced);
         }
         step.forEachWritten<PrepareRecord>([&](const PrepareRecord& record, node::Sync sync) {
             if (sync == node::Sync::Forced) {
@@ -47,7 +47,7 @@ public:
 
 private:
     /// The votes from before the first observation.
-    static void recollect(const Step& step, Recent<bool>& forced)
+    static void initFromState(const Step& step, RecentTransactions<bool>& forced)
     {
         for (const auto& [id, branch] : step.machine().branches()) {
             if (!branch.participants.empty()) {
@@ -56,7 +56,7 @@ private:
         }
     }
 
-    PerNode<Recent<bool>> m_forced;
+    PerNode<RecentTransactions<bool>> m_forced;
 };
 
 class LoggedBeforeSent
@@ -74,10 +74,10 @@ public:
         if (step.restarted()) {
             known = {};
         } else if (isNew) {
-            recollect(step, known);
+            initFromState(step, known);
         }
         known.forgetOld(step);
-        const bool coordinates = step.machine().coordinates();
+        const bool coordinates = step.machine().isCoordinator();
         step.forEachWritten<DecisionRecord>([&](const DecisionRecord& record, node::Sync sync) {
             if (record.outcome == Outcome::Committed) {
                 known[record.transaction] = sync;
@@ -114,7 +114,7 @@ public:
 
 private:
     /// The decisions from before the first observation.
-    static void recollect(const Step& step, Recent<node::Sync>& known)
+    static void initFromState(const Step& step, RecentTransactions<node::Sync>& known)
     {
         for (const auto& [id, transaction] : step.machine().transactions()) {
             if (transaction.phase == Phase::Committing) {
@@ -137,7 +137,7 @@ private:
             || (outcome != disk.outcomes.end() && outcome->second == Outcome::Committed);
     }
 
-    PerNode<Recent<node::Sync>> m_known;
+    PerNode<RecentTransactions<node::Sync>> m_known;
 };
 
 /// R*, PA and PC: a node that has forgotten a transaction presumes its outcome, and must be right.
@@ -148,7 +148,7 @@ public:
     {
         const Step step(observation);
         Verdict verdict;
-        if (!step.there() || !step.machine().coordinates()) {
+        if (!step.there() || !step.machine().isCoordinator()) {
             return verdict;
         }
         step.forEachWritten<DecisionRecord>([&](const DecisionRecord& record) {
@@ -178,13 +178,13 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_decided); }
 
 private:
-    struct Decided
+    struct LoggedDecision
     {
         Outcome outcome = Outcome::Aborted;
         NodeSet participants{};
     };
 
-    Recent<Decided> m_decided;
+    RecentTransactions<LoggedDecision> m_decided;
 };
 
 /// A transaction that a client was told is committed can be committed everywhere, and is never
@@ -220,7 +220,7 @@ public:
             known.acknowledged = request;
             for (const auto node : known.writers) {
                 const auto* disk = step.diskOf(node);
-                if (disk != nullptr && !has(*disk, step, reply.transaction) && !verdict) {
+                if (disk != nullptr && !isOnDisk(*disk, step, reply.transaction) && !verdict) {
                     verdict = fmt::format("{} acknowledges transaction {}, and {} has nothing of "
                                           "it on its disk",
                                           step.name(), reply.transaction, step.nameOf(node));
@@ -233,7 +233,7 @@ public:
                 return;
             }
             known->isFinal = known->isFinal
-                || (outcome == Outcome::Committed && !isOperators && !step.machine().coordinates());
+                || (outcome == Outcome::Committed && !isOperators && !step.machine().isCoordinator());
             const bool learns = step.disk().heuristics.contains(id);
             if (known->acknowledged && (known->isFinal || !isAlone) && outcome == Outcome::Aborted
                 && !learns && !verdict) {
@@ -258,7 +258,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_all); }
 
 private:
-    struct Known
+    struct CommitStatus
     {
         NodeSet writers{};
         RequestId acknowledged{}; ///< none: not yet
@@ -267,7 +267,7 @@ private:
         void addTo(Hasher& hasher) const { node::addFingerprint(hasher, writers, acknowledged); }
     };
 
-    static bool has(const Durable& disk, const Step& step, TransactionId id)
+    static bool isOnDisk(const Durable& disk, const Step& step, TransactionId id)
     {
         const auto coordinator = step.machine().placement().coordinatorOf(id);
         const auto outcome = disk.outcomes.find(id);
@@ -288,7 +288,7 @@ private:
                 known.acknowledged = left ? known.acknowledged : RequestId{};
             }
             if (known.acknowledged && known.writers.contains(step.node())
-                && !has(step.disk(), step, id)) {
+                && !isOnDisk(step.disk(), step, id)) {
                 return fmt::format("{} comes back without transaction {}, which was acknowledged "
                                    "as committed",
                                    step.name(), id);
@@ -297,7 +297,7 @@ private:
         return std::nullopt;
     }
 
-    Recent<Known> m_all;
+    RecentTransactions<CommitStatus> m_all;
 };
 
 } // namespace

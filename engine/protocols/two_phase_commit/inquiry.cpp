@@ -4,20 +4,20 @@
 // protocol; R*, §2.2, PA and PC: how a coordinator answers about an unknown transaction.
 namespace lightcone::protocols::two_phase_commit {
 
-void TwoPhaseCommit::inquire(const Moment& moment, TransactionId id, Out& out)
+void TwoPhaseCommit::requestDecision(const Moment& moment, TransactionId id, Out& out)
 {
     const auto found = m_branches.find(id);
     if (found == m_branches.end() || found->second.participants.empty()) {
         return;
     }
     const auto& branch = found->second;
-    if (makes(Mistake::AbortsAloneAfterYes) && !branch.heuristic) {
+    if (hasBug(Mistake::AbortsAloneAfterYes) && !branch.heuristic) {
         out.note("has waited long enough, and aborts transaction {} alone", id);
-        conclude(moment, id, Outcome::Aborted, out);
+        applyDecision(moment, id, Outcome::Aborted, out);
         return;
     }
-    if (is(Variant::ThreePhase) && !branch.heuristic) {
-        terminate(moment, id, out);
+    if (isVariant(Variant::ThreePhase) && !branch.heuristic) {
+        startTermination(moment, id, out);
         return;
     }
     if (!branch.heuristic) {
@@ -41,21 +41,21 @@ void TwoPhaseCommit::inquire(const Moment& moment, TransactionId id, Out& out)
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const AskDecision& message,
                                Out& out)
 {
-    if (coordinates()) {
-        answerAsCoordinator(from, message.transaction, out);
+    if (isCoordinator()) {
+        replyAsCoordinator(from, message.transaction, out);
     } else {
-        answerAsPeer(moment, from, message.transaction, out);
+        replyAsPeer(moment, from, message.transaction, out);
     }
 }
 
-void TwoPhaseCommit::answerAsCoordinator(NodeId from, TransactionId id, Out& out) const
+void TwoPhaseCommit::replyAsCoordinator(NodeId from, TransactionId id, Out& out) const
 {
     if (m_placement->coordinatorOf(id) != self()) {
         out.ignoresBecause("transaction {} has another coordinator", id);
         return;
     }
     const auto found = m_transactions.find(id);
-    auto outcome = presumed();
+    auto outcome = presumedOutcome();
     if (found != m_transactions.end()) {
         switch (found->second.phase) {
         case Phase::Committing:
@@ -93,14 +93,14 @@ void TwoPhaseCommit::answerAsCoordinator(NodeId from, TransactionId id, Out& out
 /// R*, PA and PC. With presumed nothing, a coordinator that does not know the transaction has
 /// crashed before it decided, or all participants know the outcome. The same holds for three-phase
 /// commit, whose collecting record is forced.
-Outcome TwoPhaseCommit::presumed() const
+Outcome TwoPhaseCommit::presumedOutcome() const
 {
-    return is(Variant::PresumedCommit) ? Outcome::Committed : Outcome::Aborted;
+    return isVariant(Variant::PresumedCommit) ? Outcome::Committed : Outcome::Aborted;
 }
 
 /// Bernstein et al., §7.4: a node that has decided answers with the decision. A node that has not
 /// voted yet can decide to abort, and does. An uncertain node cannot help.
-void TwoPhaseCommit::answerAsPeer(const Moment& moment, NodeId from, TransactionId id, Out& out)
+void TwoPhaseCommit::replyAsPeer(const Moment& moment, NodeId from, TransactionId id, Out& out)
 {
     if (const auto known = m_outcomes.find(id); known != m_outcomes.end()) {
         out.applies("tellsDecision", id);
@@ -119,7 +119,7 @@ void TwoPhaseCommit::answerAsPeer(const Moment& moment, NodeId from, Transaction
     }
     if (found != m_branches.end()) {
         out.applies("abortsWhenAsked", id);
-        giveUp(moment, id, Reason::Silence, out);
+        abortUnilaterally(moment, id, Reason::Silence, out);
         out.send(from, Abort{id});
         return;
     }

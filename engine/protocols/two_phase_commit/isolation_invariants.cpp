@@ -122,7 +122,7 @@ private:
         return false;
     }
 
-    Recent<PerTransaction<Conflict>> m_edges;
+    RecentTransactions<PerTransaction<Conflict>> m_edges;
 };
 
 class ConflictSerializability
@@ -141,8 +141,8 @@ public:
             forgetUnfinished(step);
         }
         // In order: a transaction that gets a lock from a commit reads in the same step.
-        step.inOrder([&](const auto& text) {
-            std::visit([&](const auto& held) { see(step, held); }, text);
+        step.forEachOutput([&](const auto& text) {
+            std::visit([&](const auto& held) { observeOutput(step, held); }, text);
         });
         return m_verdict;
     }
@@ -172,7 +172,7 @@ private:
         KeyAtNode location{};
         TransactionId version = 0;
     };
-    struct Known
+    struct ReadWriteSet
     {
         std::vector<Access> reads{};
         PerNode<std::vector<std::string>> writes{};
@@ -194,10 +194,10 @@ private:
     }
 
     template <class Other>
-    void see(const Step&, const Other&)
+    void observeOutput(const Step&, const Other&)
     {
     }
-    void see(const Step& step, const PrepareRecord& record)
+    void observeOutput(const Step& step, const PrepareRecord& record)
     {
         auto& keys = m_all[record.transaction].writes[step.node()];
         keys.clear();
@@ -205,36 +205,36 @@ private:
             keys.push_back(key);
         }
     }
-    void see(const Step& step, const VoteYes& vote)
+    void observeOutput(const Step& step, const VoteYes& vote)
     {
         m_all[vote.transaction].votedAt.insert(step.node());
     }
-    void see(const Step& step, const VoteReadOnly& vote)
+    void observeOutput(const Step& step, const VoteReadOnly& vote)
     {
         m_all[vote.transaction].votedAt.insert(step.node());
     }
-    void see(const Step& step, const CommitRecord& record)
+    void observeOutput(const Step& step, const CommitRecord& record)
     {
         if (!step.disk().heuristics.contains(record.transaction)) {
             commit(step, record.transaction);
         }
     }
-    void see(const Step& step, const HeuristicRecord& record)
+    void observeOutput(const Step& step, const HeuristicRecord& record)
     {
         if (record.outcome == Outcome::Committed) {
             commit(step, record.transaction);
         }
     }
-    void see(const Step& step, const DecisionRecord& record)
+    void observeOutput(const Step& step, const DecisionRecord& record)
     {
         if (record.outcome == Outcome::Committed) {
-            readsCount(step, record.transaction);
+            commitReads(step, record.transaction);
         }
     }
-    void see(const Step& step, const Committed& reply) { readsCount(step, reply.transaction); }
+    void observeOutput(const Step& step, const Committed& reply) { commitReads(step, reply.transaction); }
 
     /// The values that a transaction reads for the first time.
-    void see(const Step& step, const Worked& worked)
+    void observeOutput(const Step& step, const Worked& worked)
     {
         const auto id = worked.transaction;
         const auto branch = step.machine().branches().find(id);
@@ -261,7 +261,7 @@ private:
                 install(step, id, {step.node(), key});
             }
         }
-        readsCount(step, id);
+        commitReads(step, id);
     }
 
     void install(const Step& step, TransactionId id, const KeyAtNode& place)
@@ -280,7 +280,7 @@ private:
         }
     }
 
-    void readsCount(const Step& step, TransactionId id)
+    void commitReads(const Step& step, TransactionId id)
     {
         auto& known = m_all[id];
         if (std::exchange(known.counted, true)) {
@@ -339,7 +339,7 @@ private:
     std::map<KeyAtNode, std::vector<Version>> m_versions;
     TransactionId m_newest = 0;
     std::size_t m_trimAt = maxKeys;
-    Recent<Known> m_all;
+    RecentTransactions<ReadWriteSet> m_all;
     SerializationGraph m_graph;
     Verdict m_verdict;
 };

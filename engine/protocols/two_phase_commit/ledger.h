@@ -27,7 +27,7 @@ public:
     /// Everything that the step sent, wrote and answered, in order: calls see(message), see(record)
     /// or see(reply).
     template <class See>
-    void inOrder(See see) const
+    void forEachOutput(See see) const
     {
         for (const auto& effect : effects()) {
             if (const auto* send = std::get_if<node::Send>(&effect)) {
@@ -65,7 +65,7 @@ public:
 /// One item for each of the newest transactions. Older ones are removed, so that an invariant costs
 /// no more late in a run. Numbers do not show the age, because each coordinator counts on its own.
 template <class T>
-class Recent
+class RecentTransactions
 {
 public:
     T& operator[](TransactionId id)

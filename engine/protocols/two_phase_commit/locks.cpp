@@ -29,14 +29,14 @@ bool conflicts(const Lock& other, const LockRequest& requested)
 
 /// Which of two waiting requests gets a free lock. Under wait-die the youngest, because the others
 /// may wait for it; otherwise the first one.
-bool Locks::isAhead(const Lock& other, const Lock& waiter) const
+bool LockTable::isAhead(const Lock& other, const Lock& waiter) const
 {
     return m_deadlocks == Deadlocks::Timeout
         ? &other < &waiter
         : seniority(other.age, other.transaction) > seniority(waiter.age, waiter.transaction);
 }
 
-Grant Locks::request(const LockRequest& requested, Instant now) const
+LockResult LockTable::request(const LockRequest& requested, Instant now) const
 {
     auto& list = *m_list;
     const auto own = [&](const Lock& lock) {
@@ -45,10 +45,10 @@ Grant Locks::request(const LockRequest& requested, Instant now) const
     const auto held = std::find_if(list.begin(), list.end(),
                                    [&](const Lock& lock) { return own(lock) && !lock.waits; });
     if (held != list.end() && (held->exclusive || !requested.exclusive)) {
-        return Grant::Granted;
+        return LockResult::Granted;
     }
     if (isWaiting(requested)) {
-        return Grant::Waits;
+        return LockResult::Waits;
     }
     const bool upgrade = held != list.end();
     bool free = true;
@@ -65,18 +65,18 @@ Grant Locks::request(const LockRequest& requested, Instant now) const
                     < seniority(other.age, other.transaction));
     }
     if (!free && !mayWait) {
-        return Grant::Dies;
+        return LockResult::Dies;
     }
     if (free && upgrade) {
         held->exclusive = true;
         held->since = now;
-        return Grant::Granted;
+        return LockResult::Granted;
     }
     list.push_back({requested.transaction, requested.key, requested.exclusive, !free, requested.age, now});
-    return free ? Grant::Granted : Grant::Waits;
+    return free ? LockResult::Granted : LockResult::Waits;
 }
 
-std::vector<TransactionId> Locks::release(TransactionId transaction, Instant now) const
+std::vector<TransactionId> LockTable::release(TransactionId transaction, Instant now) const
 {
     auto& list = *m_list;
     std::vector<std::string> keys;
@@ -98,7 +98,7 @@ std::vector<TransactionId> Locks::release(TransactionId transaction, Instant now
     return granted;
 }
 
-std::vector<TransactionId> Locks::grantNext(const std::string& key, Instant now) const
+std::vector<TransactionId> LockTable::grantNext(const std::string& key, Instant now) const
 {
     auto& list = *m_list;
     std::vector<TransactionId> granted;
@@ -135,7 +135,7 @@ std::vector<TransactionId> Locks::grantNext(const std::string& key, Instant now)
     }
 }
 
-std::vector<TransactionId> Locks::waitsFor(TransactionId transaction) const
+std::vector<TransactionId> LockTable::waitsFor(TransactionId transaction) const
 {
     std::vector<TransactionId> found;
     for (const auto& lock : *m_list) {
@@ -152,14 +152,14 @@ std::vector<TransactionId> Locks::waitsFor(TransactionId transaction) const
     return found;
 }
 
-bool Locks::isWaiting(const LockRequest& requested) const
+bool LockTable::isWaiting(const LockRequest& requested) const
 {
     return std::ranges::any_of(*m_list, [&](const Lock& lock) {
         return lock.waits && lock.transaction == requested.transaction && lock.key == requested.key;
     });
 }
 
-TransactionId Locks::blockerOf(const LockRequest& requested) const
+TransactionId LockTable::blockerOf(const LockRequest& requested) const
 {
     const auto rank = [&](const Lock& lock) {
         return std::tuple(!conflicts(lock, requested), lock.waits, lock.age);
@@ -167,7 +167,7 @@ TransactionId Locks::blockerOf(const LockRequest& requested) const
     return std::ranges::min_element(*m_list, {}, rank)->transaction;
 }
 
-std::vector<LockRequest> Locks::blockedBy(TransactionId transaction) const
+std::vector<LockRequest> LockTable::blockedBy(TransactionId transaction) const
 {
     std::vector<LockRequest> found;
     for (const auto& own : *m_list) {

@@ -17,23 +17,23 @@ struct LockRequest
     bool exclusive = false;
 };
 
-enum class Grant : std::uint8_t { Granted, Waits, Dies };
+enum class LockResult : std::uint8_t { Granted, Waits, Dies };
 
 /// The lock table of a participant: shared and exclusive locks on keys, and the waiting requests.
 /// Under wait-die a transaction only waits for younger ones, so there are no cycles. With timeouts
 /// the first request goes first.
-class Locks
+class LockTable
 {
 public:
     /// `list` belongs to the node, so that it is shown and saved with the rest of the state.
-    Locks(std::vector<Lock>& list, Deadlocks deadlocks)
+    LockTable(std::vector<Lock>& list, Deadlocks deadlocks)
         : m_list(&list)
         , m_deadlocks(deadlocks)
     {
     }
 
     /// A repeated request keeps waiting, or is granted if the transaction has the lock.
-    Grant request(const LockRequest& requested, Instant now) const;
+    LockResult request(const LockRequest& requested, Instant now) const;
 
     /// Releases all locks of a transaction. Returns the transactions that got a lock because of it,
     /// in that order.

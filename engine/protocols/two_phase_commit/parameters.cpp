@@ -26,7 +26,7 @@ Result<void> validate(const Parameters& parameters)
     if (auto times = validateTimes(parameters); !times) {
         return times;
     }
-    const auto placement = Placement::of(parameters);
+    const auto placement = Placement::fromParameters(parameters);
     return placement ? Result<void>() : placement.error();
 }
 

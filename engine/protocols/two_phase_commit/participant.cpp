@@ -52,7 +52,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
         voteNo(moment, from, id, "has not done its part", out);
         return;
     }
-    if (auto objection = objectionTo(branch); !objection.empty()) {
+    if (auto objection = reasonToVoteNo(branch); !objection.empty()) {
         markFailure(out, id, "objection");
         out.applies("votesNo", id);
         voteNo(moment, from, id, std::move(objection), out);
@@ -67,12 +67,12 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
         m_branches.erase(found);
         m_readOnly.insert(id);
         out.ends(subjectOf(id));
-        release(moment, id, out);
+        releaseLocks(moment, id, out);
         return;
     }
     // R*, §2: a participant that can commit first forces a prepare record, and then sends its yes.
-    const auto sync = makes(Mistake::VotesBeforeForced) ? node::Sync::Lazy : node::Sync::Forced;
-    if (sync == node::Sync::Forced && !makes(Mistake::ReleasesAtPrepare)) {
+    const auto sync = hasBug(Mistake::VotesBeforeForced) ? node::Sync::Lazy : node::Sync::Forced;
+    if (sync == node::Sync::Forced && !hasBug(Mistake::ReleasesAtPrepare)) {
         out.applies("votesYes", id);
     }
     out.write(PrepareRecord{id, message.participants, branch.writes}, sync);
@@ -83,8 +83,8 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
     out.waits(subjectOf(id), "decision", from);
     out.send(from, VoteYes{id});
     out.arm(Timer::Inquiry, decisionTimeoutOf(branch), id);
-    if (makes(Mistake::ReleasesAtPrepare)) {
-        release(moment, id, out);
+    if (hasBug(Mistake::ReleasesAtPrepare)) {
+        releaseLocks(moment, id, out);
     }
 }
 
@@ -98,14 +98,14 @@ void TwoPhaseCommit::voteNo(const Moment& moment, NodeId from, TransactionId id,
     m_outcomes[id] = Outcome::Aborted;
     out.disarm(Timer::Idle, id);
     out.disarm(Timer::Lock, id);
-    release(moment, id, out);
+    releaseLocks(moment, id, out);
 }
 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId, const Commit& message, Out& out)
 {
     const auto id = message.transaction;
-    if (coordinates()) {
-        hearFromParticipant(moment, id, Outcome::Committed, out);
+    if (isCoordinator()) {
+        adoptDecision(moment, id, Outcome::Committed, out);
         return;
     }
     const auto found = m_branches.find(id);
@@ -116,7 +116,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId, const Commit& messa
         if (!found->second.heuristic) {
             out.applies("followsCommit", id);
         }
-        conclude(moment, id, Outcome::Committed, out);
+        applyDecision(moment, id, Outcome::Committed, out);
     } else {
         out.ignoresBecause("it has not voted yes");
     }
@@ -125,8 +125,8 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId, const Commit& messa
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId, const Abort& message, Out& out)
 {
     const auto id = message.transaction;
-    if (coordinates()) {
-        hearFromParticipant(moment, id, Outcome::Aborted, out);
+    if (isCoordinator()) {
+        adoptDecision(moment, id, Outcome::Aborted, out);
         return;
     }
     const auto found = m_branches.find(id);
@@ -134,7 +134,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId, const Abort& messag
         out.applies("followsAbort", id);
     }
     if (found != m_branches.end() && !found->second.participants.empty()) {
-        conclude(moment, id, Outcome::Aborted, out);
+        applyDecision(moment, id, Outcome::Aborted, out);
         return;
     }
     if (found != m_branches.end()) {
@@ -150,17 +150,17 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId, const Abort& messag
         m_outcomes.emplace(id, Outcome::Aborted);
     }
     acknowledge(id, Outcome::Aborted, out);
-    release(moment, id, out);
+    releaseLocks(moment, id, out);
 }
 
 /// The end of a transaction for which it has voted yes.
-void TwoPhaseCommit::conclude(const Moment& moment, TransactionId id, Outcome outcome, Out& out)
+void TwoPhaseCommit::applyDecision(const Moment& moment, TransactionId id, Outcome outcome, Out& out)
 {
     const auto found = m_branches.find(id);
     const auto& branch = found->second;
     // R*, §2: forced, because the coordinator forgets the transaction after the acknowledgement.
     // With PA and PC it is not forced if there is no acknowledgement.
-    const auto sync = acknowledges(outcome) ? node::Sync::Forced : node::Sync::Lazy;
+    const auto sync = needsAck(outcome) ? node::Sync::Forced : node::Sync::Lazy;
     if (outcome == Outcome::Committed) {
         out.write(CommitRecord{id}, sync);
     } else {
@@ -185,12 +185,12 @@ void TwoPhaseCommit::conclude(const Moment& moment, TransactionId id, Outcome ou
     out.disarm(Timer::Inquiry, id);
     out.disarm(Timer::Reports, id);
     acknowledge(id, outcome, out);
-    release(moment, id, out);
+    releaseLocks(moment, id, out);
 }
 
 void TwoPhaseCommit::acknowledge(TransactionId id, Outcome outcome, Out& out) const
 {
-    if (acknowledges(outcome)) {
+    if (needsAck(outcome)) {
         const auto damage = m_damages.find(id);
         out.send(m_placement->coordinatorOf(id), Ack{id, damage != m_damages.end()});
     }
@@ -231,7 +231,7 @@ void TwoPhaseCommit::forgetBelow(const Moment& moment, NodeId coordinator, Trans
         m_branches.erase(id);
         out.disarm(Timer::Idle, id);
         out.disarm(Timer::Lock, id);
-        release(moment, id, out);
+        releaseLocks(moment, id, out);
     }
     if (m_forgettable >= worthARecord) {
         m_forgettable = 0;

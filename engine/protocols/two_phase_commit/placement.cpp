@@ -20,7 +20,7 @@ std::string_view takeWord(std::string_view& text)
 
 } // namespace
 
-Result<Placement> Placement::of(const Parameters& parameters)
+Result<Placement> Placement::fromParameters(const Parameters& parameters)
 {
     Placement placement;
     placement.m_coordinators = parameters.coordinators;
@@ -58,11 +58,11 @@ Result<void> Placement::parseDataLine(std::string_view line)
         if (key.empty()) {
             return fail(fmt::format("data: expected a key, or key=value, found '{}'", word));
         }
-        Placed placed{*owner, {}};
+        KeyAssignment placed{*owner, {}};
         if (equals != std::string_view::npos) {
             placed.value = std::string(word.substr(equals + 1));
         }
-        if (!m_placed.emplace(key, std::move(placed)).second) {
+        if (!m_assignments.emplace(key, std::move(placed)).second) {
             return fail(fmt::format("data: expected each key once, '{}' is given twice", key));
         }
     }
@@ -86,7 +86,7 @@ std::optional<NodeId> Placement::participantNamed(std::string_view name) const
 /// it is: a and 1 belong to the first participant, b and 2 to the second.
 NodeId Placement::ownerOf(std::string_view key) const
 {
-    if (const auto placed = m_placed.find(key); placed != m_placed.end()) {
+    if (const auto placed = m_assignments.find(key); placed != m_assignments.end()) {
         return placed->second.owner;
     }
     const char last = key.empty() ? 'a' : key.back();
@@ -106,7 +106,7 @@ NodeId Placement::ownerOf(std::string_view key) const
 std::vector<std::string> Placement::namedKeys() const
 {
     std::vector<std::string> keys;
-    for (const auto& [key, placed] : m_placed) {
+    for (const auto& [key, placed] : m_assignments) {
         keys.push_back(key);
     }
     return keys;
@@ -119,7 +119,7 @@ TransactionId Placement::nextId(NodeId coordinator, TransactionId after) const
     return turn * m_coordinators + place + 1;
 }
 
-NodeId Placement::homeOf(NodeId client) const
+NodeId Placement::homeCoordinatorOf(NodeId client) const
 {
     const auto number = client.value > firstClient ? client.value - firstClient - 1 : 0;
     return NodeId(number % m_coordinators + 1);
@@ -131,10 +131,10 @@ std::string Placement::nameOf(NodeId node) const
                                : fmt::format("p{}", node.value - m_coordinators);
 }
 
-Values Placement::initial(NodeId participant) const
+Values Placement::initialData(NodeId participant) const
 {
     Values values;
-    for (const auto& [key, placed] : m_placed) {
+    for (const auto& [key, placed] : m_assignments) {
         if (placed.owner == participant && placed.value) {
             values.emplace(key, *placed.value);
         }

@@ -15,7 +15,7 @@ class Placement
 {
 public:
     /// The error names the wrong word of `data`.
-    static Result<Placement> of(const Parameters&);
+    static Result<Placement> fromParameters(const Parameters&);
 
     [[nodiscard]] bool isCoordinator(NodeId node) const { return node.value <= m_coordinators; }
     [[nodiscard]] NodeId ownerOf(std::string_view key) const;
@@ -32,16 +32,16 @@ public:
     [[nodiscard]] TransactionId nextId(NodeId coordinator, TransactionId after) const;
 
     /// The coordinator of a client's transactions. Retries must reach the one that knows them.
-    [[nodiscard]] NodeId homeOf(NodeId client) const;
+    [[nodiscard]] NodeId homeCoordinatorOf(NodeId client) const;
 
     /// "tm1", "p2"
     [[nodiscard]] std::string nameOf(NodeId node) const;
 
     /// The initial data of a participant at its first boot.
-    [[nodiscard]] Values initial(NodeId participant) const;
+    [[nodiscard]] Values initialData(NodeId participant) const;
 
 private:
-    struct Placed
+    struct KeyAssignment
     {
         NodeId owner{};
         std::optional<std::string> value{};
@@ -52,7 +52,7 @@ private:
 
     std::uint32_t m_coordinators = 1;
     std::uint32_t m_participants = 1;
-    std::map<std::string, Placed, std::less<>> m_placed;
+    std::map<std::string, KeyAssignment, std::less<>> m_assignments;
 };
 
 } // namespace lightcone::protocols::two_phase_commit

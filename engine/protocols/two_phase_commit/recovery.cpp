@@ -32,16 +32,16 @@ void TwoPhaseCommit::recoverCoordinator(const Moment& moment, const Durable& dis
         const auto phase = !pact.outcome          ? Phase::Recovering
             : *pact.outcome == Outcome::Committed ? Phase::Committing
                                                   : Phase::Aborting;
-        enter(moment, transaction, phase);
+        enterPhase(moment, transaction, phase);
         if (!pact.outcome) {
             out.continuesAs(pact.request, subjectOf(id));
             markFailure(out, id, "undecided", crashOf());
         }
     }
     for (const auto& [id, pact] : disk.pacts) {
-        if (!pact.outcome && is(Variant::PresumedCommit)) {
+        if (!pact.outcome && isVariant(Variant::PresumedCommit)) {
             out.applies("abortsUndecided", id);
-            abort(moment, id, Reason::Recovered, out);
+            decideAbort(moment, id, Reason::Recovered, out);
             continue;
         }
         if (pact.outcome) {
@@ -50,7 +50,7 @@ void TwoPhaseCommit::recoverCoordinator(const Moment& moment, const Durable& dis
             out.note("does not know how transaction {} ended, and asks", id);
             markRound(out, id, "outcome", m_transactions.at(id));
         }
-        retry(moment, id, out);
+        resendRequests(moment, id, out);
     }
 }
 
@@ -68,7 +68,7 @@ void TwoPhaseCommit::recoverParticipant(const Moment& moment, const Durable& dis
     m_below = disk.below;
     StartRecord start{m_boot, {}};
     if (disk.boot == 0) {
-        start.values = m_placement->initial(self());
+        start.values = m_placement->initialData(self());
         install(start.values, m_store);
     }
     out.write(std::move(start));
@@ -86,7 +86,7 @@ void TwoPhaseCommit::recoverParticipant(const Moment& moment, const Durable& dis
         out.learns(subjectOf(id), "");
         out.waits(subjectOf(id), "decision", m_placement->coordinatorOf(id));
         for (const auto& [key, value] : part.writes) {
-            locking().request({id, id, key, true}, moment.now);
+            lockTable().request({id, id, key, true}, moment.now);
         }
     }
     for (const auto& [id, guess] : disk.heuristics) {
@@ -98,8 +98,8 @@ void TwoPhaseCommit::recoverParticipant(const Moment& moment, const Durable& dis
         branch.heuristic = guess;
     }
     for (const auto& [id, branch] : PerTransaction<Branch>(m_branches)) {
-        if (!makes(Mistake::AbortsAloneAfterYes)) {
-            inquire(moment, id, out);
+        if (!hasBug(Mistake::AbortsAloneAfterYes)) {
+            requestDecision(moment, id, out);
         } else {
             out.arm(Timer::Inquiry, decisionTimeoutOf(branch), id);
         }

@@ -6,12 +6,12 @@
 // The requests of clients and operators.
 namespace lightcone::protocols::two_phase_commit {
 
-void TwoPhaseCommit::request(const Moment& moment, RequestId id, const Transact& transact, Out& out)
+void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Transact& transact, Out& out)
 {
     this->transact(moment, id, transact.operations, out);
 }
 
-void TwoPhaseCommit::request(const Moment& moment, RequestId id, const Transfer& transfer, Out& out)
+void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Transfer& transfer, Out& out)
 {
     if (transfer.from == transfer.to) {
         out.applies("refusesMalformed");
@@ -27,13 +27,13 @@ void TwoPhaseCommit::request(const Moment& moment, RequestId id, const Transfer&
     transact(moment, id, {Take{transfer.from, transfer.amount}, Add{transfer.to, amount}}, out);
 }
 
-void TwoPhaseCommit::request(const Moment& moment, RequestId id, const two_phase_commit::Read& read,
+void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const two_phase_commit::Read& read,
                              Out& out)
 {
     transact(moment, id, {read}, out);
 }
 
-void TwoPhaseCommit::request(const Moment& moment, RequestId id,
+void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id,
                              const two_phase_commit::Write& write, Out& out)
 {
     transact(moment, id, {write}, out);
@@ -42,7 +42,7 @@ void TwoPhaseCommit::request(const Moment& moment, RequestId id,
 void TwoPhaseCommit::transact(const Moment& moment, RequestId id, Operations operations, Out& out)
 {
     constexpr std::size_t maxOperations = 1000;
-    const auto home = m_placement->homeOf(id.client);
+    const auto home = m_placement->homeCoordinatorOf(id.client);
     if (home != self()) {
         out.applies("redirects", home);
         out.redirect(id, home);
@@ -62,13 +62,13 @@ void TwoPhaseCommit::transact(const Moment& moment, RequestId id, Operations ope
         out.refuse(id, "an operation needs a key");
         return;
     }
-    if (!isAnswered(id, out)) {
-        begin(moment, {id, 0, 0, std::move(operations), Reason::None}, out);
+    if (!handleDuplicate(id, out)) {
+        beginTransaction(moment, {id, 0, 0, std::move(operations), Reason::None}, out);
     }
 }
 
 /// A retry gets the first answer, or waits for it.
-bool TwoPhaseCommit::isAnswered(RequestId id, Out& out)
+bool TwoPhaseCommit::handleDuplicate(RequestId id, Out& out)
 {
     const auto known = m_sessions.find(id.client);
     if (known != m_sessions.end() && known->second.sequence > id.sequence) {
@@ -96,7 +96,7 @@ bool TwoPhaseCommit::isAnswered(RequestId id, Out& out)
     return false;
 }
 
-void TwoPhaseCommit::begin(const Moment& moment, Rerun requested, Out& out)
+void TwoPhaseCommit::beginTransaction(const Moment& moment, Rerun requested, Out& out)
 {
     constexpr TransactionId block = 100;
     const auto id = m_placement->nextId(self(), m_newest);
@@ -128,10 +128,10 @@ void TwoPhaseCommit::begin(const Moment& moment, Rerun requested, Out& out)
 
 /// Releasing the locks of a participant in doubt may matter more than atomicity. An operator
 /// guesses the decision, which frees the locks. The guess may be wrong.
-void TwoPhaseCommit::request(const Moment& moment, RequestId id, const Heuristic& heuristic,
+void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Heuristic& heuristic,
                              Out& out)
 {
-    if (coordinates()) {
+    if (isCoordinator()) {
         out.applies("refusesGuess");
         out.refuse(id, "a coordinator is never in doubt: expected a participant (to p1)");
         return;
@@ -198,7 +198,7 @@ void TwoPhaseCommit::request(const Moment& moment, RequestId id, const Heuristic
     m_terminations.erase(transaction);
     m_sessions[id.client] = {id.sequence, transaction, heuristic.outcome, Reason::None, {}};
     out.reply(id, Resolved{transaction, heuristic.outcome});
-    release(moment, transaction, out);
+    releaseLocks(moment, transaction, out);
 }
 
 } // namespace lightcone::protocols::two_phase_commit

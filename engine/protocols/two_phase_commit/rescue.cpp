@@ -12,9 +12,9 @@ namespace {
 /// The keys that `data` takes from their usual owners. Initial values count only at the first boot.
 std::string exceptionsOf(Parameters parameters)
 {
-    const auto placement = Placement::of(parameters).value();
+    const auto placement = Placement::fromParameters(parameters).value();
     parameters.data.clear();
-    const auto usual = Placement::of(parameters).value();
+    const auto usual = Placement::fromParameters(parameters).value();
     std::string text;
     for (const auto& key : placement.namedKeys()) {
         if (const auto owner = placement.ownerOf(key); owner != usual.ownerOf(key)) {
@@ -43,7 +43,7 @@ TransactionId maxKnownTransaction(const TwoPhaseCommit& participant)
 node::Opening skipUsedNumbers(const node::Node& stored, const node::Positions& peers)
 {
     const auto& machine = node::machineOf<TwoPhaseCommit>(stored);
-    if (!machine.coordinates()) {
+    if (!machine.isCoordinator()) {
         return {};
     }
     node::Opening opening{.why = "the numbers of the transactions that it has forgotten"};

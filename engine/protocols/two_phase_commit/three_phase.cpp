@@ -13,7 +13,7 @@ namespace lightcone::protocols::two_phase_commit {
 void TwoPhaseCommit::preCommit(const Moment& moment, TransactionId id, Out& out)
 {
     auto& transaction = m_transactions.at(id);
-    enter(moment, transaction, Phase::PreCommitting);
+    enterPhase(moment, transaction, Phase::PreCommitting);
     out.note("all voted yes: transaction {} is going to be committed", id);
     markRound(out, id, "preCommit", transaction);
     out.applies("preCommits", id);
@@ -23,7 +23,7 @@ void TwoPhaseCommit::preCommit(const Moment& moment, TransactionId id, Out& out)
         }
     }
     out.arm(Timer::Votes, parameters().voteTimeout, id);
-    awaitAnswers(moment, id, out);
+    awaitResponses(moment, id, out);
 }
 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommit& message,
@@ -56,7 +56,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommi
                                Out& out)
 {
     const auto id = message.transaction;
-    if (auto* transaction = find(id, {Phase::PreCommitting})) {
+    if (auto* transaction = findInPhase(id, {Phase::PreCommitting})) {
         out.applies("countsPreCommitted", id);
         transaction->parts[from].ready = true;
         m_repeats.answer(id, from);
@@ -66,7 +66,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommi
                 return each.second.vote != Ballot::Yes || each.second.ready;
             });
         if (all) {
-            commit(moment, id, out);
+            decideCommit(moment, id, out);
         }
         return;
     }
@@ -85,7 +85,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommi
 Duration TwoPhaseCommit::decisionTimeoutOf(const Branch& branch) const
 {
     const auto& parameters = this->parameters();
-    if (!is(Variant::ThreePhase)) {
+    if (!isVariant(Variant::ThreePhase)) {
         return parameters.inquiry;
     }
     const auto rank = branch.participants.find(self()) - branch.participants.begin();
@@ -106,7 +106,7 @@ Standing TwoPhaseCommit::reportedStateOf(TransactionId id) const
 
 /// Bernstein et al., §7.5: the operational processes elect a coordinator, which asks all for their
 /// states. A process that has crashed since it voted asks too, but decides only if all answer.
-void TwoPhaseCommit::terminate(const Moment& moment, TransactionId id, Out& out)
+void TwoPhaseCommit::startTermination(const Moment& moment, TransactionId id, Out& out)
 {
     auto& branch = m_branches.at(id);
     out.arm(Timer::Inquiry, decisionTimeoutOf(branch), id);
@@ -157,19 +157,19 @@ void TwoPhaseCommit::markTermination(TransactionId id, const Branch& branch, Out
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const AskState& message, Out& out)
 {
     const auto id = message.transaction;
-    if (coordinates()) {
+    if (isCoordinator()) {
         const auto found = m_transactions.find(id);
         if (found != m_transactions.end() && found->second.phase == Phase::Recovering) {
             out.applies("reportsState", id);
             out.send(from, StateReport{id, message.round, Standing::Recovered});
         } else {
-            answerAsCoordinator(from, id, out);
+            replyAsCoordinator(from, id, out);
         }
         return;
     }
     const auto found = m_branches.find(id);
     if (found == m_branches.end() || found->second.participants.empty()) {
-        answerAsPeer(moment, from, id, out);
+        replyAsPeer(moment, from, id, out);
         return;
     }
     out.applies("reportsState", id);
@@ -218,7 +218,7 @@ void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId i
     if (termination.preCommits) {
         if (waitedLongEnough || !status(Standing::Uncertain)) {
             out.applies("commitsInstead", id);
-            settle(moment, id, Outcome::Committed, out);
+            decideAsCoordinator(moment, id, Outcome::Committed, out);
         }
         return;
     }
@@ -227,7 +227,7 @@ void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId i
         // All processes may have crashed. Only if all are back is it certain that none has decided.
         if (reports.size() == asked) {
             out.applies("decidesWithAll", id);
-            settle(moment, id, committable ? Outcome::Committed : Outcome::Aborted, out);
+            decideAsCoordinator(moment, id, committable ? Outcome::Committed : Outcome::Aborted, out);
         } else {
             out.note("somebody is missing: transaction {} may be decided already", id);
             out.applies("waitsForAll", id, reports.size(), asked);
@@ -238,7 +238,7 @@ void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId i
     if (!committable) { // TR3
         out.note("nobody here could commit transaction {}: it is aborted", id);
         out.applies("abortsUncertain", id);
-        settle(moment, id, Outcome::Aborted, out);
+        decideAsCoordinator(moment, id, Outcome::Aborted, out);
         return;
     }
     // TR4: no process commits while an operational one is uncertain.
@@ -257,12 +257,12 @@ void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId i
 }
 
 /// Decides like a coordinator.
-void TwoPhaseCommit::settle(const Moment& moment, TransactionId id, Outcome outcome, Out& out)
+void TwoPhaseCommit::decideAsCoordinator(const Moment& moment, TransactionId id, Outcome outcome, Out& out)
 {
     auto hearers = m_branches.at(id).participants;
     hearers.erase(self());
     hearers.insert(m_placement->coordinatorOf(id));
-    conclude(moment, id, outcome, out);
+    applyDecision(moment, id, outcome, out);
     if (outcome == Outcome::Committed) {
         out.broadcast(hearers, Commit{id});
     } else {
@@ -271,10 +271,10 @@ void TwoPhaseCommit::settle(const Moment& moment, TransactionId id, Outcome outc
 }
 
 /// The participants have decided while the coordinator was down, or one answers its question.
-void TwoPhaseCommit::hearFromParticipant(const Moment& moment, TransactionId id, Outcome outcome,
+void TwoPhaseCommit::adoptDecision(const Moment& moment, TransactionId id, Outcome outcome,
                                          Out& out)
 {
-    auto* transaction = find(id, {Phase::Recovering, Phase::Collecting, Phase::PreCommitting});
+    auto* transaction = findInPhase(id, {Phase::Recovering, Phase::Collecting, Phase::PreCommitting});
     if (transaction == nullptr) {
         out.ignoresBecause("it does not wait for a decision");
         return;
@@ -286,13 +286,13 @@ void TwoPhaseCommit::hearFromParticipant(const Moment& moment, TransactionId id,
         } else {
             markReportedFailure(out, id);
         }
-        abort(moment, id, Reason::Recovered, out);
+        decideAbort(moment, id, Reason::Recovered, out);
         return;
     }
     for (auto& [node, part] : transaction->parts) {
         part.vote = part.vote == Ballot::None ? Ballot::Yes : part.vote;
     }
-    commit(moment, id, out);
+    decideCommit(moment, id, out);
 }
 
 } // namespace lightcone::protocols::two_phase_commit

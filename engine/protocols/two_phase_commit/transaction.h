@@ -69,7 +69,7 @@ inline const std::string& keyOf(const Operation& operation)
     return std::visit([](const auto& any) -> const std::string& { return any.key; }, operation);
 }
 
-inline bool changes(const Operation& operation)
+inline bool isWrite(const Operation& operation)
 {
     return !std::holds_alternative<Read>(operation);
 }

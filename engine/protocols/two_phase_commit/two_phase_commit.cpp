@@ -10,7 +10,7 @@ namespace {
 
 std::shared_ptr<const Placement> placementOf(const Parameters& parameters)
 {
-    auto placement = Placement::of(parameters);
+    auto placement = Placement::fromParameters(parameters);
     check(placement.has_value(), "the placement was validated with the parameters");
     return std::make_shared<const Placement>(std::move(*placement));
 }
@@ -72,12 +72,12 @@ TwoPhaseCommit::TwoPhaseCommit(node::Seat<TwoPhaseCommit> seat)
 
 void TwoPhaseCommit::onStart(const Moment& moment, const Durable& disk, Out& out)
 {
-    if (coordinates()) {
+    if (isCoordinator()) {
         recoverCoordinator(moment, disk, out);
     } else {
         recoverParticipant(moment, disk, out);
     }
-    summarise();
+    updateSummary();
 }
 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Message& message, Out& out)
@@ -86,7 +86,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Message&
         m_repeats.hear(from, moment.now);
     }
     std::visit([&](const auto& held) { onMessage(moment, from, held, out); }, message);
-    summarise();
+    updateSummary();
 }
 
 void TwoPhaseCommit::onTimer(const Moment& moment, Timer timer, TransactionId about, Out& out)
@@ -96,24 +96,24 @@ void TwoPhaseCommit::onTimer(const Moment& moment, Timer timer, TransactionId ab
     }
     switch (timer) {
     case Timer::Work:
-        if (const auto* late = find(about, {Phase::Working})) {
+        if (const auto* late = findInPhase(about, {Phase::Working})) {
             out.givesUp(subjectOf(about));
             out.applies("abortsOnSilence", about,
                         m_placement->ownerOf(keyOf(late->operations[late->done])));
-            abort(moment, about, Reason::Silence, out);
+            decideAbort(moment, about, Reason::Silence, out);
         }
         break;
     case Timer::Retry:
-        retry(moment, about, out);
+        resendRequests(moment, about, out);
         break;
     case Timer::Votes:
-        if (const auto* late = find(about, {Phase::Collecting})) {
+        if (const auto* late = findInPhase(about, {Phase::Collecting})) {
             out.givesUp(subjectOf(about));
             out.applies("abortsOnSilence", about, firstWithoutVote(*late));
-            abort(moment, about, Reason::Silence, out);
-        } else if (find(about, {Phase::PreCommitting}) != nullptr) {
+            decideAbort(moment, about, Reason::Silence, out);
+        } else if (findInPhase(about, {Phase::PreCommitting}) != nullptr) {
             out.applies("commitsDespiteSilence", about);
-            commit(moment, about, out); // A silent participant has crashed, and will ask.
+            decideCommit(moment, about, out); // A silent participant has crashed, and will ask.
         }
         break;
     case Timer::Rerun:
@@ -122,33 +122,33 @@ void TwoPhaseCommit::onTimer(const Moment& moment, Timer timer, TransactionId ab
             m_reruns.erase(rerun);
             out.ends(subjectOf(about));
             out.infers(again.request, "", subjectOf(about));
-            begin(moment, std::move(again), out);
+            beginTransaction(moment, std::move(again), out);
         }
         break;
     case Timer::Idle:
         out.applies("abortsAlone", about, m_placement->coordinatorOf(about));
-        giveUp(moment, about, Reason::Silence, out);
+        abortUnilaterally(moment, about, Reason::Silence, out);
         break;
     case Timer::Lock:
-        giveUp(moment, about, Reason::LockTimeout, out);
+        abortUnilaterally(moment, about, Reason::LockTimeout, out);
         break;
     case Timer::Inquiry:
-        inquire(moment, about, out);
+        requestDecision(moment, about, out);
         break;
     case Timer::Reports:
         applyTerminationRules(moment, about, true, out);
         break;
     }
-    summarise();
+    updateSummary();
 }
 
 void TwoPhaseCommit::onRequest(const Moment& moment, RequestId id, const Request& held, Out& out)
 {
-    std::visit([&](const auto& each) { request(moment, id, each, out); }, held);
-    summarise();
+    std::visit([&](const auto& each) { handleRequest(moment, id, each, out); }, held);
+    updateSummary();
 }
 
-void TwoPhaseCommit::summarise()
+void TwoPhaseCommit::updateSummary()
 {
     m_votes.clear();
     m_voters = 0;
@@ -156,7 +156,7 @@ void TwoPhaseCommit::summarise()
     m_inDoubt = false;
     m_waitingFor.clear();
     m_phase = Phase::Idle;
-    if (coordinates()) {
+    if (isCoordinator()) {
         summariseCoordinator();
     } else {
         summariseParticipant();
@@ -214,7 +214,7 @@ void TwoPhaseCommit::summariseParticipant()
     m_phase = m_terminations.contains(id) ? Phase::Terminating : branch.phase;
     m_transaction = id;
     if (m_phase == Phase::Blocked) {
-        for (const auto holder : locking().waitsFor(id)) {
+        for (const auto holder : lockTable().waitsFor(id)) {
             m_waitingFor.insert(m_placement->coordinatorOf(holder));
         }
     }
@@ -225,7 +225,7 @@ void TwoPhaseCommit::summariseParticipant()
 }
 
 /// PA saves the acknowledgements of aborts, PC those of commits (R*, PA and PC).
-bool TwoPhaseCommit::acknowledges(Outcome outcome) const
+bool TwoPhaseCommit::needsAck(Outcome outcome) const
 {
     switch (parameters().variant) {
     case Variant::PresumedAbort:
@@ -240,12 +240,12 @@ bool TwoPhaseCommit::acknowledges(Outcome outcome) const
 }
 
 /// The lowest number of its transactions that may still appear in an important message.
-TransactionId TwoPhaseCommit::oldest() const
+TransactionId TwoPhaseCommit::oldestActiveId() const
 {
     return m_transactions.empty() ? m_newest + 1 : m_transactions.begin()->first;
 }
 
-Transaction* TwoPhaseCommit::find(TransactionId id, std::initializer_list<Phase> phases)
+Transaction* TwoPhaseCommit::findInPhase(TransactionId id, std::initializer_list<Phase> phases)
 {
     const auto found = m_transactions.find(id);
     const bool there = found != m_transactions.end()
@@ -253,7 +253,7 @@ Transaction* TwoPhaseCommit::find(TransactionId id, std::initializer_list<Phase>
     return there ? &found->second : nullptr;
 }
 
-void TwoPhaseCommit::enter(const Moment& moment, Transaction& transaction, Phase phase) const
+void TwoPhaseCommit::enterPhase(const Moment& moment, Transaction& transaction, Phase phase) const
 {
     transaction.phase = phase;
     transaction.since = moment.now;

@@ -62,7 +62,7 @@ public:
     [[nodiscard]] NodeId self() const { return m_seat.self; }
     [[nodiscard]] const Parameters& parameters() const { return m_seat.parameters(); }
     [[nodiscard]] const Placement& placement() const { return *m_placement; }
-    [[nodiscard]] bool coordinates() const { return m_placement->isCoordinator(self()); }
+    [[nodiscard]] bool isCoordinator() const { return m_placement->isCoordinator(self()); }
     [[nodiscard]] Phase phase() const { return m_phase; }
 
     /// On a coordinator: the transactions that it has not forgotten.
@@ -80,14 +80,14 @@ public:
 
 private:
     // requests.cpp
-    void request(const Moment&, RequestId, const Transact&, Out&);
-    void request(const Moment&, RequestId, const Transfer&, Out&);
-    void request(const Moment&, RequestId, const two_phase_commit::Read&, Out&);
-    void request(const Moment&, RequestId, const two_phase_commit::Write&, Out&);
-    void request(const Moment&, RequestId, const Heuristic&, Out&);
+    void handleRequest(const Moment&, RequestId, const Transact&, Out&);
+    void handleRequest(const Moment&, RequestId, const Transfer&, Out&);
+    void handleRequest(const Moment&, RequestId, const two_phase_commit::Read&, Out&);
+    void handleRequest(const Moment&, RequestId, const two_phase_commit::Write&, Out&);
+    void handleRequest(const Moment&, RequestId, const Heuristic&, Out&);
     void transact(const Moment&, RequestId, Operations, Out&);
-    [[nodiscard]] bool isAnswered(RequestId, Out&);
-    void begin(const Moment&, Rerun, Out&);
+    [[nodiscard]] bool handleDuplicate(RequestId, Out&);
+    void beginTransaction(const Moment&, Rerun, Out&);
 
     // work.cpp: reads and writes, on the coordinator and the participants
     void nextStep(const Moment&, TransactionId, Out&);
@@ -95,50 +95,50 @@ private:
     void onMessage(const Moment&, NodeId, const Worked&, Out&);
     void onMessage(const Moment&, NodeId, const WorkFailed&, Out&);
     void onMessage(const Moment&, NodeId, const Work&, Out&);
-    void proceed(const Moment&, TransactionId, Out&);
-    void execute(Branch&) const;
-    void giveUp(const Moment&, TransactionId, Reason, Out&);
-    void release(const Moment&, TransactionId, Out&);
+    void lockAndExecute(const Moment&, TransactionId, Out&);
+    void executeOperations(Branch&) const;
+    void abortUnilaterally(const Moment&, TransactionId, Reason, Out&);
+    void releaseLocks(const Moment&, TransactionId, Out&);
     void markBlocked(const LockRequest&, Out&);
 
     // coordinator.cpp: votes, and the participants that must be told the decision
-    void prepare(const Moment&, TransactionId, Out&);
+    void beginVoting(const Moment&, TransactionId, Out&);
     void sendPrepare(TransactionId, const Transaction&, Out&) const;
     void onMessage(const Moment&, NodeId, const VoteYes&, Out&);
     void onMessage(const Moment&, NodeId, const VoteNo&, Out&);
     void onMessage(const Moment&, NodeId, const VoteReadOnly&, Out&);
-    void count(const Moment&, NodeId, TransactionId, Ballot, Out&);
+    void countVote(const Moment&, NodeId, TransactionId, Ballot, Out&);
     void onMessage(const Moment&, NodeId, const Ack&, Out&);
-    void retry(const Moment&, TransactionId, Out&);
-    void awaitAnswers(const Moment&, TransactionId, Out&, bool isRepeat = false);
+    void resendRequests(const Moment&, TransactionId, Out&);
+    void awaitResponses(const Moment&, TransactionId, Out&, bool isRepeat = false);
     [[nodiscard]] bool extendsTimeout(const Moment&, Timer, TransactionId, Out&) const;
 
     // decision.cpp
-    void commit(const Moment&, TransactionId, Out&);
-    void abort(const Moment&, TransactionId, Reason, Out&);
-    void tell(TransactionId, const Transaction&, Out&) const;
-    void considerEnd(TransactionId, Out&);
-    void forget(TransactionId, Out&);
-    void answerCommitted(TransactionId, const Transaction&, Out&);
-    void answerAborted(const Moment&, TransactionId, const Transaction&, Out&);
+    void decideCommit(const Moment&, TransactionId, Out&);
+    void decideAbort(const Moment&, TransactionId, Reason, Out&);
+    void sendDecision(TransactionId, const Transaction&, Out&) const;
+    void endIfAcknowledged(TransactionId, Out&);
+    void forgetTransaction(TransactionId, Out&);
+    void replyCommitted(TransactionId, const Transaction&, Out&);
+    void replyAborted(const Moment&, TransactionId, const Transaction&, Out&);
 
     // participant.cpp: votes, and the decision
     void onMessage(const Moment&, NodeId, const Prepare&, Out&);
     void onMessage(const Moment&, NodeId, const Commit&, Out&);
     void onMessage(const Moment&, NodeId, const Abort&, Out&);
     void voteNo(const Moment&, NodeId, TransactionId, std::string why, Out&);
-    void conclude(const Moment&, TransactionId, Outcome, Out&);
+    void applyDecision(const Moment&, TransactionId, Outcome, Out&);
     void acknowledge(TransactionId, Outcome, Out&) const;
     void forgetBelow(const Moment&, NodeId coordinator, TransactionId below, Out&);
-    [[nodiscard]] std::string objectionTo(const Branch&) const;
+    [[nodiscard]] std::string reasonToVoteNo(const Branch&) const;
 
     // inquiry.cpp: in doubt
-    void inquire(const Moment&, TransactionId, Out&);
+    void requestDecision(const Moment&, TransactionId, Out&);
     void onMessage(const Moment&, NodeId, const AskDecision&, Out&);
     void onMessage(const Moment&, NodeId, const Uncertain&, Out&);
-    void answerAsCoordinator(NodeId, TransactionId, Out&) const;
-    void answerAsPeer(const Moment&, NodeId, TransactionId, Out&);
-    [[nodiscard]] Outcome presumed() const;
+    void replyAsCoordinator(NodeId, TransactionId, Out&) const;
+    void replyAsPeer(const Moment&, NodeId, TransactionId, Out&);
+    [[nodiscard]] Outcome presumedOutcome() const;
 
     // three_phase.cpp
     void preCommit(const Moment&, TransactionId, Out&);
@@ -146,11 +146,11 @@ private:
     void onMessage(const Moment&, NodeId, const PreCommitted&, Out&);
     void onMessage(const Moment&, NodeId, const AskState&, Out&);
     void onMessage(const Moment&, NodeId, const StateReport&, Out&);
-    void terminate(const Moment&, TransactionId, Out&);
+    void startTermination(const Moment&, TransactionId, Out&);
     void markTermination(TransactionId, const Branch&, Out&) const;
     void applyTerminationRules(const Moment&, TransactionId, bool waitedLongEnough, Out&);
-    void settle(const Moment&, TransactionId, Outcome, Out&);
-    void hearFromParticipant(const Moment&, TransactionId, Outcome, Out&);
+    void decideAsCoordinator(const Moment&, TransactionId, Outcome, Out&);
+    void adoptDecision(const Moment&, TransactionId, Outcome, Out&);
     [[nodiscard]] Duration decisionTimeoutOf(const Branch&) const;
     [[nodiscard]] Standing reportedStateOf(TransactionId) const;
 
@@ -159,17 +159,17 @@ private:
     void recoverParticipant(const Moment&, const Durable&, Out&);
 
     // two_phase_commit.cpp
-    void summarise();
+    void updateSummary();
     void summariseCoordinator();
     void summariseParticipant();
-    [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
-    [[nodiscard]] bool is(Variant variant) const { return parameters().variant == variant; }
-    [[nodiscard]] bool acknowledges(Outcome) const;
-    [[nodiscard]] TransactionId oldest() const;
+    [[nodiscard]] bool hasBug(Mistake mistake) const { return parameters().mistake == mistake; }
+    [[nodiscard]] bool isVariant(Variant variant) const { return parameters().variant == variant; }
+    [[nodiscard]] bool needsAck(Outcome) const;
+    [[nodiscard]] TransactionId oldestActiveId() const;
     [[nodiscard]] std::string nameOf(NodeId node) const { return m_placement->nameOf(node); }
-    [[nodiscard]] Locks locking() { return {m_locks, parameters().deadlocks}; }
-    [[nodiscard]] Transaction* find(TransactionId, std::initializer_list<Phase>);
-    void enter(const Moment&, Transaction&, Phase) const;
+    [[nodiscard]] LockTable lockTable() { return {m_locks, parameters().deadlocks}; }
+    [[nodiscard]] Transaction* findInPhase(TransactionId, std::initializer_list<Phase>);
+    void enterPhase(const Moment&, Transaction&, Phase) const;
 
     node::Seat<TwoPhaseCommit> m_seat;
     std::shared_ptr<const Placement> m_placement;

@@ -39,7 +39,7 @@ void TwoPhaseCommit::nextStep(const Moment& moment, TransactionId id, Out& out)
 {
     auto& transaction = m_transactions.at(id);
     if (transaction.done == transaction.operations.size()) {
-        prepare(moment, id, out);
+        beginVoting(moment, id, out);
         return;
     }
     ++transaction.step;
@@ -48,7 +48,7 @@ void TwoPhaseCommit::nextStep(const Moment& moment, TransactionId id, Out& out)
     out.waits(subjectOf(id), "work", owner);
     out.applies("sendsWork", id, owner);
     sendStep(id, transaction, out);
-    awaitAnswers(moment, id, out);
+    awaitResponses(moment, id, out);
 }
 
 void TwoPhaseCommit::sendStep(TransactionId id, const Transaction& transaction, Out& out) const
@@ -56,7 +56,7 @@ void TwoPhaseCommit::sendStep(TransactionId id, const Transaction& transaction, 
     const auto& operations = transaction.operations;
     const auto begin = transaction.done;
     const auto owner = m_placement->ownerOf(keyOf(operations[begin]));
-    Work work{id, transaction.age, transaction.step, transaction.parts.at(owner).boot, oldest(),
+    Work work{id, transaction.age, transaction.step, transaction.parts.at(owner).boot, oldestActiveId(),
               {}};
     work.operations.assign(operations.begin() + begin,
                            operations.begin() + endOfStep(operations, begin, *m_placement));
@@ -65,7 +65,7 @@ void TwoPhaseCommit::sendStep(TransactionId id, const Transaction& transaction, 
 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Worked& message, Out& out)
 {
-    auto* transaction = find(message.transaction, {Phase::Working});
+    auto* transaction = findInPhase(message.transaction, {Phase::Working});
     if (transaction == nullptr || message.step != transaction->step) {
         out.ignoresBecause("it no longer waits for this work");
         if (node::recoversFromOverload(parameters().release)) {
@@ -83,7 +83,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Worked& 
     part.boot = message.boot;
     m_repeats.answer(message.transaction, from);
     for (auto i = begin; i < end; ++i) {
-        part.writes = part.writes || changes(transaction->operations[i]);
+        part.writes = part.writes || isWrite(transaction->operations[i]);
     }
     for (const auto& [key, value] : message.values) {
         transaction->values[key] = value;
@@ -95,7 +95,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Worked& 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const WorkFailed& message,
                                Out& out)
 {
-    auto* transaction = find(message.transaction, {Phase::Working, Phase::Collecting});
+    auto* transaction = findInPhase(message.transaction, {Phase::Working, Phase::Collecting});
     if (transaction == nullptr) {
         out.ignoresBecause("transaction {} is over", message.transaction);
         return;
@@ -118,7 +118,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const WorkFail
     out.applies("abortsFailedWork");
     // The participant may have sent this before a crash, repeated the work after it, and be voting
     // yes now. So it must acknowledge the decision.
-    abort(moment, message.transaction, message.reason, out);
+    decideAbort(moment, message.transaction, message.reason, out);
 }
 
 // The participant.
@@ -178,40 +178,40 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Work& me
     branch.step = message.step;
     branch.worked = false;
     branch.pending = message.operations;
-    proceed(moment, id, out);
+    lockAndExecute(moment, id, out);
 }
 
 /// Requests the locks of the step one after the other, and executes the step when it has them all.
-void TwoPhaseCommit::proceed(const Moment& moment, TransactionId id, Out& out)
+void TwoPhaseCommit::lockAndExecute(const Moment& moment, TransactionId id, Out& out)
 {
     auto& branch = m_branches.at(id);
     for (const auto& operation : branch.pending) {
-        const LockRequest requested{id, branch.age, keyOf(operation), changes(operation)};
-        const auto grant = locking().request(requested, moment.now);
-        if (grant == Grant::Granted) {
+        const LockRequest requested{id, branch.age, keyOf(operation), isWrite(operation)};
+        const auto grant = lockTable().request(requested, moment.now);
+        if (grant == LockResult::Granted) {
             continue;
         }
-        if (grant == Grant::Dies) {
+        if (grant == LockResult::Dies) {
             out.note("transaction {} dies: it would wait for {}, and a younger one does not wait "
                      "for an older one",
                      id, requested.key);
             out.refusesBecause("an older transaction has {}", requested.key);
             if (out.isMarking()) {
-                out.applies("dies", id, locking().blockerOf(requested));
-                markFailure(out, id, "lock", subjectOf(locking().blockerOf(requested)));
+                out.applies("dies", id, lockTable().blockerOf(requested));
+                markFailure(out, id, "lock", subjectOf(lockTable().blockerOf(requested)));
             }
-            giveUp(moment, id, Reason::Died, out);
+            abortUnilaterally(moment, id, Reason::Died, out);
             return;
         }
         if (out.isMarking()) {
-            out.applies("waitsForLock", id, locking().blockerOf(requested));
+            out.applies("waitsForLock", id, lockTable().blockerOf(requested));
         }
         markBlocked(requested, out);
         if (branch.phase != Phase::Blocked) {
             branch.phase = Phase::Blocked;
             branch.since = moment.now;
             std::string whom;
-            for (const auto rootCause : locking().waitsFor(id)) {
+            for (const auto rootCause : lockTable().waitsFor(id)) {
                 whom += fmt::format("{}{}", whom.empty() ? "" : ", ", rootCause);
             }
             out.note("transaction {} waits for {}, which {} has locked", id, requested.key, whom);
@@ -229,13 +229,13 @@ void TwoPhaseCommit::proceed(const Moment& moment, TransactionId id, Out& out)
     } else {
         out.applies("works", id);
     }
-    execute(branch);
+    executeOperations(branch);
     out.waits(subjectOf(id), "prepare", m_placement->coordinatorOf(id));
     out.send(m_placement->coordinatorOf(id), Worked{id, branch.step, m_boot, branch.answer});
 }
 
 /// Its writes are private until it commits.
-void TwoPhaseCommit::execute(Branch& branch) const
+void TwoPhaseCommit::executeOperations(Branch& branch) const
 {
     branch.answer.clear();
     const auto current = [&](const std::string& key) -> std::optional<std::string> {
@@ -279,7 +279,7 @@ void TwoPhaseCommit::execute(Branch& branch) const
 }
 
 /// Empty if it can commit its changes.
-std::string TwoPhaseCommit::objectionTo(const Branch& branch) const
+std::string TwoPhaseCommit::reasonToVoteNo(const Branch& branch) const
 {
     if (!branch.objection.empty()) {
         return branch.objection;
@@ -295,7 +295,7 @@ std::string TwoPhaseCommit::objectionTo(const Branch& branch) const
 }
 
 /// A participant may abort alone until it has voted yes.
-void TwoPhaseCommit::giveUp(const Moment& moment, TransactionId id, Reason reason, Out& out)
+void TwoPhaseCommit::abortUnilaterally(const Moment& moment, TransactionId id, Reason reason, Out& out)
 {
     const auto found = m_branches.find(id);
     if (found == m_branches.end() || !found->second.participants.empty()) {
@@ -317,16 +317,16 @@ void TwoPhaseCommit::giveUp(const Moment& moment, TransactionId id, Reason reaso
     out.disarm(Timer::Idle, id);
     out.disarm(Timer::Lock, id);
     out.send(m_placement->coordinatorOf(id), WorkFailed{id, reason});
-    release(moment, id, out);
+    releaseLocks(moment, id, out);
 }
 
-void TwoPhaseCommit::release(const Moment& moment, TransactionId id, Out& out)
+void TwoPhaseCommit::releaseLocks(const Moment& moment, TransactionId id, Out& out)
 {
-    const auto behind = out.isMarking() ? locking().blockedBy(id) : std::vector<LockRequest>();
-    for (const auto next : locking().release(id, moment.now)) {
+    const auto behind = out.isMarking() ? lockTable().blockedBy(id) : std::vector<LockRequest>();
+    for (const auto next : lockTable().release(id, moment.now)) {
         if (const auto branch = m_branches.find(next);
             branch != m_branches.end() && branch->second.phase == Phase::Blocked) {
-            proceed(moment, next, out);
+            lockAndExecute(moment, next, out);
         }
     }
     for (const auto& requested : behind) {
@@ -336,9 +336,9 @@ void TwoPhaseCommit::release(const Moment& moment, TransactionId id, Out& out)
 
 void TwoPhaseCommit::markBlocked(const LockRequest& requested, Out& out)
 {
-    if (out.isMarking() && locking().isWaiting(requested)) {
+    if (out.isMarking() && lockTable().isWaiting(requested)) {
         out.waitsBehind(subjectOf(requested.transaction), "lock",
-                        subjectOf(locking().blockerOf(requested)));
+                        subjectOf(lockTable().blockerOf(requested)));
     }
 }
 

@@ -164,7 +164,7 @@ Moments momentsOf(const Parameters& parameters)
     Moments moments;
     constexpr int draws = 100'000;
     for (int i = 0; i < draws; ++i) {
-        const auto time = static_cast<double>(drawService(parameters, dice).count()) / 1e6;
+        const auto time = static_cast<double>(drawServiceTime(parameters, dice).count()) / 1e6;
         moments.mean += time / draws;
         moments.second += time * time / draws;
     }

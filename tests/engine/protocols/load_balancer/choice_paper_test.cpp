@@ -33,7 +33,7 @@ std::string smoothly(const std::vector<Candidate>& from, std::size_t picks)
     Turn turn;
     std::string order;
     for (std::size_t i = 0; i < picks; ++i) {
-        order += static_cast<char>('a' + chooseSmoothly(from, turn).value - 1);
+        order += static_cast<char>('a' + chooseSmoothWeighted(from, turn).value - 1);
     }
     return order;
 }
@@ -56,7 +56,7 @@ TEST(SmoothWeightedPaper, CurrentWeightsAreTheirs)
     const std::vector<std::vector<std::int64_t>> expected{
         {-2, 1, 1}, {-4, 2, 2}, {1, -4, 3}, {-1, -3, 4}, {4, -2, -2}, {2, -1, -1}, {0, 0, 0}};
     for (const auto& current : expected) {
-        chooseSmoothly(from, turn, Credit::Weights);
+        chooseSmoothWeighted(from, turn, CreditUnit::Weights);
         for (std::uint32_t i = 0; i < 3; ++i) {
             EXPECT_EQ(turn.current[NodeId(i + 1)], current[i]);
         }
@@ -69,7 +69,7 @@ TEST(SmoothWeightedPaper, CreditInRequestsGivesTheSameChoices)
     Turn ours;
     Turn theirs;
     for (int i = 0; i < 2100; ++i) {
-        ASSERT_EQ(chooseSmoothly(from, ours), chooseSmoothly(from, theirs, Credit::Weights)) << i;
+        ASSERT_EQ(chooseSmoothWeighted(from, ours), chooseSmoothWeighted(from, theirs, CreditUnit::Weights)) << i;
     }
 }
 
@@ -158,7 +158,7 @@ TEST(BoundedHashPaper, NoBackendIsAboveTheBound)
     Dice dice(3);
     auto from = candidates(std::vector<std::uint32_t>(10, 1));
     Turn turn;
-    Tables tables;
+    HashingTables tables;
     tables.ring = &ring;
     std::vector<NodeId> open;
     constexpr double factor = 1.25;
@@ -184,7 +184,7 @@ TEST(BoundedHashPaper, AKeyKeepsItsBackendWhileThatHasRoom)
     const Ring ring(nodes(10), 100);
     auto from = candidates(std::vector<std::uint32_t>(10, 1));
     Turn turn;
-    Tables tables;
+    HashingTables tables;
     tables.ring = &ring;
     Dice dice(1);
     std::map<std::string, NodeId> homes;
@@ -200,7 +200,7 @@ TEST(BoundedHashPaper, AKeyKeepsItsBackendWhileThatHasRoom)
     }
     from.front().load = 100;
     const auto next = choose(Algorithm::BoundedHash, from, "x", turn, tables, 1.25, dice);
-    const auto bound = boundOf(from.front(), from, 1.25);
+    const auto bound = loadBoundOf(from.front(), from, 1.25);
     EXPECT_TRUE(next != NodeId(1) || bound > 100);
 }
 

@@ -105,7 +105,7 @@ public:
     }
 
 private:
-    Plan m_plan;
+    Topology m_plan;
     Dice m_dice;
     std::uint32_t m_clients;
     std::uint32_t m_next = 0;

@@ -245,7 +245,7 @@ TEST(SlowStarts, LimitWhatIsInFlight)
 {
     auto balancer = slowlyStarting();
     const auto limit = [&] {
-        return balancer.machine().limitOf(balancer.upstream(3), balancer.now());
+        return balancer.machine().inFlightLimit(balancer.upstream(3), balancer.now());
     };
     EXPECT_EQ(limit(), 1U);
     balancer.wait(500ms);
@@ -292,7 +292,7 @@ TEST(SlowStarts, MayBeTurnedOff)
     failing(balancer, 5);
     balancer.fire(Timer::Readmit, 3);
     EXPECT_EQ(balancer.upstream(3).standing, Standing::Up);
-    EXPECT_EQ(balancer.machine().limitOf(balancer.upstream(3), balancer.now()), 10U);
+    EXPECT_EQ(balancer.machine().inFlightLimit(balancer.upstream(3), balancer.now()), 10U);
 }
 
 } // namespace

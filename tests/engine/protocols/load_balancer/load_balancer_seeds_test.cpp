@@ -28,7 +28,7 @@ T anyOf(Dice& dice, std::initializer_list<T> values)
 std::optional<sim::Action> anyOperation(const sim::World& world, Dice& dice)
 {
     const auto& parameters = *static_cast<const Parameters*>(world.setup()->typed.get());
-    const Plan plan(parameters);
+    const Topology plan(parameters);
     const auto backend = plan.backends[dice.below(plan.backends.size() - 1)];
     const auto balancer = plan.balancers[dice.below(plan.balancers.size())];
     sim::Request action;
@@ -130,17 +130,17 @@ std::optional<std::string> everyRequestHasEnded(const sim::World& world,
             if (its.version != newest->version || its.weights != newest->weights
                 || its.drained != newest->drained) {
                 return fmt::format("{} works by version {}, another balancer by version {}",
-                                   machine.plan().nameOf(sight.id), its.version, newest->version);
+                                   machine.topology().nameOf(sight.id), its.version, newest->version);
             }
         }
-        for (const auto& [serial, open] : machine.open()) {
+        for (const auto& [serial, open] : machine.openRequests()) {
             if (machine.asOf() - open.since > 2 * machine.parameters().deadline) {
-                return machine.plan().nameOf(sight.id) + " has a request open that is overdue";
+                return machine.topology().nameOf(sight.id) + " has a request open that is overdue";
             }
         }
         for (const auto& [ticket, job] : machine.forwardedRequests()) {
             if (machine.asOf() - job.sentAt > 2 * machine.parameters().upstreamTimeout) {
-                return machine.plan().nameOf(sight.id) + " waits for an answer that is overdue";
+                return machine.topology().nameOf(sight.id) + " waits for an answer that is overdue";
             }
         }
     }

@@ -153,7 +153,7 @@ TEST(StoredConfiguration, FollowsTheNumberOfBackends)
     for (const auto& expected : std::vector<std::vector<std::uint32_t>>{{5, 4}, {5, 4, 3, 1}}) {
         Parameters parameters;
         parameters.backends = static_cast<std::uint32_t>(expected.size());
-        const Plan plan(parameters);
+        const Topology plan(parameters);
         Durable disk;
         disk.configuration.version = 1;
         disk.configuration.weights = {5, 4, 3};

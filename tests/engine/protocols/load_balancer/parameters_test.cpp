@@ -91,14 +91,14 @@ TEST(LoadBalancerPlan, RegionsAreOrderedByDistance)
     parameters.agents = 4;
     parameters.regions = "eu us us ap";
     parameters.distances = "eu us 40ms, us ap 60ms, eu ap 90ms";
-    const Plan plan(parameters);
+    const Topology plan(parameters);
     EXPECT_THAT(plan.regions, testing::ElementsAre("eu", "us", "ap"));
-    EXPECT_THAT(plan.nearestTo(0), testing::ElementsAre(0, 1, 2));
-    EXPECT_THAT(plan.nearestTo(1), testing::ElementsAre(1, 0, 2));
-    EXPECT_THAT(plan.nearestTo(2), testing::ElementsAre(2, 1, 0));
+    EXPECT_THAT(plan.regionsByDistance(0), testing::ElementsAre(0, 1, 2));
+    EXPECT_THAT(plan.regionsByDistance(1), testing::ElementsAre(1, 0, 2));
+    EXPECT_THAT(plan.regionsByDistance(2), testing::ElementsAre(2, 1, 0));
     EXPECT_EQ(plan.regionOf(plan.backends[2]), 1U);
     EXPECT_EQ(plan.regionOf(plan.agents[3]), 0U) << "dealt out in turn";
-    EXPECT_EQ(plan.homeOf(clientId(6)), plan.agents[1]);
+    EXPECT_EQ(plan.homeAgentOf(clientId(6)), plan.agents[1]);
 }
 
 // Every field of the state survives conversion to a value and back, for every role.

@@ -49,7 +49,7 @@ Measured measure(const Parameters& parameters, double perSecond, int requests)
     settings.clientTimeout = 1h;
     settings.clientPatience = 1h;
     sim::World world(loadBalancerProtocol(), setupOf(parameters), settings);
-    const Plan plan(parameters);
+    const Topology plan(parameters);
     test::HistorySink sink;
     Dice dice(7);
     Measured measured;

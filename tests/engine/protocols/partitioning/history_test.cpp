@@ -6,9 +6,9 @@
 namespace lightcone::protocols::partitioning {
 namespace {
 
-const Claim nothing{};
+const ObservedValue nothing{};
 
-Claim value(std::string held)
+ObservedValue value(std::string held)
 {
     return {false, std::move(held)};
 }
@@ -32,7 +32,7 @@ TEST(KeyHistories, BeginWithNothing)
     const KeyHistory history;
     EXPECT_TRUE(history.allows(nothing, 1));
     EXPECT_FALSE(history.allows(value("1"), 1));
-    EXPECT_FALSE(history.allows(Claim{true, {}}, 1));
+    EXPECT_FALSE(history.allows(ObservedValue{true, {}}, 1));
 }
 
 TEST(KeyHistories, AWriteIsSeenByWhoAsksAfterItsAnswer)
@@ -42,8 +42,8 @@ TEST(KeyHistories, AWriteIsSeenByWhoAsksAfterItsAnswer)
     EXPECT_TRUE(history.allows(value("1"), 15));
     EXPECT_FALSE(history.allows(nothing, 25));
     EXPECT_TRUE(history.allows(value("1"), 25));
-    EXPECT_EQ(history.known(25), "1");
-    EXPECT_EQ(history.known(15), "nothing");
+    EXPECT_EQ(history.valueBefore(25), "1");
+    EXPECT_EQ(history.valueBefore(15), "nothing");
 }
 
 // The order of two overlapping writes is unknown.
@@ -89,7 +89,7 @@ TEST(KeyHistories, ARetryIsTheSameWrite)
 TEST(KeyHistories, BeginAgainWithWhatIsLeftOfALostNode)
 {
     auto history = written();
-    history.beginAgain(std::nullopt, 50);
+    history.resetAfterLoss(std::nullopt, 50);
     EXPECT_TRUE(history.allows(value("1"), 45)) << "whoever asked before may still hear of it";
     EXPECT_FALSE(history.allows(value("1"), 60));
     history.write(request(1), "1", 55);
@@ -110,13 +110,13 @@ TEST(KeyHistories, JudgeNothingThatTheyHaveForgotten)
 
 TEST(Claims, SayWhatAnOperationFound)
 {
-    EXPECT_FALSE(claimOf(kv::Put{"a", "1"}, {kv::Outcome::Done, {}}));
-    EXPECT_EQ(claimOf(kv::Get{"a"}, {kv::Outcome::Found, "1"})->text(), "1");
-    EXPECT_EQ(claimOf(kv::Get{"a"}, {kv::Outcome::NotFound, {}})->text(), "nothing");
-    EXPECT_EQ(claimOf(kv::Delete{"a"}, {kv::Outcome::Done, {}})->text(), "something");
-    EXPECT_EQ(claimOf(kv::Cas{"a", "1", "2"}, {kv::Outcome::Done, {}})->text(), "1");
-    EXPECT_EQ(claimOf(kv::Cas{"a", "1", "2"}, {kv::Outcome::Mismatch, "3"})->text(), "3");
-    EXPECT_FALSE(claimOf(kv::Get{"a"}, {kv::Outcome::Stale, {}}));
+    EXPECT_FALSE(observedValueOf(kv::Put{"a", "1"}, {kv::Outcome::Done, {}}));
+    EXPECT_EQ(observedValueOf(kv::Get{"a"}, {kv::Outcome::Found, "1"})->text(), "1");
+    EXPECT_EQ(observedValueOf(kv::Get{"a"}, {kv::Outcome::NotFound, {}})->text(), "nothing");
+    EXPECT_EQ(observedValueOf(kv::Delete{"a"}, {kv::Outcome::Done, {}})->text(), "something");
+    EXPECT_EQ(observedValueOf(kv::Cas{"a", "1", "2"}, {kv::Outcome::Done, {}})->text(), "1");
+    EXPECT_EQ(observedValueOf(kv::Cas{"a", "1", "2"}, {kv::Outcome::Mismatch, "3"})->text(), "3");
+    EXPECT_FALSE(observedValueOf(kv::Get{"a"}, {kv::Outcome::Stale, {}}));
 }
 
 } // namespace

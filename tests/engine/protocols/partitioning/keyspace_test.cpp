@@ -22,8 +22,8 @@ TEST(Spans, ContainTheirBeginAndNotTheirEnd)
     EXPECT_TRUE(span.overlaps({"m", ""}));
     EXPECT_FALSE(span.overlaps({"n", ""}));
     EXPECT_FALSE(span.overlaps({"", "g"}));
-    EXPECT_EQ(span.with({"a", "h"}), (Span{"g", "h"}));
-    EXPECT_EQ((Span{"", ""}.with(span)), span);
+    EXPECT_EQ(span.intersection({"a", "h"}), (Span{"g", "h"}));
+    EXPECT_EQ((Span{"", ""}.intersection(span)), span);
 }
 
 TEST(Spans, LessOneAnother)
@@ -47,17 +47,17 @@ TEST(Maps, FindThePlaceOfAPoint)
 TEST(Maps, LearnOnlyNewerPlaces)
 {
     Places places{placeOf("", "g", 1, 1, 4), placeOf("g", "", 2, 5, 5)};
-    EXPECT_FALSE(learn(places, placeOf("", "g", 1, 1, 4)));
-    EXPECT_TRUE(learn(places, placeOf("", "g", 1, 3, 6)));
+    EXPECT_FALSE(mergeIntoMap(places, placeOf("", "g", 1, 1, 4)));
+    EXPECT_TRUE(mergeIntoMap(places, placeOf("", "g", 1, 3, 6)));
     EXPECT_EQ(find(places, "a")->owner, NodeId(6));
-    EXPECT_FALSE(learn(places, placeOf("g", "", 2, 4, 6)));
+    EXPECT_FALSE(mergeIntoMap(places, placeOf("g", "", 2, 4, 6)));
     EXPECT_EQ(find(places, "h")->owner, NodeId(5));
 }
 
 TEST(Maps, LearnAPlaceThatLiesAcrossOthers)
 {
     Places places{placeOf("", "g", 1, 1, 4), placeOf("g", "n", 2, 9, 5), placeOf("n", "", 3, 1, 6)};
-    EXPECT_TRUE(learn(places, placeOf("c", "t", 4, 7, 7)));
+    EXPECT_TRUE(mergeIntoMap(places, placeOf("c", "t", 4, 7, 7)));
     EXPECT_EQ(find(places, "a")->shard, 1U);
     EXPECT_EQ(find(places, "d")->shard, 4U);
     EXPECT_EQ(find(places, "h")->shard, 2U) << "it is newer";

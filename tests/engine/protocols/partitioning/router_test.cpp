@@ -132,7 +132,7 @@ TEST(Scans, OfRangesTakeTheNodesThatHaveTheRows)
     EXPECT_EQ(both.nodes.size(), 2U);
     EXPECT_EQ(both.cells, (Cells{{"b", "1"}, {"n", "1"}}));
     EXPECT_EQ(scanned(cluster, Scan{"", "", {}}).cells.size(), 4U);
-    EXPECT_EQ(cluster.router().touching().several, 2U);
+    EXPECT_EQ(cluster.router().fanOut().several, 2U);
 }
 
 TEST(Scans, OfHashesTakeAllNodesAndComeBackInOrder)
@@ -155,8 +155,8 @@ TEST(Scans, WaitForTheSlowestNode)
     slow.latency = sim::LatencyModel::constant(25ms);
     cluster.act(sim::ChangeLink{NodeId(1), NodeId(first + 1), trace::Direction::Both, slow});
     scanned(cluster, Scan{"", "", {}});
-    EXPECT_EQ(cluster.router().touching().took, Duration(50ms));
-    EXPECT_EQ(cluster.router().touching().last, NodeId(first + 1));
+    EXPECT_EQ(cluster.router().fanOut().took, Duration(50ms));
+    EXPECT_EQ(cluster.router().fanOut().last, NodeId(first + 1));
 }
 
 TEST(Projections, TakeAsManyNodesAsThereAreGroupsOfColumns)

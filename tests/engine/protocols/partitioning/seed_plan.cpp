@@ -111,7 +111,7 @@ std::vector<Part> partsOf(const test::History& seen)
             query && seen[i].reply ? node::payloadIf<Reply>(seen[i].reply.get()) : nullptr;
         const auto* found = reply != nullptr ? std::get_if<Found>(reply) : nullptr;
         for (const auto& key : found != nullptr ? keys : std::set<std::string>{}) {
-            if (asksFor(*query, key)) {
+            if (queryIncludes(*query, key)) {
                 Part part;
                 part.operation.key = analysis::history::toDatum(key);
                 part.operation.name = "scan";

@@ -77,11 +77,11 @@ TEST(PaxosParameters, OneQuorumSizeGivesTheOther)
 {
     Parameters parameters;
     parameters.q2 = 2;
-    const Plan plan(parameters);
+    const Topology plan(parameters);
     EXPECT_EQ(plan.quorums.phase1Size(), 4U);
     parameters.q2 = 0;
     parameters.q1 = 2;
-    EXPECT_EQ(Plan(parameters).quorums.phase2Size(), 4U);
+    EXPECT_EQ(Topology(parameters).quorums.phase2Size(), 4U);
 }
 
 TEST(PaxosMembers, TakeRequestsWhereTheyPropose)

@@ -123,7 +123,7 @@ TEST(PaperParliament, ANewLeaderFinishesOpenInstancesAndFillsGapsWithNoOps)
         process.receive(acceptor, Accepted{1, 15, 15, putsOf(1, 15, 15)});
     }
     ASSERT_EQ(process.machine().chosenIndex(), 13U);
-    ASSERT_TRUE(process.machine().knows(15));
+    ASSERT_TRUE(process.machine().isChosen(15));
     process.fire(Timer::Election);
     const auto ballot = process.machine().ballot();
     process.receive(3, Promise{ballot, 14, putsOf(1, 14, 14), 13});
@@ -196,7 +196,7 @@ TEST(PaperParliament, CommandsAreProposedBeforeEarlierOnesAreChosen)
     ASSERT_EQ(process.machine().chosenIndex(), 0U);
     process.receive(2, acceptanceOf(1, 2, 2));
     process.receive(3, acceptanceOf(1, 2, 2));
-    EXPECT_TRUE(process.machine().knows(2));
+    EXPECT_TRUE(process.machine().isChosen(2));
     EXPECT_EQ(process.machine().lastApplied(), 0U) << "executed in the order of the sequence";
     process.receive(2, acceptanceOf(1, 1, 1));
     process.receive(3, acceptanceOf(1, 1, 1));

@@ -248,7 +248,7 @@ TEST(PaperSynod, AProposerThatRestartsForgetsItsProposalAndTakesAHigherNumber)
     auto proposer = proposerOf("green");
     proposer.start();
     EXPECT_EQ(proposer.machine().role(), Role::Proposer);
-    EXPECT_TRUE(proposer.machine().wants().empty());
+    EXPECT_TRUE(proposer.machine().pendingRequests().empty());
     proposer.ask(Propose{"green"});
     EXPECT_EQ(proposer.machine().ballot(), 6U);
 }
@@ -465,7 +465,7 @@ TEST(PaperSynod, EveryoneIsToldTheSameValue)
 TEST(PaperSynod, QuorumsOfPhaseOneMeetThoseOfPhaseTwo)
 {
     const auto meet = [](const Parameters& parameters) {
-        const Plan plan(parameters);
+        const Topology plan(parameters);
         const auto all = std::uint32_t{1} << parameters.nodes;
         const auto setOf = [](std::uint32_t bits) {
             NodeSet nodes;
@@ -477,9 +477,9 @@ TEST(PaperSynod, QuorumsOfPhaseOneMeetThoseOfPhaseTwo)
             return nodes;
         };
         for (std::uint32_t a = 0; a < all; ++a) {
-            const bool first = plan.quorums.isPhase1(setOf(a));
+            const bool first = plan.quorums.isPhase1Quorum(setOf(a));
             for (std::uint32_t b = 0; first && b < all; ++b) {
-                if ((a & b) == 0 && plan.quorums.isPhase2(setOf(b))) {
+                if ((a & b) == 0 && plan.quorums.isPhase2Quorum(setOf(b))) {
                     return false;
                 }
             }

@@ -38,8 +38,8 @@ TEST(PaperMembership, JointConsensusTakesBothMajorities)
     EXPECT_TRUE(isMajority(joint, nodes({1, 2, 4})));
     EXPECT_TRUE(isMajority(joint, nodes({2, 3, 4, 5})));
     const auto reached = [](NodeId node) { return std::uint64_t{node.value * 10}; };
-    EXPECT_EQ(agreed(joint, reached), 20U);
-    EXPECT_EQ(agreed(Configuration{nodes({1, 2, 3, 4}), {}, {}}, reached), 20U);
+    EXPECT_EQ(quorumValue(joint, reached), 20U);
+    EXPECT_EQ(quorumValue(Configuration{nodes({1, 2, 3, 4}), {}, {}}, reached), 20U);
 }
 
 // A leader that the log removes can be asked to stay. It need not wait for its own log.

@@ -199,11 +199,11 @@ TEST(PaperReplication, ARejectionMovesNextIndexBackByAWholeTerm)
 TEST(PaperReplication, TheFirstIndexOfATermIsFoundInALog)
 {
     const auto log = logOf({1, 1, 3, 3, 4});
-    EXPECT_EQ(firstFrom(log, 1), 0U);
-    EXPECT_EQ(firstFrom(log, 2), 2U);
-    EXPECT_EQ(firstFrom(log, 3), 2U);
-    EXPECT_EQ(firstFrom(log, 4), 4U);
-    EXPECT_EQ(firstFrom(log, 5), 5U);
+    EXPECT_EQ(lowerBoundOfTerm(log, 1), 0U);
+    EXPECT_EQ(lowerBoundOfTerm(log, 2), 2U);
+    EXPECT_EQ(lowerBoundOfTerm(log, 3), 2U);
+    EXPECT_EQ(lowerBoundOfTerm(log, 4), 4U);
+    EXPECT_EQ(lowerBoundOfTerm(log, 5), 5U);
 }
 
 TEST(PaperReplication, ALateRejectionIsIgnored)

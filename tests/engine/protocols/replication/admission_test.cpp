@@ -37,7 +37,7 @@ public:
 
     [[nodiscard]] bool isAdmitted() const
     {
-        return cluster.at(cluster.monitor()).view().has(NodeId(3));
+        return cluster.at(cluster.monitor()).view().contains(NodeId(3));
     }
 
     /// The node that commits.
@@ -86,7 +86,7 @@ TEST(Admission, TheNodeHasEachCommittedWriteWhenTheMonitorIsAsked)
     for (const auto& parameters : {primaryBackup(), chainOf(3)}) {
         DistantReturn run(parameters);
         ASSERT_TRUE(run.cluster.until([&] { return run.cluster.sent("Admit") != 0; }));
-        EXPECT_GE(run.cluster.at(3).last(), run.committer().commit());
+        EXPECT_GE(run.cluster.at(3).lastIndex(), run.committer().commitIndex());
         run.cluster.crash(1);
         run.cluster.crash(2);
         ASSERT_TRUE(
@@ -102,16 +102,16 @@ TEST(Admission, CommitsGoOnIfTheNodeFailsBeforeItHasCaughtUp)
         DistantReturn run(parameters);
         const auto isAwaited = [&] {
             const auto& follower = run.committer().followers().at(NodeId(3));
-            return follower.match != 0 && follower.next > run.committer().commit();
+            return follower.match != 0 && follower.next > run.committer().commitIndex();
         };
         ASSERT_TRUE(run.cluster.until(isAwaited));
         run.cluster.act(sim::Isolate{NodeId(3)});
         run.cluster.run(50ms);
-        const auto held = run.committer().commit();
+        const auto held = run.committer().commitIndex();
         run.cluster.run(100ms);
-        EXPECT_EQ(run.committer().commit(), held);
+        EXPECT_EQ(run.committer().commitIndex(), held);
         run.cluster.run(parameters.suspectAfter);
-        EXPECT_GT(run.committer().commit(), held);
+        EXPECT_GT(run.committer().commitIndex(), held);
         EXPECT_EQ(run.cluster.sent("Admit"), 0U);
         EXPECT_EQ(run.cluster.problem(), "");
     }
@@ -121,7 +121,7 @@ TEST(Admission, SemiSyncWithEnoughBackupsDoesNotWaitForTheNode)
 {
     DistantReturn run(primaryBackup(Acknowledge::SemiSync));
     ASSERT_TRUE(run.cluster.until([&] { return run.cluster.sent("Admit") != 0; }));
-    EXPECT_GT(run.committer().commit(), run.cluster.at(3).last());
+    EXPECT_GT(run.committer().commitIndex(), run.cluster.at(3).lastIndex());
 }
 
 } // namespace

@@ -40,11 +40,11 @@ TEST(ChainPaper, UpdatesGoFromTheHeadToTheTail)
     const auto further = middle.sentTo<Ship>(3);
     ASSERT_TRUE(further);
     EXPECT_EQ(further->entries.size(), 1U);
-    EXPECT_EQ(middle.machine().commit(), 0U);
+    EXPECT_EQ(middle.machine().commitIndex(), 0U);
     Process tail(3, chainOf(3));
     tail.lease(three);
     tail.receive(2, *further);
-    EXPECT_EQ(tail.machine().commit(), 1U);
+    EXPECT_EQ(tail.machine().commitIndex(), 1U);
     EXPECT_EQ(tail.machine().store().get("x").value, "a");
 }
 
@@ -91,7 +91,7 @@ TEST(ChainPaper, TheHeadFails)
     cluster.restart(1);
     ASSERT_TRUE(cluster.whole());
     EXPECT_TRUE(cluster.until([&] { return cluster.at(1).role() == Role::Tail; }));
-    EXPECT_EQ(cluster.at(1).last(), 1U) << "what only it had is gone";
+    EXPECT_EQ(cluster.at(1).lastIndex(), 1U) << "what only it had is gone";
     EXPECT_EQ(cluster.watch().lostEntries, 0U);
     EXPECT_EQ(cluster.problem(), "");
 }
@@ -103,8 +103,8 @@ TEST(ChainPaper, TheTailFails)
     ASSERT_TRUE(cluster.begin());
     cluster.drop("Ship", 2, 3);
     cluster.ask(kv::Put{"x", "1"});
-    ASSERT_TRUE(cluster.until([&] { return cluster.at(2).last() == 1; }));
-    EXPECT_EQ(cluster.at(2).commit(), 0U);
+    ASSERT_TRUE(cluster.until([&] { return cluster.at(2).lastIndex() == 1; }));
+    EXPECT_EQ(cluster.at(2).commitIndex(), 0U);
     cluster.crash(3);
     EXPECT_EQ(cluster.answered().answer, node::Answer::Done);
     EXPECT_EQ(cluster.at(2).role(), Role::Tail);
@@ -120,10 +120,10 @@ TEST(ChainPaper, AMiddleServerFailsAndItsPredecessorFillsTheGap)
     ASSERT_TRUE(cluster.put("x", "1"));
     cluster.drop("Ship", 2, 3);
     cluster.ask(kv::Put{"x", "2"});
-    ASSERT_TRUE(cluster.until([&] { return cluster.at(2).last() == 2; }));
+    ASSERT_TRUE(cluster.until([&] { return cluster.at(2).lastIndex() == 2; }));
     cluster.crash(2);
     EXPECT_EQ(cluster.answered().answer, node::Answer::Done);
-    EXPECT_EQ(cluster.at(3).last(), 2U);
+    EXPECT_EQ(cluster.at(3).lastIndex(), 2U);
     EXPECT_EQ(cluster.problem(), "");
 }
 
@@ -136,10 +136,10 @@ TEST(ChainPaper, HistoriesArePrefixesDownTheChain)
         cluster.ask(kv::Put{"x", std::to_string(i)}, 0, 1 + i % 2);
         cluster.run(1ms);
         for (std::uint32_t number = 1; number < 4; ++number) {
-            EXPECT_GE(cluster.at(number).last(), cluster.at(number + 1).last());
+            EXPECT_GE(cluster.at(number).lastIndex(), cluster.at(number + 1).lastIndex());
         }
     }
-    EXPECT_TRUE(cluster.until([&] { return cluster.at(1).commit() == 8; }));
+    EXPECT_TRUE(cluster.until([&] { return cluster.at(1).commitIndex() == 8; }));
     EXPECT_EQ(cluster.problem(), "");
 }
 
@@ -169,7 +169,7 @@ TEST(ChainPaper, ANewTailWaitsForTheOldOne)
     added.lease(view);
     EXPECT_EQ(added.machine().role(), Role::Tail);
     EXPECT_EQ(added.redirect(added.ask(kv::Get{"x"})), NodeId{});
-    EXPECT_EQ(added.machine().commit(), 0U);
+    EXPECT_EQ(added.machine().commitIndex(), 0U);
     added.receive(3, shipOf(view, {}, 1, 2));
     EXPECT_EQ(added.answer<kv::Result>(added.ask(kv::Get{"x"}))->value, "a");
 }

@@ -58,7 +58,7 @@ public:
 
     /// The monitor's number.
     [[nodiscard]] std::uint32_t monitor() const { return m_nodes + 1; }
-    [[nodiscard]] const Watch& watch() const { return *at(monitor()).watch(); }
+    [[nodiscard]] const Watch& watch() const { return *at(monitor()).monitorState(); }
 
     /// The node with that role; 0: none.
     [[nodiscard]] std::uint32_t whoIs(Role role) const

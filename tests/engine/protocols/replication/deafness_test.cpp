@@ -85,7 +85,7 @@ TEST(DeafMember, IsNotSuspectedWhileItsBackupsCatchUp)
         monitor.receive(2, Alive{1, Instant{}, 99, 1, false, {}});
         monitor.receive(3, Alive{1, Instant{}, beat, 1, false, {}});
         monitor.fire(Timer::Watch);
-        ASSERT_FALSE(monitor.machine().watch()->sealing);
+        ASSERT_FALSE(monitor.machine().monitorState()->sealing);
     }
 }
 

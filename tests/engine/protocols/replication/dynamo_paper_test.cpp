@@ -15,7 +15,7 @@ std::string keyOf(std::uint32_t first)
     const HashRing ring(5, 3);
     for (int i = 0;; ++i) {
         const auto key = "k" + std::to_string(i);
-        if (ring.keepers(ring.rangeOf(key)).front() == NodeId(first)) {
+        if (ring.replicasOf(ring.rangeOf(key)).front() == NodeId(first)) {
             return key;
         }
     }
@@ -92,7 +92,7 @@ TEST(DynamoPaper, AReadReturnsTheVersionsThatHadNotSeenEachOther)
     coordinator.receive(3, Fetched{number, {c}});
     ASSERT_TRUE(coordinator.answer<Found>(id));
     EXPECT_EQ(coordinator.answer<Found>(id)->values, (std::vector<std::string>{"a", "c"}));
-    EXPECT_TRUE(coordinator.answer<Found>(id)->context.has(b.dot));
+    EXPECT_TRUE(coordinator.answer<Found>(id)->context.contains(b.dot));
 }
 
 // §4.4: a client ends a conflict by writing over all its versions.

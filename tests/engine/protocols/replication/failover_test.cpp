@@ -60,7 +60,7 @@ std::uint64_t lostWithoutACopy(Cluster& cluster, bool restarts)
     cluster.run(100ms);
     cluster.split({{1, 101}, {2, 3, 4, 5}});
     cluster.ask(kv::Put{"x", "2"}, 1);
-    EXPECT_TRUE(cluster.until([&] { return cluster.at(1).last() == 2; }));
+    EXPECT_TRUE(cluster.until([&] { return cluster.at(1).lastIndex() == 2; }));
     cluster.run(6s);
     if (restarts) {
         cluster.crash(1);
@@ -68,7 +68,7 @@ std::uint64_t lostWithoutACopy(Cluster& cluster, bool restarts)
     }
     cluster.heal();
     cluster.run(1s);
-    EXPECT_EQ(cluster.at(1).last(), 1U);
+    EXPECT_EQ(cluster.at(1).lastIndex(), 1U);
     EXPECT_EQ(cluster.problem(), "");
     return cluster.watch().lostEntries;
 }

@@ -116,7 +116,7 @@ TEST(ReplicationInvariants, NoAcknowledgedWriteIsLost)
             lost.receive(backup, 1, shipOf(viewOf(1, {1, 2, 3}), lost.at(1).log()));
             lost.receive(1, backup, Ack{1, 1, 0, Instant{}});
         }
-        EXPECT_EQ(lost.at(1).commit(), 1U);
+        EXPECT_EQ(lost.at(1).commitIndex(), 1U);
         lost.receive(3, 2, shipOf(second, {putOf(2, "other")}));
         lost.lease(3, viewOf(3, {3}));
         return lost.problem();

@@ -48,7 +48,7 @@ TEST(LateMessages, AnOldHeartbeatTakesNothingFromALinkOfTheChain)
     tail.receive(2, shipOf(view, {putOf(1, "a")})); // n1 has it from view 1 and passes it on
     ASSERT_EQ(tail.sentTo<Ack>(2)->match, 1U);
     tail.receive(2, shipOf(view, {})); // from the time when n2 had nothing
-    EXPECT_EQ(tail.machine().last(), 1U);
+    EXPECT_EQ(tail.machine().lastIndex(), 1U);
     EXPECT_EQ(tail.disk().last(), 1U);
 }
 
@@ -59,17 +59,17 @@ TEST(LateMessages, ReturningLinkDropsSurplusBeforeItAnswers)
     returning.receive(2, shipOf(all, {putOf(1, "a", 1), putOf(1, "b", 2), putOf(1, "c", 3)}));
     auto ship = shipOf(pair, {}, 1, 1);
     returning.receive(2, ship);
-    EXPECT_EQ(returning.machine().last(), 1U);
+    EXPECT_EQ(returning.machine().lastIndex(), 1U);
     EXPECT_EQ(returning.sentTo<Ack>(2)->match, 1U);
     returning.receive(2, shipOf(pair, {putOf(1, "b", 2)}, 1, 1));
     ASSERT_EQ(returning.sentTo<Ack>(2)->match, 2U);
     returning.receive(2, ship);
-    EXPECT_EQ(returning.machine().last(), 2U) << "the tail counts on it by now";
+    EXPECT_EQ(returning.machine().lastIndex(), 2U) << "the tail counts on it by now";
     returning.start();
     returning.receive(2, ship);
-    EXPECT_EQ(returning.machine().last(), 2U) << "also after a crash";
+    EXPECT_EQ(returning.machine().lastIndex(), 2U) << "also after a crash";
     returning.receive(2, shipOf(viewOf(4, {1, 2}), {}, 1, 1));
-    EXPECT_EQ(returning.machine().last(), 1U) << "in another view nobody does yet";
+    EXPECT_EQ(returning.machine().lastIndex(), 1U) << "in another view nobody does yet";
 }
 
 TEST(LateMessages, ReturningLinkKeepsCommittedWrites)
@@ -77,9 +77,9 @@ TEST(LateMessages, ReturningLinkKeepsCommittedWrites)
     Process returning(3, chainOf(3));
     returning.lease(all);
     returning.receive(2, shipOf(all, {putOf(1, "a", 1), putOf(1, "b", 2)}));
-    ASSERT_EQ(returning.machine().commit(), 2U);
+    ASSERT_EQ(returning.machine().commitIndex(), 2U);
     returning.receive(2, shipOf(viewOf(2, {1, 2}), {}));
-    EXPECT_EQ(returning.machine().last(), 2U);
+    EXPECT_EQ(returning.machine().lastIndex(), 2U);
 }
 
 TEST(LateMessages, ARebuiltNodeDoesNotSendItsOldSnapshot)
@@ -104,7 +104,7 @@ TEST(LateMessages, OldHeartbeatOfAPrimaryIsCorrect)
     const auto next = viewOf(2, {2, 3});
     backup.receive(2, shipOf(next, {putOf(2, "c", 3)}, 1, 1));
     backup.receive(2, shipOf(next, {}, 1, 1)); // from before c
-    EXPECT_EQ(backup.machine().last(), 2U);
+    EXPECT_EQ(backup.machine().lastIndex(), 2U);
     EXPECT_EQ(backup.machine().epochAt(2), 2U);
 }
 
@@ -144,12 +144,12 @@ TEST(LateMessages, ASnapshotThatComesTwiceTakesNothingBack)
     EXPECT_EQ(node.sentTo<Missing>(2)->from, 0U);
     const auto empty = pieceOf(view, 0, {}, "");
     node.receive(2, empty);
-    EXPECT_EQ(node.machine().last(), 0U);
+    EXPECT_EQ(node.machine().lastIndex(), 0U);
     EXPECT_EQ(node.disk().lost.at(1), (LostRange{1, 1}));
     node.receive(2, shipOf(view, {putOf(2, "a")}));
     ASSERT_EQ(node.sentTo<Ack>(2)->match, 1U);
     node.receive(2, empty);
-    EXPECT_EQ(node.machine().last(), 1U);
+    EXPECT_EQ(node.machine().lastIndex(), 1U);
     EXPECT_EQ(node.disk().last(), 1U);
 }
 
@@ -170,9 +170,9 @@ TEST(LateMessages, ASnapshotKeepsWhatTheNodeHasToldToHave)
     node.receive(2, shipOf(view, {putOf(2, "c", 4)}, 2, 1));
     ASSERT_EQ(node.sentTo<Missing>(2)->from, 0U);
     node.receive(2, pieceOf(view, 1, {{1, 1}}, "a"));
-    EXPECT_EQ(node.machine().last(), 3U) << "n2 counts on the second write";
+    EXPECT_EQ(node.machine().lastIndex(), 3U) << "n2 counts on the second write";
     node.receive(2, pieceOf(view, 2, {{1, 1}}, "b"));
-    EXPECT_EQ(node.machine().last(), 2U);
+    EXPECT_EQ(node.machine().lastIndex(), 2U);
     EXPECT_EQ(node.disk().lost.at(1), (LostRange{3, 3}));
 }
 
@@ -186,7 +186,7 @@ TEST(LateMessages, APrimaryTakesASnapshotThatKeepsAllThatItTookOverWith)
     primary.receive(1, ship);
     ASSERT_EQ(primary.machine().snapshot()->last, 2U);
     primary.lease(viewOf(2, {2, 3}));
-    ASSERT_EQ(primary.machine().commit(), 3U);
+    ASSERT_EQ(primary.machine().commitIndex(), 3U);
     primary.receive(3, Missing{2, 0, 0, 0, 0, Instant{}});
     EXPECT_EQ(primary.sentTo<Piece>(3)->last, 3U);
 }
@@ -210,7 +210,7 @@ TEST(LateMessages, ANodeWithASnapshotOfLostWritesComesBackToAQuietCluster)
     cluster.restart(1);
     EXPECT_TRUE(cluster.whole());
     EXPECT_EQ(cluster.valueAt(1, "x"), "1");
-    EXPECT_EQ(cluster.at(1).last(), 1U);
+    EXPECT_EQ(cluster.at(1).lastIndex(), 1U);
     EXPECT_TRUE(cluster.until([&] { return cluster.watch().lostEntries == 3; }));
     EXPECT_EQ(cluster.problem(), "");
 }
@@ -225,7 +225,7 @@ TEST(LateMessages, PartsOfTwoSnapshotsAreNotCombined)
     node.receive(1, first);
     ASSERT_EQ(node.sentTo<Missing>(1)->offset, first.data.size());
     node.receive(2, rest);
-    EXPECT_EQ(node.machine().last(), 0U);
+    EXPECT_EQ(node.machine().lastIndex(), 0U);
     node.receive(2, shipOf(next, {}, 2, 2));
     EXPECT_EQ(node.sentTo<Missing>(2)->snapshot, 0U) << "it begins anew";
     node.receive(2, begin);

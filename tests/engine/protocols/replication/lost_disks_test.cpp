@@ -19,7 +19,7 @@ bool replaceAndWait(Cluster& cluster, std::uint32_t node)
 std::uint32_t nodeOnRing(const Parameters& parameters, std::size_t place)
 {
     const HashRing ring(parameters.nodes, parameters.n);
-    return ring.walk(ring.rangeOf("k")).at(place).value;
+    return ring.preferenceList(ring.rangeOf("k")).at(place).value;
 }
 
 Clock putOverAt(Cluster& cluster, std::uint32_t node, const std::string& value, Clock context = {})

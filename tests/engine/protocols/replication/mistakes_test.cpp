@@ -54,7 +54,7 @@ std::string promoteOneOfTwo(Mistake mistake)
     EXPECT_TRUE(cluster.begin());
     cluster.drop("Ship", 1, 3);
     EXPECT_TRUE(cluster.put("x", "1"));
-    EXPECT_TRUE(cluster.until([&] { return cluster.at(2).last() == 1; }));
+    EXPECT_TRUE(cluster.until([&] { return cluster.at(2).lastIndex() == 1; }));
     cluster.crash(1);
     cluster.until([&] { return cluster.watch().failovers > 0; });
     cluster.run(50ms);

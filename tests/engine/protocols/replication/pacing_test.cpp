@@ -106,11 +106,11 @@ TEST(ReplicationPacing, AClientAddsNoSecondWriteToALongBacklog)
         primary.pass(std::chrono::seconds(1));
         primary.lease(all);
         const auto second = primary.ask(kv::Put{"x", "2"});
-        EXPECT_EQ(primary.machine().last(), length == 1 ? 2U : 1U);
+        EXPECT_EQ(primary.machine().lastIndex(), length == 1 ? 2U : 1U);
         primary.receive(2, Ack{1, 1, 0, {}});
         primary.receive(3, Ack{1, 1, 0, {}});
         primary.askAgain(second, kv::Put{"x", "2"});
-        EXPECT_EQ(primary.machine().last(), 2U);
+        EXPECT_EQ(primary.machine().lastIndex(), 2U);
     }
 }
 

@@ -22,7 +22,7 @@ TEST(PrimaryBackup, TakesNoWriteWithoutALease)
     EXPECT_EQ(primary.machine().role(), Role::Fenced);
     const auto late = primary.ask(kv::Put{"x", "2"});
     EXPECT_EQ(primary.redirect(late), NodeId{});
-    EXPECT_EQ(primary.machine().last(), 1U);
+    EXPECT_EQ(primary.machine().lastIndex(), 1U);
 }
 
 TEST(PrimaryBackup, AnswersWhenAsManyHaveItAsWerePromised)
@@ -111,10 +111,10 @@ TEST(PrimaryBackup, ABackupTakesNothingFromAViewThatIsOver)
     EXPECT_EQ(backup.sentTo<Sealed>(4)->epoch, 2U);
     backup.receive(1, shipOf(all, {putOf(1, "a")}));
     EXPECT_EQ(backup.sentTo<Outdated>(1)->epoch, 2U);
-    EXPECT_EQ(backup.machine().last(), 0U);
+    EXPECT_EQ(backup.machine().lastIndex(), 0U);
     backup.start();
     backup.receive(1, shipOf(all, {putOf(1, "a")}));
-    EXPECT_EQ(backup.machine().last(), 0U) << "the seal is on disk";
+    EXPECT_EQ(backup.machine().lastIndex(), 0U) << "the seal is on disk";
 }
 
 TEST(PrimaryBackup, AnOldPrimaryThatHearsOfANewViewStops)
@@ -139,7 +139,7 @@ TEST(PrimaryBackup, AReturningPrimaryTruncatesAndReports)
     auto ship = shipOf(next, {putOf(2, "z", 9)}, 1, 1);
     ship.commit = 2;
     old.receive(2, ship);
-    EXPECT_EQ(old.machine().last(), 2U);
+    EXPECT_EQ(old.machine().lastIndex(), 2U);
     EXPECT_EQ(old.machine().store().get("x").value, "z");
     const auto& lost = old.disk().lost;
     ASSERT_EQ(countOf(lost), 2U);
@@ -154,7 +154,7 @@ TEST(PrimaryBackup, SurplusEntriesAreRemovedWithoutAConflict)
     old.ask(kv::Put{"x", "a"});
     old.ask(kv::Put{"x", "b"});
     old.receive(2, shipOf(viewOf(2, {2, 3}), {}, 1, 1));
-    EXPECT_EQ(old.machine().last(), 1U);
+    EXPECT_EQ(old.machine().lastIndex(), 1U);
 }
 
 TEST(PrimaryBackup, NobodyIsLetInBeforeEveryWriteWaitsForIt)
@@ -259,12 +259,12 @@ TEST(PrimaryBackup, TheNewestOutageIsTheRecoveryAndAllTogetherAreUnavailable)
     };
     serve(10ms);
     serve(900ms);
-    EXPECT_EQ(monitor.machine().watch()->recovery, 900ms);
+    EXPECT_EQ(monitor.machine().monitorState()->recovery, 900ms);
     serve(50ms);
-    EXPECT_EQ(monitor.machine().watch()->recovery, 900ms) << "no outage: it was only silent";
+    EXPECT_EQ(monitor.machine().monitorState()->recovery, 900ms) << "no outage: it was only silent";
     serve(400ms);
-    EXPECT_EQ(monitor.machine().watch()->recovery, 400ms);
-    EXPECT_EQ(monitor.machine().watch()->unavailable, 1300ms);
+    EXPECT_EQ(monitor.machine().monitorState()->recovery, 400ms);
+    EXPECT_EQ(monitor.machine().monitorState()->unavailable, 1300ms);
 }
 
 TEST(PrimaryBackup, TellsHowFarABackupIsBehind)

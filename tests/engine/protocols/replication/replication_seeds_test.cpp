@@ -65,12 +65,12 @@ Problem haveOneLog(const sim::World& before, const test::History&)
     }
     for (const auto& sight : sights.first(sights.size() - 1)) {
         const auto& machine = node::machineOf<Replication>(*sight.node);
-        if (machine.last() != first.last() || machine.applied() != first.last()
+        if (machine.lastIndex() != first.lastIndex() || machine.appliedIndex() != first.lastIndex()
             || !(machine.store().entries() == first.store().entries())) {
             return fmt::format("n{} and n{} do not hold the same: writes up to {} and {}, applied "
                                "up to {} and {}",
-                               sights.front().id.value, sight.id.value, first.last(),
-                               machine.last(), first.applied(), machine.applied());
+                               sights.front().id.value, sight.id.value, first.lastIndex(),
+                               machine.lastIndex(), first.appliedIndex(), machine.appliedIndex());
         }
     }
     return std::nullopt;
@@ -86,7 +86,7 @@ Problem haveTheSameVersions(const sim::World& before, const test::History&)
             return fmt::format("n{} still holds hints", sight.id.value);
         }
         for (const auto& [key, siblings] : machine.versions()) {
-            if (!machine.ring().keeps(sight.id, machine.ring().rangeOf(key))) {
+            if (!machine.ring().isReplica(sight.id, machine.ring().rangeOf(key))) {
                 continue;
             }
             const auto [place, isNew] = known.emplace(key, std::pair(sight.id, siblings));
@@ -99,7 +99,7 @@ Problem haveTheSameVersions(const sim::World& before, const test::History&)
     for (const auto& sight : world.sights()) {
         const auto& machine = node::machineOf<Replication>(*sight.node);
         for (const auto& [key, held] : known) {
-            if (machine.ring().keeps(sight.id, machine.ring().rangeOf(key))
+            if (machine.ring().isReplica(sight.id, machine.ring().rangeOf(key))
                 && !machine.versions().contains(key)) {
                 return fmt::format("n{} has no version of {}", sight.id.value, key);
             }
@@ -213,7 +213,7 @@ sim::Request from(const sim::World& world, Dice& dice, Request request)
 std::optional<sim::Action> anySession(const sim::World& world, Dice& dice)
 {
     const auto& machine = anyMachine(world, dice);
-    const Token token{machine.epochAt(machine.commit()), machine.commit()};
+    const Token token{machine.epochAt(machine.commitIndex()), machine.commitIndex()};
     const std::string key(1, static_cast<char>('a' + dice.below(4)));
     return from(world, dice, GetAfter{key, dice.chance(0.7) ? token : Token{}, token});
 }

@@ -59,7 +59,7 @@ TEST(TooFewBackups, AWriteWaitsUntilKAreBack)
         EXPECT_GT(cluster.watch().unavailable, 2800ms) << "counted while it lasts";
         cluster.restart(4);
         EXPECT_TRUE(isDoneSoon(cluster)) << k;
-        EXPECT_EQ(cluster.at(4).last(), 1U);
+        EXPECT_EQ(cluster.at(4).lastIndex(), 1U);
         cluster.run(200ms);
         EXPECT_EQ(cluster.watch().recovery, cluster.watch().unavailable);
         EXPECT_LT(cluster.watch().unavailable, 3400ms) << "and counted once";
@@ -72,11 +72,11 @@ TEST(TooFewBackups, ANewPrimaryAdmitsOneBeforeItHasCommittedAnything)
     Cluster cluster(semiSync(1, 2), patientClients());
     ASSERT_TRUE(cluster.begin());
     cluster.ask(kv::Put{"x", "1"});
-    ASSERT_TRUE(cluster.until([&] { return cluster.at(2).last() == 1; }));
+    ASSERT_TRUE(cluster.until([&] { return cluster.at(2).lastIndex() == 1; }));
     cluster.crash(1);
     cluster.run(1s);
     ASSERT_EQ(cluster.at(2).role(), Role::Primary);
-    ASSERT_EQ(cluster.at(2).commit(), 0U);
+    ASSERT_EQ(cluster.at(2).commitIndex(), 0U);
     cluster.restart(1);
     EXPECT_TRUE(isDoneSoon(cluster));
     EXPECT_EQ(cluster.problem(), "");
@@ -265,7 +265,7 @@ TEST(CutLink, TheMonitorHeedsOnlyMembersOfItsView)
     monitor.receive(1, Lease{viewOf(7, {1}), std::nullopt});
     monitor.receive(9, Lease{viewOf(1, {1}), std::nullopt});
     monitor.receive(1, Lease{viewOf(1, {}), std::nullopt});
-    EXPECT_FALSE(monitor.machine().watch()->sealing);
+    EXPECT_FALSE(monitor.machine().monitorState()->sealing);
 }
 
 TEST(CutLink, MayBeLeftAlone)

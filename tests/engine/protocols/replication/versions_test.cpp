@@ -24,8 +24,8 @@ TEST(ReplicationClock, KeepsGapsUntilTheyAreFilled)
 {
     Clock clock;
     clock.add(Dot{NodeId(1), 2});
-    EXPECT_TRUE(clock.has({NodeId(1), 2}));
-    EXPECT_FALSE(clock.has({NodeId(1), 1}));
+    EXPECT_TRUE(clock.contains({NodeId(1), 2}));
+    EXPECT_FALSE(clock.contains({NodeId(1), 1}));
     clock.add(Dot{NodeId(1), 1});
     EXPECT_TRUE(clock.beyond.empty());
     EXPECT_EQ(clock.upTo.at(NodeId(1)), 2U);
@@ -107,10 +107,10 @@ TEST(ReplicationRing, GivesEachKeyItsNodesAndAllOthersAfterThem)
         const auto key = std::to_string(i);
         const auto range = ring.rangeOf(key);
         ranges.insert(range);
-        const auto walk = ring.walk(range);
+        const auto walk = ring.preferenceList(range);
         EXPECT_EQ(std::set<NodeId>(walk.begin(), walk.end()).size(), 5U);
         for (std::size_t place = 0; place < walk.size(); ++place) {
-            EXPECT_EQ(ring.keeps(walk[place], range), place < 3);
+            EXPECT_EQ(ring.isReplica(walk[place], range), place < 3);
         }
     }
     EXPECT_EQ(ranges.size(), 5U);
@@ -136,8 +136,8 @@ TEST(ReplicationMerkleTree, OnlyThePathToADifferenceDiffers)
         EXPECT_EQ(a.hashAt(mine, 0, place) != b.hashAt(theirs, 0, place), above) << place;
         EXPECT_EQ(a.isLeaf(place), place >= 16);
     }
-    EXPECT_FALSE(a.has(0));
-    EXPECT_FALSE(a.has(32));
+    EXPECT_FALSE(a.isValidPosition(0));
+    EXPECT_FALSE(a.isValidPosition(32));
 }
 
 TEST(ReplicationMerkleTree, ATreeThatFollowsChangesEqualsANewOne)
@@ -150,7 +150,7 @@ TEST(ReplicationMerkleTree, ATreeThatFollowsChangesEqualsANewOne)
         for (std::uint64_t i = 1; i <= 500; ++i) {
             const auto key = std::to_string(dice.below(60));
             versions[key] = {versionOf(1, i, "v")};
-            kept.noteChange(key);
+            kept.invalidateKey(key);
             const auto range = static_cast<std::uint32_t>(dice.below(3));
             const auto place = 1 + dice.below(std::uint64_t{1} << dice.below(depth + 2));
             ASSERT_EQ(kept.hashAt(versions, range, place),
@@ -170,7 +170,7 @@ TEST(ReplicationMerkleTree, ReadsOnlyTheLeafThatChanged)
     const auto root = trees.hashAt(versions, 0, 1);
     const auto leaf = trees.keysOf(versions, 0, trees.leafOf("17"));
     ASSERT_LT(leaf.size(), 20U);
-    trees.noteChange("17");
+    trees.invalidateKey("17");
     EXPECT_EQ(trees.hashAt(leaf, 0, 1), root) << "it needs no other keys";
 }
 

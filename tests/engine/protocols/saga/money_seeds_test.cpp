@@ -96,7 +96,7 @@ std::vector<std::pair<NodeId, SagaId>> parkedIn(const sim::World& world)
 bool anyOpen(const sim::World& world)
 {
     return std::ranges::any_of(world.sights(), [](const node::Sight& sight) {
-        return std::ranges::any_of(node::machineOf<Saga>(*sight.node).runs(), &Run::open);
+        return std::ranges::any_of(node::machineOf<Saga>(*sight.node).runs(), &Run::isOpen);
     });
 }
 

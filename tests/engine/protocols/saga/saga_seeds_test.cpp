@@ -97,7 +97,7 @@ std::optional<std::string> allHaveEnded(const sim::World& world, const test::His
             const auto asked = std::find_if(history.begin(), history.end(), [&](const auto& each) {
                 return each.id == run.request;
             });
-            if (run.open() && !waits && asked != history.end() && asked->begun < last) {
+            if (run.isOpen() && !waits && asked != history.end() && asked->begun < last) {
                 return fmt::format("saga {} of {} has not ended: {}", run.saga,
                                    world.nameOf(sight.id), describe::brief(describe::toValue(run)));
             }

@@ -50,10 +50,10 @@ TEST(SagaScript, ReadsWhatTheReadmeTeaches)
     const auto& trip = script->sagas[0];
     EXPECT_EQ(trip.pointOfNoReturn, 3U);
     ASSERT_EQ(trip.parameters.size(), 3U);
-    EXPECT_EQ(trip.parameters[0].use, ParameterPlan::Use::Number);
-    EXPECT_EQ(trip.parameters[1].use, ParameterPlan::Use::Key);
-    EXPECT_EQ(trip.parameters[0].byDefault, "120");
-    EXPECT_EQ(trip.parameters[2].byDefault, std::nullopt);
+    EXPECT_EQ(trip.parameters[0].valueType, ParameterPlan::ValueType::Number);
+    EXPECT_EQ(trip.parameters[1].valueType, ParameterPlan::ValueType::Key);
+    EXPECT_EQ(trip.parameters[0].defaultValue, "120");
+    EXPECT_EQ(trip.parameters[2].defaultValue, std::nullopt);
     const auto& seat = trip.steps[1];
     EXPECT_EQ(seat.kind, StepKind::Compensatable);
     EXPECT_EQ(seat.undo->fails.tries, (std::vector<std::uint32_t>{1, 2}));
@@ -148,7 +148,7 @@ TEST(SagaScript, RejectsStepsInTheWrongOrder)
 
 TEST(SagaScript, LimitsNestingAndLength)
 {
-    EXPECT_NE(wrong(std::string(longestScript + 1, ' ')).find("expected at most 65536 bytes"),
+    EXPECT_NE(wrong(std::string(maxScriptLength + 1, ' ')).find("expected at most 65536 bytes"),
               std::string::npos);
     std::string services;
     for (std::size_t i = 0; i <= maxServices; ++i) {

@@ -18,7 +18,7 @@ using ::testing::HasSubstr;
 class Service
 {
 public:
-    explicit Service(const Rules& rules = {})
+    explicit Service(const Countermeasures& rules = {})
         : m_rules(rules)
     {
         m_data["x"] = 100;
@@ -54,7 +54,7 @@ public:
         commit.entry.touches.insert(commit.entry.touches.end(), work.touches().begin(),
                                     work.touches().end());
         commit.changes = work.changes();
-        Shelf{m_data, m_records, m_entries, m_outbox, m_transactions}.commit(commit);
+        ServiceStateRef{m_data, m_records, m_entries, m_outbox, m_transactions}.commit(commit);
         return {};
     }
     std::string undo(SagaId saga, const std::string& deed, std::uint32_t step = 0)
@@ -63,17 +63,17 @@ public:
     }
     void settle(SagaId saga)
     {
-        Shelf{m_data, m_records, m_entries, m_outbox, m_transactions}.settle(saga);
+        ServiceStateRef{m_data, m_records, m_entries, m_outbox, m_transactions}.makePermanent(saga);
     }
 
     [[nodiscard]] Amount x() const { return m_data.at("x"); }
     [[nodiscard]] const Record& record() const { return m_records.at("x"); }
 
     std::vector<std::string> remarks;
-    Anomalies anomalies;
+    AnomalyCounts anomalies;
 
 private:
-    Rules m_rules;
+    Countermeasures m_rules;
     Data m_data;
     Records m_records;
     std::vector<Entry> m_entries;
@@ -247,7 +247,7 @@ TEST(SagaShelf, ForgetsWhatIsOverEverywhere)
     std::vector<Entry> entries;
     std::vector<Post> outbox;
     std::uint64_t transactions = 0;
-    const Shelf shelf{data, records, entries, outbox, transactions};
+    const ServiceStateRef shelf{data, records, entries, outbox, transactions};
     records["x"] = {3, 2, {1, 2, 3, 4}, 10, {{1, 0, false, 5}, {2, 0, true, 7}, {3, 0, false, 1}}};
     for (const SagaId saga : {1, 2, 3, 4}) {
         entries.push_back({saga, 0, EntryState::Done, "t", {}, {}, {}, 0});

@@ -60,7 +60,7 @@ TEST(TwoPhaseCommitPlacement, KeysGoWhereTheyWereGivenOrByTheirLastCharacter)
     Parameters parameters;
     parameters.coordinators = 2;
     parameters.data = "p3: a=1 zz; p1: y";
-    const auto placement = Placement::of(parameters).value();
+    const auto placement = Placement::fromParameters(parameters).value();
     const auto owner = [&](std::string_view key) {
         return placement.nameOf(placement.ownerOf(key));
     };
@@ -73,15 +73,15 @@ TEST(TwoPhaseCommitPlacement, KeysGoWhereTheyWereGivenOrByTheirLastCharacter)
     EXPECT_EQ(owner("k3"), "p3");
     EXPECT_EQ(owner("k4"), "p1");
     EXPECT_EQ(owner("k0"), "p1") << "the tenth";
-    EXPECT_EQ(placement.initial(NodeId(5)), (Values{{"a", "1"}}));
-    EXPECT_TRUE(placement.initial(NodeId(3)).empty()) << "y is placed, and absent";
+    EXPECT_EQ(placement.initialData(NodeId(5)), (Values{{"a", "1"}}));
+    EXPECT_TRUE(placement.initialData(NodeId(3)).empty()) << "y is placed, and absent";
 }
 
 TEST(TwoPhaseCommitPlacement, TransactionNumberDeterminesCoordinator)
 {
     Parameters parameters;
     parameters.coordinators = 3;
-    const auto placement = Placement::of(parameters).value();
+    const auto placement = Placement::fromParameters(parameters).value();
     for (std::uint32_t place = 1; place <= 3; ++place) {
         TransactionId id = 0;
         for (int i = 0; i < 5; ++i) {

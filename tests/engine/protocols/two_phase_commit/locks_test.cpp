@@ -17,11 +17,11 @@ public:
         : m_locks(m_list, deadlocks)
     {
     }
-    Grant shared(TransactionId id, const std::string& key = "a")
+    LockResult shared(TransactionId id, const std::string& key = "a")
     {
         return m_locks.request({id, id, key, false}, {});
     }
-    Grant exclusive(TransactionId id, const std::string& key = "a")
+    LockResult exclusive(TransactionId id, const std::string& key = "a")
     {
         return m_locks.request({id, id, key, true}, {});
     }
@@ -34,40 +34,40 @@ public:
 
 private:
     std::vector<Lock> m_list;
-    Locks m_locks;
+    LockTable m_locks;
 };
 
 TEST(Locks, SharedLocksAreCompatibleExclusiveOnesAreNot)
 {
     Table table(Deadlocks::Timeout);
-    EXPECT_EQ(table.shared(1), Grant::Granted);
-    EXPECT_EQ(table.shared(2), Grant::Granted);
-    EXPECT_EQ(table.exclusive(3), Grant::Waits);
-    EXPECT_EQ(table.exclusive(3, "b"), Grant::Granted) << "another key";
+    EXPECT_EQ(table.shared(1), LockResult::Granted);
+    EXPECT_EQ(table.shared(2), LockResult::Granted);
+    EXPECT_EQ(table.exclusive(3), LockResult::Waits);
+    EXPECT_EQ(table.exclusive(3, "b"), LockResult::Granted) << "another key";
     EXPECT_THAT(table.rootCauses(3), ElementsAre(1, 2));
     EXPECT_THAT(table.release(1), IsEmpty());
     EXPECT_THAT(table.release(2), ElementsAre(3));
-    EXPECT_EQ(table.shared(4), Grant::Waits);
+    EXPECT_EQ(table.shared(4), LockResult::Waits);
     EXPECT_THAT(table.release(3), ElementsAre(4));
 }
 
 TEST(Locks, RepeatedLockRequestChangesNothing)
 {
     Table table(Deadlocks::Timeout);
-    EXPECT_EQ(table.exclusive(1), Grant::Granted);
-    EXPECT_EQ(table.exclusive(1), Grant::Granted);
-    EXPECT_EQ(table.shared(1), Grant::Granted) << "an exclusive lock is a shared one too";
-    EXPECT_EQ(table.exclusive(2), Grant::Waits);
-    EXPECT_EQ(table.exclusive(2), Grant::Waits);
+    EXPECT_EQ(table.exclusive(1), LockResult::Granted);
+    EXPECT_EQ(table.exclusive(1), LockResult::Granted);
+    EXPECT_EQ(table.shared(1), LockResult::Granted) << "an exclusive lock is a shared one too";
+    EXPECT_EQ(table.exclusive(2), LockResult::Waits);
+    EXPECT_EQ(table.exclusive(2), LockResult::Waits);
     EXPECT_EQ(table.list().size(), 2U);
 }
 
 TEST(Locks, SharedRequestDoesNotOvertakeWaiters)
 {
     Table table(Deadlocks::Timeout);
-    EXPECT_EQ(table.shared(1), Grant::Granted);
-    EXPECT_EQ(table.exclusive(2), Grant::Waits);
-    EXPECT_EQ(table.shared(3), Grant::Waits);
+    EXPECT_EQ(table.shared(1), LockResult::Granted);
+    EXPECT_EQ(table.exclusive(2), LockResult::Waits);
+    EXPECT_EQ(table.shared(3), LockResult::Waits);
     EXPECT_THAT(table.rootCauses(3), ElementsAre(2));
     EXPECT_THAT(table.release(1), ElementsAre(2));
     EXPECT_THAT(table.release(2), ElementsAre(3));
@@ -76,13 +76,13 @@ TEST(Locks, SharedRequestDoesNotOvertakeWaiters)
 TEST(Locks, UpgradeGoesBeforeWaiters)
 {
     Table table(Deadlocks::Timeout);
-    EXPECT_EQ(table.shared(1), Grant::Granted);
-    EXPECT_EQ(table.exclusive(1), Grant::Granted) << "alone, at once";
+    EXPECT_EQ(table.shared(1), LockResult::Granted);
+    EXPECT_EQ(table.exclusive(1), LockResult::Granted) << "alone, at once";
     table.release(1);
     table.shared(1);
     table.shared(2);
-    EXPECT_EQ(table.exclusive(3), Grant::Waits);
-    EXPECT_EQ(table.exclusive(1), Grant::Waits);
+    EXPECT_EQ(table.exclusive(3), LockResult::Waits);
+    EXPECT_EQ(table.exclusive(1), LockResult::Waits);
     EXPECT_THAT(table.release(2), ElementsAre(1));
     ASSERT_EQ(table.list().size(), 2U) << "the shared lock has become the exclusive one";
     EXPECT_THAT(table.release(1), ElementsAre(3));
@@ -92,20 +92,20 @@ TEST(Locks, UpgradeGoesBeforeWaiters)
 TEST(Locks, OnlyOlderTransactionsWait)
 {
     Table table(Deadlocks::WaitDie);
-    EXPECT_EQ(table.exclusive(5), Grant::Granted);
-    EXPECT_EQ(table.exclusive(7), Grant::Dies);
-    EXPECT_EQ(table.exclusive(3), Grant::Waits);
+    EXPECT_EQ(table.exclusive(5), LockResult::Granted);
+    EXPECT_EQ(table.exclusive(7), LockResult::Dies);
+    EXPECT_EQ(table.exclusive(3), LockResult::Waits);
     EXPECT_EQ(table.list().size(), 2U) << "who dies leaves nothing";
 }
 
 TEST(Locks, WaitDieConsidersAllConflictingLocks)
 {
     Table table(Deadlocks::WaitDie);
-    EXPECT_EQ(table.shared(2), Grant::Granted);
-    EXPECT_EQ(table.shared(6), Grant::Granted);
-    EXPECT_EQ(table.exclusive(4), Grant::Dies) << "older than one of the two only";
-    EXPECT_EQ(table.exclusive(1), Grant::Waits);
-    EXPECT_EQ(table.shared(3), Grant::Dies)
+    EXPECT_EQ(table.shared(2), LockResult::Granted);
+    EXPECT_EQ(table.shared(6), LockResult::Granted);
+    EXPECT_EQ(table.exclusive(4), LockResult::Dies) << "older than one of the two only";
+    EXPECT_EQ(table.exclusive(1), LockResult::Waits);
+    EXPECT_EQ(table.shared(3), LockResult::Dies)
         << "it would overtake who waits, or wait for an older one";
 }
 
@@ -114,8 +114,8 @@ TEST(Locks, YoungestWaiterGoesFirst)
 {
     Table table(Deadlocks::WaitDie);
     table.exclusive(9);
-    EXPECT_EQ(table.exclusive(5), Grant::Waits);
-    EXPECT_EQ(table.exclusive(3), Grant::Waits);
+    EXPECT_EQ(table.exclusive(5), LockResult::Waits);
+    EXPECT_EQ(table.exclusive(3), LockResult::Waits);
     EXPECT_THAT(table.rootCauses(3), ElementsAre(9, 5));
     EXPECT_THAT(table.rootCauses(5), ElementsAre(9));
     EXPECT_THAT(table.release(9), ElementsAre(5));

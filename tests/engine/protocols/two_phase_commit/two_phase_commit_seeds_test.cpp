@@ -200,7 +200,7 @@ std::optional<sim::Action> anyGuess(const sim::World& world, Dice& dice)
 {
     for (std::size_t place = 0; place < world.sights().size(); ++place) {
         const auto& machine = machineAt(world, place);
-        if (world.sights()[place].up && !machine.coordinates()
+        if (world.sights()[place].up && !machine.isCoordinator()
             && machine.phase() == Phase::InDoubt) {
             sim::Request ask;
             ask.client = world.clients().ids().back();

@@ -230,7 +230,7 @@ InitReport makeCluster(const InitOptions& asked)
     const auto& card = protocol.card();
     requested.protocol = card.id;
     requested.name = requested.name.empty() ? card.id : requested.name;
-    requested.id = requested.id.empty() ? real::cluster::drawId() : requested.id;
+    requested.id = requested.id.empty() ? real::cluster::randomHexId() : requested.id;
     if (requested.asService && !hasRemoteHost(requested.hosts)) {
         refuse("--service: expected --host with the machines that run the services");
     }

@@ -267,7 +267,7 @@ public:
     void wait()
     {
         constexpr int maximum = 50;
-        if (m_daemon.connections() == 0 || ++m_waits > maximum) {
+        if (m_daemon.connectionCount() == 0 || ++m_waits > maximum) {
             m_io.stop();
             return;
         }
@@ -394,7 +394,7 @@ int serve(const Settings& settings, const std::string& again, const PasswordReda
         status = failed;
         leave();
     };
-    (*daemon)->onDisowned = [&](const Error& error) {
+    (*daemon)->onExcluded = [&](const Error& error) {
         log(real::cluster::LogLevel::Error, "the node cannot take part",
             {{"why", error.text()}, {"next", "lightcone-node inspect " + again}});
         status = wrong;

@@ -56,7 +56,7 @@ struct OfflineDirectory
     std::unique_ptr<real::cluster::DirectoryLock> lock; ///< none on a copy that cannot be written
     real::cluster::FolderIdentity identity;
     real::cluster::FolderFooting footing;
-    real::cluster::Salvaged data;
+    real::cluster::SalvagedData data;
     node::SetupPtr setup; ///< with the members that operators have added
     std::vector<real::cluster::MemberAddress> members; ///< the same, without the removed ones
     real::cluster::FolderMembers configured;
@@ -116,7 +116,7 @@ OfflineDirectory readOffline(const RepairOptions& repair)
                           .value_or(real::cluster::FolderFooting{});
     const auto roster = valueOf(real::cluster::loadRoster(files, directory));
     const auto members =
-        real::cluster::merged(*settings.protocol, {settings.setup, settings.members, {}}, roster);
+        real::cluster::mergeRoster(*settings.protocol, {settings.setup, settings.members, {}}, roster);
     offline.setup = members ? members->setup : settings.setup;
     offline.members = members ? members->members : settings.members;
     offline.configured = real::cluster::fixedMembersOf(*settings.protocol, settings.setup,
@@ -169,8 +169,8 @@ OfflineDirectory readUndamaged(const RepairOptions& repair)
 Result<void> keepConfiguration(const RepairOptions& repair, const OfflineDirectory& offline)
 {
     auto& files = real::cluster::posixFilesystem();
-    const auto kept = keepParameters(files, repair.settings.directory, offline.parameters);
-    return kept ? keepMembers(files, repair.settings.directory, offline.configured) : kept;
+    const auto kept = saveParameters(files, repair.settings.directory, offline.parameters);
+    return kept ? saveMembers(files, repair.settings.directory, offline.configured) : kept;
 }
 
 /// Ends with a line break, unless it is empty.
@@ -182,7 +182,7 @@ std::string unprovenEndText(const OfflineDirectory& offline)
 /// After readmit(), so that an interruption does not let the node start as if it had all its data.
 Result<void> acceptUnprovenEnd(const RepairOptions& repair, const OfflineDirectory& offline)
 {
-    return offline.data.unprovenEnd ? acceptEnd(real::cluster::posixFilesystem(),
+    return offline.data.unprovenEnd ? acceptLogEnd(real::cluster::posixFilesystem(),
                                                 repair.settings.directory, offline.data.recovered)
                                     : Result<void>();
 }
@@ -222,7 +222,7 @@ void printRow(std::string_view name, const std::string& text)
 /// The log of a protocol that changes its members names them itself, whatever is configured.
 bool needsAlone(const RepairOptions& repair, const OfflineDirectory& offline)
 {
-    return offline.before && real::cluster::changesMembers(repair.settings.protocol->card());
+    return offline.before && real::cluster::supportsMembershipChanges(repair.settings.protocol->card());
 }
 
 void printRepairChoices(const RepairOptions& repair, const OfflineDirectory& offline, bool hasKeys)
@@ -632,7 +632,7 @@ void reset(const RepairOptions& repair)
                         "Members that still have data will refuse this node. If its old data is "
                         "restored later, all writes from now on will be lost.",
                         settings.name));
-    required(real::cluster::beginAnew(real::cluster::posixFilesystem(), settings.directory));
+    required(real::cluster::prepareForNewCluster(real::cluster::posixFilesystem(), settings.directory));
     std::cout << "Start the node:\n  " << commandFor(repair, "") << '\n';
 }
 

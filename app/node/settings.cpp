@@ -19,7 +19,7 @@ using real::cluster::TomlTable;
 constexpr std::array logLevels{"debug", "info", "warning", "error"};
 
 template <class T>
-RawSetting rawSettingOf(const real::cluster::Placed<T>& placed, const std::string& file)
+RawSetting rawSettingOf(const real::cluster::Located<T>& placed, const std::string& file)
 {
     return {placed.value, file, placed.line, placed.column};
 }
@@ -40,14 +40,14 @@ void readTable(TomlTable& root, std::string_view name, const std::string& file, 
 {
     auto table = required(root.table(name));
     read(table, file, texts);
-    required(table.finish());
+    required(table.rejectUnknownKeys());
 }
 
 void readParameters(TomlTable& root, const std::string& file, RawSettings& requested)
 {
     auto table = required(root.table("parameters"));
     for (const auto& key : table.keys()) {
-        requested.parameters.emplace_back(key, rawSettingOf(required(table.word(key)).value(), file));
+        requested.parameters.emplace_back(key, rawSettingOf(required(table.scalarText(key)).value(), file));
     }
 }
 
@@ -207,7 +207,7 @@ RawSettings readNodeFile(const std::string& path)
     readParameters(root, path, requested);
     requested.members = required(real::cluster::readMembers(root));
     requested.tls = required(real::cluster::readTlsFiles(root, file));
-    required(root.finish());
+    required(root.rejectUnknownKeys());
     return requested;
 }
 

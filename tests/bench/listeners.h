@@ -27,11 +27,11 @@ public:
     {
         for (std::size_t i = 0; i < controls.size(); ++i) {
             m_ears.push_back(std::make_unique<Counter>(*this));
-            real::cluster::Explorer::Plan plan;
+            real::cluster::ControlClient::Plan plan;
             plan.address = controls[i];
             plan.hello = real::cluster::explorersHello("bench", "", token);
             plan.hello.to = NodeId(static_cast<std::uint32_t>(i + 1));
-            m_explorers.push_back(std::make_unique<real::cluster::Explorer>(m_io.get_executor(),
+            m_explorers.push_back(std::make_unique<real::cluster::ControlClient>(m_io.get_executor(),
                                                                             plan, *m_ears.back()));
             m_explorers.back()->start();
         }
@@ -93,7 +93,7 @@ private:
     mutable std::mutex m_mutex;
     std::string m_whyClosed; ///< empty: no conversation ended
     std::vector<std::unique_ptr<Counter>> m_ears;
-    std::vector<std::unique_ptr<real::cluster::Explorer>> m_explorers;
+    std::vector<std::unique_ptr<real::cluster::ControlClient>> m_explorers;
     std::thread m_thread;
 };
 

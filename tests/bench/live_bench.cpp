@@ -204,7 +204,7 @@ public:
     real::cluster::LoadResult load(boost::asio::io_context& io, const real::cluster::LoadPlan& plan)
     {
         const auto client = open(io);
-        const auto load = real::cluster::Load::prepare(io.get_executor(), *client, plan).value();
+        const auto load = real::cluster::LoadGenerator::prepare(io.get_executor(), *client, plan).value();
         std::optional<real::cluster::LoadResult> result;
         load->start([&](const real::cluster::LoadResult& whole) {
             result = whole;
@@ -396,19 +396,19 @@ Duration ourGap(Lightcone& ours)
     }();
     std::optional<NodeId> leader;
     std::vector<std::size_t> idle;
-    const auto ask = [&](const real::cluster::ClusterClient::OnAnswered& onAnswered) {
+    const auto ask = [&](const real::cluster::ClusterClient::OnResult& onAnswered) {
         if (idle.empty()) {
             idle.push_back(client->addClient());
         }
         const auto place = idle.back();
         idle.pop_back();
         client->submit(place, body,
-                       [&idle, place, onAnswered](const real::cluster::Answered& answered) {
+                       [&idle, place, onAnswered](const real::cluster::OperationResult& answered) {
                            idle.push_back(place);
                            onAnswered(answered);
                        });
     };
-    ask([&](const real::cluster::Answered& answered) { leader = answered.by; });
+    ask([&](const real::cluster::OperationResult& answered) { leader = answered.by; });
     runUntil(io, [&] { return leader.has_value(); });
     const auto victim = leader.value().value;
     const auto killed = steadyNow();
@@ -418,7 +418,7 @@ Duration ourGap(Lightcone& ours)
     runUntil(io, [&] {
         if (steadyNow() >= next) {
             next += probeEvery;
-            ask([&](const real::cluster::Answered& answered) {
+            ask([&](const real::cluster::OperationResult& answered) {
                 if (!first && answered.answer == node::Answer::Done) {
                     first = steadyNow();
                 }
@@ -432,7 +432,7 @@ Duration ourGap(Lightcone& ours)
     const auto gap = first.value() - killed;
     // All three are back before the next one.
     bool back = false;
-    ask([&](const real::cluster::Answered&) { back = true; });
+    ask([&](const real::cluster::OperationResult&) { back = true; });
     runUntil(io, [&] { return back; });
     runUntil(
         io, [] { return false; }, afterRestart);

@@ -15,7 +15,7 @@ using namespace lightcone::real::cluster;
 namespace {
 
 /// Handles events like a node. Returns true when there are no more.
-bool events(Link& link, Instant now)
+bool events(LinkStateMachine& link, Instant now)
 {
     while (auto event = link.next()) {
         if (const auto* hello = std::get_if<HelloReceived>(&*event)) {
@@ -35,14 +35,14 @@ bool events(Link& link, Instant now)
 }
 
 /// The link's output is valid frames.
-void drain(Link& link, FrameReader& reader, Instant now)
+void drain(LinkStateMachine& link, FrameReader& reader, Instant now)
 {
     for (auto bytes = link.toWrite(); !bytes.empty(); bytes = link.toWrite()) {
-        const auto space = reader.space();
+        const auto space = reader.receiveBuffer();
         const auto count = std::min(space.size(), bytes.size());
         std::memcpy(space.data(), bytes.data(), count);
-        reader.arrived(count);
-        link.written(now, count);
+        reader.onBytesReceived(count);
+        link.onBytesWritten(now, count);
         for (auto frame = reader.next();; frame = reader.next()) {
             check(frame.has_value(), "frames that can be read");
             if (!*frame) {
@@ -52,7 +52,7 @@ void drain(Link& link, FrameReader& reader, Instant now)
     }
 }
 
-void run(BytesView bytes, Link link)
+void run(BytesView bytes, LinkStateMachine link)
 {
     LinkSettings settings;
     FrameReader reader(settings.maxFrameBytes);
@@ -60,13 +60,13 @@ void run(BytesView bytes, Link link)
     while (!bytes.empty()) {
         const auto size = std::max<std::size_t>(1, static_cast<unsigned char>(bytes.front()));
         bytes.remove_prefix(1);
-        const auto space = link.space();
+        const auto space = link.receiveBuffer();
         check(!space.empty() && space.size() < (std::size_t{1} << 20), "room, and not too much");
         const auto count = std::min({size, bytes.size(), space.size()});
         std::memcpy(space.data(), bytes.data(), count);
         bytes.remove_prefix(count);
         now += std::chrono::milliseconds(count);
-        link.arrived(now, count);
+        link.onBytesReceived(now, count);
         if (events(link, now)) {
             return;
         }
@@ -76,7 +76,7 @@ void run(BytesView bytes, Link link)
             return;
         }
     }
-    link.broke("it closed the connection");
+    link.onSocketError("it closed the connection");
     check(events(link, now), "an end");
 }
 
@@ -85,7 +85,7 @@ void run(BytesView bytes, Link link)
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     const BytesView bytes(reinterpret_cast<const char*>(data), size);
-    run(bytes, Link::accepted({}, {}));
-    run(bytes, Link::dialed({}, {}, Hello{}));
+    run(bytes, LinkStateMachine::accepted({}, {}));
+    run(bytes, LinkStateMachine::dialed({}, {}, Hello{}));
     return 0;
 }

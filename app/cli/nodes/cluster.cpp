@@ -97,7 +97,7 @@ real::cluster::ClientPlan clientPlanOf(const Options& given, const std::string& 
     plan.tls = tlsOf(given, tlsFiles);
     plan.settings.timeout = durationOf(given, "answer-timeout");
     plan.settings.patience = durationOf(given, "timeout");
-    plan.fitsTimeout = given.isDefault("answer-timeout");
+    plan.adaptsTimeout = given.isDefault("answer-timeout");
     plan.adaptsDeadline = given.isDefault("timeout");
     return plan;
 }
@@ -160,7 +160,7 @@ Result<node::PayloadPtr> requestFor(const real::cluster::ClusterClient& cluster,
     return request ? request : fail(request.error().message);
 }
 
-Result<real::cluster::Answered> execute(boost::asio::io_context& context,
+Result<real::cluster::OperationResult> execute(boost::asio::io_context& context,
                                         real::cluster::ClusterClient& cluster,
                                         const std::string& words)
 {
@@ -168,7 +168,7 @@ Result<real::cluster::Answered> execute(boost::asio::io_context& context,
     if (!request) {
         return request.error();
     }
-    auto answered = askAndWait(context, cluster, *request);
+    auto answered = submitAndWait(context, cluster, *request);
     if (answered.answer != node::Answer::Done) {
         const bool unknown = answered.answer == node::Answer::Unknown;
         return fail("'" + words + (unknown ? "' may or may not have been executed: " : "' failed: ")

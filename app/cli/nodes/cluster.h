@@ -37,7 +37,7 @@ Arguments filesOfCluster(const Options&, const std::string& where);
 Result<node::PayloadPtr> requestFor(const real::cluster::ClusterClient&, const std::string& words);
 
 /// Sends a request such as "get x" and waits. Fails unless it is executed.
-Result<real::cluster::Answered> execute(boost::asio::io_context&, real::cluster::ClusterClient&,
+Result<real::cluster::OperationResult> execute(boost::asio::io_context&, real::cluster::ClusterClient&,
                                         const std::string& words);
 
 Result<node::PayloadPtr> putRequest(const node::Protocol&, const std::string& key,

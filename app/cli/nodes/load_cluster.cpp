@@ -108,7 +108,7 @@ boost::json::object toJson(const LoadSettings& settings, const LoadResult& resul
 {
     boost::json::object kinds;
     for (const auto& kind : result.kinds) {
-        if (kind.asked != 0) {
+        if (kind.submitted != 0) {
             kinds[kind.name] = latencyJson(kind.latency);
         }
     }
@@ -119,7 +119,7 @@ boost::json::object toJson(const LoadSettings& settings, const LoadResult& resul
             {"loop", settings.loop == node::Loop::Closed ? "closed" : "open"},
             {"rate", settings.rate},
             {"seed", settings.seed},
-            {"nanoseconds", result.took.count()},
+            {"nanoseconds", result.elapsed.count()},
             {"done", result.done},
             {"succeeded", result.done - result.failed},
             {"failed", result.failed},
@@ -127,7 +127,7 @@ boost::json::object toJson(const LoadSettings& settings, const LoadResult& resul
             {"perSecond", result.perSecond()},
             {"refused", result.refused},
             {"unknown", result.unknown},
-            {"silences", result.silences},
+            {"silences", result.timedOutAttempts},
             {"longestGap", result.longestGap.count()},
             {"unavailable", boost::json::object{{"nanoseconds", result.unavailable.count()}}},
             {"latency", latencyJson(result.latency)},
@@ -150,8 +150,8 @@ void print(const LoadSettings& settings, const LoadResult& result,
     std::cout << fmt::format(
         "  {} {} in {}: {:.0f}/s; {}{} refused, {} with unknown outcome; {} timed out\n",
         result.done, result.failed == 0 ? "succeeded" : "completed",
-        trace::durationText(result.took), result.perSecond(), parts, result.refused, result.unknown,
-        language::counted(result.silences, "attempt"));
+        trace::durationText(result.elapsed), result.perSecond(), parts, result.refused, result.unknown,
+        language::counted(result.timedOutAttempts, "attempt"));
     if (!result.firstRefusal.empty()) {
         std::cout << "  first refusal: " << result.firstRefusal << '\n';
     }
@@ -162,7 +162,7 @@ void print(const LoadSettings& settings, const LoadResult& result,
     }
     std::cout << latencyHeading();
     for (const auto& kind : result.kinds) {
-        if (kind.asked != 0) {
+        if (kind.submitted != 0) {
             std::cout << latencyRow(kind.name, kind.latency);
         }
     }
@@ -176,7 +176,7 @@ void recordInitialValues(boost::asio::io_context& context, const real::cluster::
     const auto cluster = required(openCluster(context, where));
     for (const auto& key : workload.keys()) {
         const auto read = required(execute(context, *cluster, "get key=" + describe::quoted(key)));
-        history.initial(key, read.body->describe(), real::cluster::steadyNow());
+        history.recordInitialValue(key, read.body->describe(), real::cluster::steadyNow());
     }
 }
 
@@ -184,10 +184,10 @@ void recordInitialValues(boost::asio::io_context& context, const real::cluster::
 LoadResult perform(boost::asio::io_context& context, real::cluster::ClusterClient& cluster,
                    const LoadPlan& plan, real::cluster::LoadHistory* history)
 {
-    const auto load = required(real::cluster::Load::prepare(context.get_executor(), cluster, plan));
+    const auto load = required(real::cluster::LoadGenerator::prepare(context.get_executor(), cluster, plan));
     if (history != nullptr) {
-        load->onBegun = [&](const real::cluster::LoadOperation& each) { history->begun(each); };
-        load->onEnded = [&](const real::cluster::LoadOperation& each) { history->ended(each); };
+        load->onBegun = [&](const real::cluster::LoadOperation& each) { history->recordInvocation(each); };
+        load->onEnded = [&](const real::cluster::LoadOperation& each) { history->recordCompletion(each); };
     }
     boost::asio::signal_set interrupts(context, SIGINT, SIGTERM);
     interrupts.async_wait([&](const boost::system::error_code& error, int) {

@@ -66,7 +66,7 @@ public:
             remove(leaving);
         }
         announce({{member}, {}});
-        required(real::cluster::tellUsers(m_root, member));
+        required(real::cluster::addMemberToUserFiles(m_root, member));
         join(member.name);
     }
 
@@ -84,7 +84,7 @@ private:
     [[nodiscard]] real::cluster::MemberAddress addressOf(const std::string& name) const
     {
         const auto place = m_link.health().member(name) - m_link.health().members.data();
-        return m_link.admin().known().welcome.members.at(static_cast<std::size_t>(place));
+        return m_link.admin().fullestResponse().welcome.members.at(static_cast<std::size_t>(place));
     }
 
     void checkMajorityWithout(const std::string& name) const
@@ -137,7 +137,7 @@ private:
     [[nodiscard]] real::cluster::ClusterFolders
     foldersWith(real::cluster::MemberAddress member) const
     {
-        const auto& known = m_link.admin().known();
+        const auto& known = m_link.admin().fullestResponse();
         const auto& card = m_protocol.card();
         const auto given = required(real::cluster::decodeParameters(
             m_protocol, known.welcome.shapes, known.terms.parameters));
@@ -168,7 +168,7 @@ private:
         for (const auto& member : m_link.health().members) {
             if (member.whyDown.empty() && member.votes && member.name != except) {
                 const auto answers =
-                    admin.ask({admin.controlOf(member.name)},
+                    admin.sendToAll({admin.controlAddressOf(member.name)},
                               real::cluster::ChangeRoster{1, roster}, std::chrono::seconds(30));
                 if (const auto& why = answers.front().whyNot; !why.empty()) {
                     refuse(member.name + " did not apply the membership change: " + why);
@@ -213,12 +213,12 @@ const node::Protocol& changeableProtocol(OperatorConnection& link)
 {
     const auto& health = link.health();
     const auto* protocol = node::findProtocol(health.protocol);
-    if (protocol == nullptr || !real::cluster::changesMembers(protocol->card())) {
+    if (protocol == nullptr || !real::cluster::supportsMembershipChanges(protocol->card())) {
         refuse("a cluster of " + health.protocol
                + " cannot add or remove members; "
                  "'lightcone-node replace' gives a member a new disk");
     }
-    if (!link.admin().known().terms.whyNoRequests.empty()) {
+    if (!link.admin().fullestResponse().terms.whyNoRequests.empty()) {
         refuse("expected the certificate of an operator, found an observer's");
     }
     for (const auto& member : health.members) {

@@ -57,7 +57,7 @@ Result<std::unique_ptr<real::cluster::ClusterClient>> OperatorConnection::client
     return openCluster(m_context, m_client);
 }
 
-Result<real::cluster::Answered> OperatorConnection::request(const std::string& words)
+Result<real::cluster::OperationResult> OperatorConnection::request(const std::string& words)
 {
     const auto cluster = client();
     return cluster ? execute(m_context, **cluster, words) : cluster.error();

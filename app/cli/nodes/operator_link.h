@@ -16,7 +16,7 @@ public:
     /// Tries until --timeout for one member to answer.
     OperatorConnection(const Options&, const std::string& where);
 
-    [[nodiscard]] real::cluster::Admin& admin() { return m_admin; }
+    [[nodiscard]] real::cluster::AdminClient& admin() { return m_admin; }
     [[nodiscard]] boost::asio::io_context& context() { return m_context; }
 
     /// As of the last successful refresh().
@@ -27,11 +27,11 @@ public:
     Result<std::unique_ptr<real::cluster::ClusterClient>> client();
 
     /// Sends a request with a new client. Fails unless it is executed.
-    Result<real::cluster::Answered> request(const std::string& words);
+    Result<real::cluster::OperationResult> request(const std::string& words);
 
 private:
     real::cluster::ClientPlan m_client;
-    real::cluster::Admin m_admin;
+    real::cluster::AdminClient m_admin;
     real::cluster::ClusterHealth m_health;
     boost::asio::io_context m_context{1};
 };

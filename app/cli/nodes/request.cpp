@@ -37,7 +37,7 @@ std::string joined(const std::vector<std::string>& words)
     return text;
 }
 
-int print(const real::cluster::Answered& answered, Duration took, const describe::NodeNames& names,
+int print(const real::cluster::OperationResult& answered, Duration took, const describe::NodeNames& names,
           bool asJson)
 {
     const auto by = answered.by ? names.name(answered.by) : std::string();
@@ -86,7 +86,7 @@ int request(const Arguments& arguments)
     }
 
     const auto begin = real::cluster::steadyNow();
-    const auto answered = askAndWait(context, *cluster, body, *only);
+    const auto answered = submitAndWait(context, *cluster, body, *only);
     return print(answered, real::cluster::steadyNow() - begin, names, given.has("json"));
 }
 

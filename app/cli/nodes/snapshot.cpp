@@ -25,14 +25,14 @@ namespace {
 Result<describe::Value> stateOfMember(OperatorConnection& link, const node::Card& card,
                                       const real::cluster::MemberAddress& member)
 {
-    const auto answers = link.admin().ask({link.admin().controlOf(member.name)},
+    const auto answers = link.admin().sendToAll({link.admin().controlAddressOf(member.name)},
                                           real::cluster::Inspect{1, real::cluster::Topic::State},
                                           std::chrono::minutes(5));
     const auto& answer = answers.front();
     if (!answer.whyNot.empty()) {
         return fail(member.name + " did not send its state: " + answer.whyNot);
     }
-    if (!real::cluster::hasOurTypes(card, answer.welcome.shapes)) {
+    if (!real::cluster::hasCompatibleTypes(card, answer.welcome.shapes)) {
         return fail(member.name + " runs another build of " + card.id
                     + ", whose state this build cannot read");
     }
@@ -80,7 +80,7 @@ std::string followerAt(OperatorConnection& link, std::int64_t index)
 Result<describe::Value> stateAfterRead(OperatorConnection& link, const node::Card& card, NodeId answerer,
                                        std::string& source)
 {
-    const auto members = link.admin().known().welcome.members;
+    const auto members = link.admin().fullestResponse().welcome.members;
     const auto leader = std::ranges::find(members, answerer, &real::cluster::MemberAddress::id);
     if (leader == members.end()) {
         return fail("the cluster's members have just changed: try again");
@@ -129,7 +129,7 @@ FetchedSnapshot storeIn(const describe::Value& state, const real::cluster::Clust
 FetchedSnapshot readStoreOf(OperatorConnection& link, const std::string& name)
 {
     const auto& health = link.health();
-    const auto members = link.admin().known().welcome.members;
+    const auto members = link.admin().fullestResponse().welcome.members;
     const auto member = std::ranges::find(members, name, &real::cluster::MemberAddress::name);
     const auto* protocol = node::findProtocol(health.protocol);
     const auto* known = health.member(name);
@@ -177,7 +177,7 @@ void closeForRestore(OperatorConnection& link, real::cluster::ClusterClient& cli
     }
     const auto put = required(putRequest(client.protocol(), std::string(real::cluster::restoreKey),
                                          real::cluster::restoreValue(ids)));
-    const auto answered = askAndWait(link.context(), client, put);
+    const auto answered = submitAndWait(link.context(), client, put);
     if (answered.answer != node::Answer::Done) {
         refuse("the restore cannot begin (" + whyNotDone(answered) + "): repeat this command");
     }
@@ -200,7 +200,7 @@ Result<void> putAll(OperatorConnection& link, real::cluster::ClusterClient& clie
         }
         ++next;
         ++open;
-        client.submit(index, *request, [&, index](const real::cluster::Answered& answered) {
+        client.submit(index, *request, [&, index](const real::cluster::OperationResult& answered) {
             --open;
             if (answered.answer != node::Answer::Done) {
                 result = fail(

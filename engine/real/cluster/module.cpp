@@ -5,7 +5,7 @@
 extern "C" const void* lightconeModule()
 {
     namespace cluster = lightcone::real::cluster;
-    static constexpr cluster::Module module{cluster::readConnectPlan,   cluster::wrongAddress,
+    static constexpr cluster::Module module{cluster::readConnectPlan,   cluster::addressError,
                                             cluster::needsPassphrase,   cluster::connect,
                                             cluster::monitorCluster,    cluster::ageText,
                                             cluster::startLocalCluster, cluster::localClusterIn};

@@ -12,7 +12,7 @@ struct Module
     static constexpr const char* name = "cluster";
 
     decltype(&cluster::readConnectPlan) readConnectPlan;
-    decltype(&cluster::wrongAddress) wrongAddress;
+    decltype(&cluster::addressError) addressError;
     decltype(&cluster::needsPassphrase) needsPassphrase;
     decltype(&cluster::connect) connect;
     decltype(&cluster::monitorCluster) monitorCluster;

@@ -83,7 +83,7 @@ std::string_view newestReleaseLike(const node::Card& card, const ReleasedProtoco
 }
 
 /// The parameters that the release had keep their values, and the others get its defaults.
-Repetition repetitionOfRelease(const node::Card& card, const ReleasedProtocol& released,
+ReplayParameters repetitionOfRelease(const node::Card& card, const ReleasedProtocol& released,
                                const describe::Value& parameters)
 {
     const auto changes = changesAfter(card, released, parameters);
@@ -143,7 +143,7 @@ const ReleasedProtocol* releasedOf(const node::Card& card, std::uint64_t shapes)
 
 } // namespace
 
-bool hasOurTypes(const node::Card& card, std::uint64_t shapes)
+bool hasCompatibleTypes(const node::Card& card, std::uint64_t shapes)
 {
     return shapes == watchedShapes(card) || releasedOf(card, shapes) != nullptr;
 }
@@ -211,7 +211,7 @@ std::uint64_t announcedShapes(const node::Card& card, const describe::Value& par
     return watchedShapes(card);
 }
 
-std::optional<ReleasedForm> releasedFormOf(const node::Card& card,
+std::optional<LegacyNodeFormat> legacyFormatOf(const node::Card& card,
                                            const describe::Value& parameters)
 {
     for (const auto& released : releasedProtocols) {
@@ -222,7 +222,7 @@ std::optional<ReleasedForm> releasedFormOf(const node::Card& card,
         if (!repetition.exact || repetition.parameters != parameters) {
             continue;
         }
-        ReleasedForm form{shapesInRelease(card, released)};
+        LegacyNodeFormat form{shapesInRelease(card, released)};
         for (std::size_t i = 0; i < released.parameters; ++i) {
             describe::encode(parameters.children()[i], form.parameters);
         }
@@ -267,7 +267,7 @@ Result<describe::Value> decodeParameters(const node::Protocol& protocol, std::ui
     return describe::Value::list(defaults.shape(), std::move(values));
 }
 
-Result<Repetition> repetitionOf(const node::Protocol& protocol, std::uint64_t shapes,
+Result<ReplayParameters> replayParametersOf(const node::Protocol& protocol, std::uint64_t shapes,
                                 BytesView parameters)
 {
     const auto all = decodeParameters(protocol, shapes, parameters);
@@ -276,7 +276,7 @@ Result<Repetition> repetitionOf(const node::Protocol& protocol, std::uint64_t sh
     }
     const auto& card = protocol.card();
     const auto* released = releasedOf(card, shapes);
-    return released != nullptr ? repetitionOfRelease(card, *released, *all) : Repetition{*all};
+    return released != nullptr ? repetitionOfRelease(card, *released, *all) : ReplayParameters{*all};
 }
 
 } // namespace lightcone::real::cluster

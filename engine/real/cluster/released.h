@@ -16,7 +16,7 @@ namespace lightcone::real::cluster {
 
 /// Whether a node that announces `shapes` to explorers has this build's types of state and writes,
 /// or those of an earlier release.
-bool hasOurTypes(const node::Card&, std::uint64_t shapes);
+bool hasCompatibleTypes(const node::Card&, std::uint64_t shapes);
 
 /// The state of such a node. That of an earlier release lacks the fields that were added since.
 Result<describe::Value> decodeState(const node::Card&, BytesView);
@@ -41,7 +41,7 @@ Result<describe::Value> decodeParameters(const node::Protocol&, std::uint64_t sh
 std::uint64_t announcedShapes(const node::Card&, const describe::Value& parameters);
 
 /// A node as a node of an earlier release would show itself to explorers.
-struct ReleasedForm
+struct LegacyNodeFormat
 {
     std::uint64_t shapes = 0;
     Bytes parameters{};
@@ -49,16 +49,16 @@ struct ReleasedForm
 };
 
 /// Nothing unless the parameter `release` makes it take exactly the steps of such a node.
-std::optional<ReleasedForm> releasedFormOf(const node::Card&, const describe::Value& parameters);
+std::optional<LegacyNodeFormat> legacyFormatOf(const node::Card&, const describe::Value& parameters);
 
 /// The parameters with which this build repeats a node.
-struct Repetition
+struct ReplayParameters
 {
     describe::Value parameters;
     bool exact = true; ///< if not, some steps may differ from the node's
 };
 
 /// From what the node announces, for which hasOurTypes() must hold, and its encoded parameters.
-Result<Repetition> repetitionOf(const node::Protocol&, std::uint64_t shapes, BytesView parameters);
+Result<ReplayParameters> replayParametersOf(const node::Protocol&, std::uint64_t shapes, BytesView parameters);
 
 } // namespace lightcone::real::cluster

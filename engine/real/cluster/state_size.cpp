@@ -15,11 +15,11 @@ constexpr std::size_t sizeSamples = 32;
 struct SizeSampler final : describe::PartReader
 {
     /// The only way out of Layout::readAll(). Walking a million keys would take a heartbeat.
-    struct Enough
+    struct StopSampling
     {
     };
 
-    SizeOf of = SizeOf::Encoding;
+    SizeMeasure of = SizeMeasure::Encoding;
     std::size_t parts = 0;
     std::size_t bytes = 0;
 
@@ -27,15 +27,15 @@ struct SizeSampler final : describe::PartReader
     {
         bytes += estimatedBytes({&layout, part}, of);
         if (++parts == 4 * sizeSamples * sizeSamples) {
-            throw Enough{};
+            throw StopSampling{};
         }
     }
 };
 
-std::size_t containerBytes(const describe::Layout& layout, const void* container, SizeOf of)
+std::size_t containerBytes(const describe::Layout& layout, const void* container, SizeMeasure of)
 {
     const bool hasRuns = layout.listRuns != nullptr;
-    if (hasRuns && of == SizeOf::Copy) {
+    if (hasRuns && of == SizeMeasure::Copy) {
         return 0;
     }
     SizeSampler sampler;
@@ -46,7 +46,7 @@ std::size_t containerBytes(const describe::Layout& layout, const void* container
         for (std::size_t i = 0; i < runs.size(); i += runs.size() / sizeSamples + 1) {
             layout.readRun(runs[i], sampler);
         }
-    } catch (const SizeSampler::Enough&) {
+    } catch (const SizeSampler::StopSampling&) {
         // The rest is taken to be alike.
     }
     constexpr std::size_t nodeOfMap = 200; // allocating one takes as long as copying so much
@@ -54,19 +54,19 @@ std::size_t containerBytes(const describe::Layout& layout, const void* container
     // An element of a map comes as two parts, but in a run as one pair.
     const auto parts = count * (hasRuns ? 1 : layout.parts.size());
     return 1 + sampler.bytes * parts / std::max<std::size_t>(sampler.parts, 1)
-        + (of == SizeOf::Copy && layout.kind == describe::ShapeKind::Map ? count * nodeOfMap : 0);
+        + (of == SizeMeasure::Copy && layout.kind == describe::ShapeKind::Map ? count * nodeOfMap : 0);
 }
 
 } // namespace
 
-std::size_t estimatedBytes(describe::Object object, SizeOf of)
+std::size_t estimatedBytes(describe::Object object, SizeMeasure of)
 {
     using describe::ShapeKind;
     const auto& layout = *object.layout;
     if (layout.kind == ShapeKind::Text) {
         // A longer text is a snapshot under way, which soon goes.
         const auto size = describe::detail::as<std::string>(object.address).size();
-        return 1 + (of == SizeOf::Copy ? std::min(size, std::size_t{1} << 20) : size);
+        return 1 + (of == SizeMeasure::Copy ? std::min(size, std::size_t{1} << 20) : size);
     }
     if (layout.kind == ShapeKind::Variant) {
         return 1

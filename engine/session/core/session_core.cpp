@@ -31,7 +31,7 @@ Duration SessionCore::runSlice(const std::function<bool()>& mustYield)
 {
     auto rest = untilWoken;
     for (auto& track : m_branches.all()) {
-        const auto tended = track.source->tend(m_branches.all().size() > 1);
+        const auto tended = track.source->doBackgroundWork(m_branches.all().size() > 1);
         rest = std::min(rest, tended.rest);
         if (tended.renumbered) {
             m_branches.detachForksOf(track);

@@ -136,7 +136,7 @@ public:
     virtual Duration advance(Playback&) { return untilWoken; }
 
     /// Does what cannot wait, whichever branch is current.
-    virtual BackgroundWork tend(bool /*hasForks*/) { return {}; }
+    virtual BackgroundWork doBackgroundWork(bool /*hasForks*/) { return {}; }
 
     /// The playback is about to be stopped.
     virtual void halt(const Playback&, Halt) { }

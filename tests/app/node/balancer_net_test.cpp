@@ -107,14 +107,14 @@ private:
         }
         ++begun;
         client->submit(which, words("fetch k" + std::to_string(begun % 20)),
-                       [this, which](const real::cluster::Answered& answered) {
+                       [this, which](const real::cluster::OperationResult& answered) {
                            ++ended;
                            note(answered);
                            askAgain(which);
                        });
     }
 
-    void note(const real::cluster::Answered& answered)
+    void note(const real::cluster::OperationResult& answered)
     {
         if (answered.answer == node::Answer::Refused) {
             ++reported;
@@ -155,7 +155,7 @@ TEST_F(ServiceUnderLoad, ABalancerIsKilledAndRemembersWhatWasDrained)
     for (const auto balancer : {firstBalancer, firstBalancer + 1}) {
         client->submit(
             operating, words("drain n6"),
-            [&](const real::cluster::Answered& answered) {
+            [&](const real::cluster::OperationResult& answered) {
                 drained += answered.answer == node::Answer::Done ? 1 : 0;
             },
             NodeId(balancer));

@@ -26,9 +26,9 @@ public:
     {
     }
 
-    real::cluster::Answered ask(const std::string& words)
+    real::cluster::OperationResult ask(const std::string& words)
     {
-        return real::cluster::askAndWait(io, *client, request(words));
+        return real::cluster::submitAndWait(io, *client, request(words));
     }
 
     std::string answerOf(const std::string& words)
@@ -45,7 +45,7 @@ public:
         for (std::uint32_t i = 1; i <= kv::Store::defaultMostSessions; ++i) {
             ++*open;
             client->submit(client->addClient(), request("put other 1"),
-                           [open](const real::cluster::Answered&) { --*open; });
+                           [open](const real::cluster::OperationResult&) { --*open; });
             if (i % 64 == 0 && !real::cluster::testing::runUntil(io, [&] { return *open == 0; })) {
                 return false;
             }
@@ -54,13 +54,13 @@ public:
     }
 
     /// The only node hangs until it has been sent the request twice.
-    real::cluster::Answered askTwice(const std::string& words)
+    real::cluster::OperationResult askTwice(const std::string& words)
     {
-        const auto answer = std::make_shared<std::optional<real::cluster::Answered>>();
-        const auto before = client->silences();
+        const auto answer = std::make_shared<std::optional<real::cluster::OperationResult>>();
+        const auto before = client->timedOutAttempts();
         cluster.node(1).send(SIGSTOP);
         client->submit(0, request(words), [answer](const auto& given) { *answer = given; });
-        real::cluster::testing::runUntil(io, [&] { return client->silences() >= before + 2; });
+        real::cluster::testing::runUntil(io, [&] { return client->timedOutAttempts() >= before + 2; });
         cluster.node(1).send(SIGCONT);
         real::cluster::testing::runUntil(io, [&] { return answer->has_value(); });
         return answer->value();
@@ -148,7 +148,7 @@ std::set<std::string> deniedTo(const test::RealCluster& nodes, const std::string
         scenario::parser::SourceText sample;
         sample.text = card.sample;
         const auto request = scenario::parser::requestOf(sample, protocol, names);
-        const auto answered = askAndWait(io, *client, request.value(), client->servers().front());
+        const auto answered = submitAndWait(io, *client, request.value(), client->servers().front());
         if (real::cluster::whyNotDone(answered)
             == "clients cannot send '" + card.name + "': this needs an operator's certificate") {
             denied.insert(card.name);

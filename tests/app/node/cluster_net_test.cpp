@@ -17,7 +17,7 @@ using ::testing::HasSubstr;
 using namespace std::chrono_literals;
 
 /// Sends messages to a control port and keeps the answers.
-class Explorer final : public real::cluster::Receiver
+class Explorer final : public real::cluster::FrameReceiver
 {
 public:
     Result<void> onFrame(real::cluster::FrameKind, BytesView body) override

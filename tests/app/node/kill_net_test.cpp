@@ -55,8 +55,8 @@ protected:
         load.lasts = 1h; // until it is stopped
         load.workload = workload("put:4 get:3 delete:1 cas:2", 8, "mixed");
         mixed = prepared(load);
-        mixed->onBegun = [this](const real::cluster::LoadOperation& each) { history.begun(each); };
-        mixed->onEnded = [this](const real::cluster::LoadOperation& each) { history.ended(each); };
+        mixed->onBegun = [this](const real::cluster::LoadOperation& each) { history.recordInvocation(each); };
+        mixed->onEnded = [this](const real::cluster::LoadOperation& each) { history.recordCompletion(each); };
         // Each write has its own key, so that every one can be checked.
         load.clients = 2;
         load.workload = workload("put", std::uint64_t{1} << 50, "once");
@@ -123,17 +123,17 @@ protected:
         read.number = ++reads;
         read.body = get("mixed" + std::to_string(key));
         read.begun = real::cluster::steadyNow();
-        history.begun(read);
+        history.recordInvocation(read);
         // The answer may arrive after the timeout.
-        const auto answered = std::make_shared<std::optional<real::cluster::Answered>>();
+        const auto answered = std::make_shared<std::optional<real::cluster::OperationResult>>();
         client->submit(
             client->addClient(), read.body,
-            [answered](const real::cluster::Answered& given) { *answered = given; }, node);
+            [answered](const real::cluster::OperationResult& given) { *answered = given; }, node);
         runUntil(
             io, [&] { return answered->has_value(); }, 200ms);
         read.ended = real::cluster::steadyNow();
-        read.answered = answered->value_or(real::cluster::Answered{});
-        history.ended(read);
+        read.answered = answered->value_or(real::cluster::OperationResult{});
+        history.recordCompletion(read);
         return read.answered.answer == node::Answer::Done;
     }
 
@@ -142,8 +142,8 @@ protected:
     boost::asio::io_context io;
     std::optional<RealCluster> cluster;
     std::unique_ptr<real::cluster::ClusterClient> client;
-    std::unique_ptr<real::cluster::Load> mixed;
-    std::unique_ptr<real::cluster::Load> once;
+    std::unique_ptr<real::cluster::LoadGenerator> mixed;
+    std::unique_ptr<real::cluster::LoadGenerator> once;
     real::cluster::LoadHistory history;
     std::map<std::string, std::string> acknowledged;
     NodeId lastBy{};
@@ -162,9 +162,9 @@ private:
         return *node::Workload::make(client->protocol(), plan);
     }
 
-    std::unique_ptr<real::cluster::Load> prepared(const real::cluster::LoadPlan& plan)
+    std::unique_ptr<real::cluster::LoadGenerator> prepared(const real::cluster::LoadPlan& plan)
     {
-        auto load = real::cluster::Load::prepare(io.get_executor(), *client, plan);
+        auto load = real::cluster::LoadGenerator::prepare(io.get_executor(), *client, plan);
         EXPECT_TRUE(load) << load.error().text();
         return std::move(*load);
     }
@@ -185,7 +185,7 @@ private:
         if (!m_reader) {
             m_reader = client->addClient();
         }
-        client->submit(*m_reader, get(key), [&](const real::cluster::Answered& answered) {
+        client->submit(*m_reader, get(key), [&](const real::cluster::OperationResult& answered) {
             value = "nothing";
             if (answered.body) {
                 const auto described = answered.body->describe();
@@ -261,7 +261,7 @@ TEST_P(EveryKill, LosesNoAcknowledgedWrite)
         for (const auto victim : victims) {
             leadersKilled += lastBy == NodeId(victim) ? 1 : 0;
             cluster->kill(victim);
-            history.mark(real::cluster::steadyNow(), "kill n" + std::to_string(victim));
+            history.recordFault(real::cluster::steadyNow(), "kill n" + std::to_string(victim));
             ++killed;
         }
         if (count == 1 && dice.chance(0.5)) {
@@ -300,7 +300,7 @@ TEST_F(KillTest, MovingShardsLoseNothingInKills)
         ASSERT_TRUE(parsed) << parsed.error().text();
         // It does not matter whether it is answered: the decision may be made, or not, or later.
         client->submit(client->addClient(), *protocol.payload(node::PayloadRole::Request, *parsed),
-                       [](const real::cluster::Answered&) {});
+                       [](const real::cluster::OperationResult&) {});
         goOn(1 + dice.below(20));
         std::set<std::uint32_t> victims;
         const std::size_t count = dice.chance(0.7) ? 1 : 2;
@@ -309,7 +309,7 @@ TEST_F(KillTest, MovingShardsLoseNothingInKills)
         }
         for (const auto victim : victims) {
             cluster->kill(victim);
-            history.mark(real::cluster::steadyNow(), fmt::format("kill member {}", victim));
+            history.recordFault(real::cluster::steadyNow(), fmt::format("kill member {}", victim));
             ++killed;
         }
         for (const auto victim : victims) {

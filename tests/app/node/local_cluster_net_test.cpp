@@ -35,7 +35,7 @@ protected:
         });
     }
 
-    real::cluster::LocalPlan plan{LIGHTCONE_NODE_PATH,
+    real::cluster::LocalClusterPlan plan{LIGHTCONE_NODE_PATH,
                                   std::filesystem::temp_directory_path()
                                       / ("lightcone_local_" + std::to_string(::getpid())),
                                   "raft", 3};
@@ -50,7 +50,7 @@ TEST_F(LocalNodes, AreStartedKilledAndStartedAgain)
     };
     auto started = real::cluster::startLocalCluster(plan);
     ASSERT_TRUE(started) << started.error().text();
-    auto keeper = std::move(started->keeper);
+    auto keeper = std::move(started->supervisor);
     const auto monitor = real::cluster::monitorCluster(*started);
     EXPECT_TRUE(answer(*monitor, 3));
     keeper->kill("n1");
@@ -74,9 +74,9 @@ TEST_F(LocalNodes, AreStartedKilledAndStartedAgain)
 TEST_F(LocalNodes, AreSharedByASecondStart)
 {
     const auto first = real::cluster::startLocalCluster(plan).value();
-    EXPECT_EQ(real::cluster::startLocalCluster(plan).value().keeper, first.keeper);
+    EXPECT_EQ(real::cluster::startLocalCluster(plan).value().supervisor, first.supervisor);
     const auto held =
-        real::cluster::localClusterIn(plan.directory).value_or(real::cluster::LocalPlan());
+        real::cluster::localClusterIn(plan.directory).value_or(real::cluster::LocalClusterPlan());
     EXPECT_EQ(held.protocol, "raft");
     EXPECT_EQ(held.nodes, 3);
 }

@@ -265,12 +265,12 @@ TEST_F(Operator, ARunningClientOutlivesAllMembersThatItKnew)
     const auto words = describe::parse(client->protocol().card().request, "put x 1").value();
     const auto request = client->protocol().payload(node::PayloadRole::Request, words).value();
     const auto fourth = join({"add", file, freeAddress(1)}, "n4");
-    EXPECT_EQ(askAndWait(io, *client, request).answer, node::Answer::Done);
+    EXPECT_EQ(submitAndWait(io, *client, request).answer, node::Answer::Done);
     for (std::uint32_t node = 1; node <= 3; ++node) {
         succeed({"member", "remove", file, cluster.nameOf(node), "--timeout", "30s"});
         EXPECT_TRUE(cluster.node(node).wait());
     }
-    EXPECT_EQ(askAndWait(io, *client, request).by, NodeId(4));
+    EXPECT_EQ(submitAndWait(io, *client, request).by, NodeId(4));
 }
 
 TEST_F(Operator, OtherProtocolsSayWhatTheyCannotDo)

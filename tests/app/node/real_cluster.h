@@ -129,7 +129,7 @@ inline std::string injectFault(boost::asio::io_context& io, const real::cluster:
                                const std::string& token, const real::cluster::Fault& what,
                                const std::string& line)
 {
-    struct Inbox final : real::cluster::Receiver
+    struct Inbox final : real::cluster::FrameReceiver
     {
         Result<void> onFrame(real::cluster::FrameKind, BytesView body) override
         {

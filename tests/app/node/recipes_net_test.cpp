@@ -265,7 +265,7 @@ TEST_F(BadDay, AMemberAheadOfItsLeaderKeepsItsDataAndIsAnAlarm)
         replace(node);
     }
     for (const auto node : {2U, 3U}) {
-        ASSERT_TRUE(real::cluster::keepFooting(real::cluster::posixFilesystem(), dataOf(node), {}));
+        ASSERT_TRUE(real::cluster::saveFooting(real::cluster::posixFilesystem(), dataOf(node), {}));
         nodes->start(node);
     }
     for (const auto* next : {"n2", "n3", "n2", "n3", "n2", "n3"}) {

@@ -112,14 +112,14 @@ private:
         asked->client->submit(who,
                               asked->request(sells ? fmt::format("start sell {{amount={}}}", amount)
                                                    : std::string("start refill {}")),
-                              [this, who, sells, amount](const real::cluster::Answered& answered) {
+                              [this, who, sells, amount](const real::cluster::OperationResult& answered) {
                                   --underWay;
                                   note(answered, sells, amount);
                                   beginAgain(who);
                               });
     }
 
-    void note(const real::cluster::Answered& answered, bool sells, std::int64_t amount)
+    void note(const real::cluster::OperationResult& answered, bool sells, std::int64_t amount)
     {
         const auto reply = answered.body ? answered.body->describe() : describe::Value();
         const auto* state = reply.exists() ? reply.held().find("state") : nullptr;

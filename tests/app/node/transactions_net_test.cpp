@@ -101,7 +101,7 @@ private:
         asked->client->submit(
             who,
             asked->request(fmt::format("transfer {} {} {}", accounts[from], accounts[to], amount)),
-            [this, who, from, to, amount](const real::cluster::Answered& answered) {
+            [this, who, from, to, amount](const real::cluster::OperationResult& answered) {
                 --underWay;
                 unknown += answered.answer == node::Answer::Unknown ? 1 : 0;
                 if (answered.body && answered.body->name() == "Committed") {

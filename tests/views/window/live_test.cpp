@@ -224,8 +224,8 @@ TEST_F(RealNodes, TheWindowShowsANewMemberAndKeepsItsPlace)
     const QSignalSpy startsOver(&run, &common::run::RunView::opened);
     const auto reported = std::async(std::launch::async, [control = cluster.members.front().control] {
         const real::cluster::Roster roster{{{NodeId(4), "n4", "127.0.0.1:1", "127.0.0.1:1"}}};
-        real::cluster::Admin({{}, {}, real::cluster::explorersHello("test", {}, {})})
-            .ask({control}, real::cluster::ChangeRoster{1, roster}, std::chrono::seconds(30));
+        real::cluster::AdminClient({{}, {}, real::cluster::explorersHello("test", {}, {})})
+            .sendToAll({control}, real::cluster::ChangeRoster{1, roster}, std::chrono::seconds(30));
     });
     ASSERT_TRUE(testing_support::waitUntil([&] {
         return common::run::EventFormatter::status(run.snapshot()).contains("3 of 4 nodes connected");

@@ -168,7 +168,7 @@ QString ConnectDialog::wrong() const
     }
     for (const auto& address : addresses) {
         const auto why =
-            modules::loaded<real::cluster::Module>().wrongAddress(address.toStdString());
+            modules::loaded<real::cluster::Module>().addressError(address.toStdString());
         if (!why.empty()) {
             return q(why);
         }

@@ -72,10 +72,10 @@ HealthDialog::HealthDialog(const common::theme::Theme& theme,
 void HealthDialog::refresh()
 {
     const auto report = m_monitor->report();
-    m_send->setEnabled(!report.asking);
+    m_send->setEnabled(!report.isRequestPending);
     constexpr int longestAnswer = 500;
     const auto answer = q(report.answer);
-    m_answer->setText(report.asking                       ? tr("Waiting for the response…")
+    m_answer->setText(report.isRequestPending                       ? tr("Waiting for the response…")
                           : answer.size() > longestAnswer ? answer.left(longestAnswer) + u'…'
                                                           : answer);
     if (!report.health) {

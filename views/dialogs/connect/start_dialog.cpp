@@ -25,7 +25,7 @@ using common::theme::Space;
 
 namespace {
 
-std::optional<real::cluster::LocalPlan> clusterIn(const QString& directory)
+std::optional<real::cluster::LocalClusterPlan> clusterIn(const QString& directory)
 {
     return modules::loaded<real::cluster::Module>().localClusterIn(directory.toStdString());
 }

@@ -9,7 +9,7 @@
 namespace lightcone::real::cluster {
 
 /// The connection to one node. It carries one question at a time, and is not used after a failure.
-class Admin::Line final : public Receiver, public std::enable_shared_from_this<Line>
+class AdminClient::NodeChannel final : public FrameReceiver, public std::enable_shared_from_this<NodeChannel>
 {
 public:
     void dial(boost::asio::io_context& io, const AdminPlan& plan, const std::string& text)
@@ -84,41 +84,41 @@ public:
         return m_connection ? m_connection->roundTrip() : Duration();
     }
     [[nodiscard]] bool closed() const { return m_closed; }
-    [[nodiscard]] const AdminAnswer& answer() const { return m_answer; }
+    [[nodiscard]] const AdminResponse& answer() const { return m_answer; }
 
 private:
     std::unique_ptr<Dial> m_dial;
     ConnectionPtr m_connection;
     Bytes m_question;
-    AdminAnswer m_answer;
+    AdminResponse m_answer;
     bool m_waits = false;
     bool m_closed = false;
 };
 
-Admin::Admin(AdminPlan plan)
+AdminClient::AdminClient(AdminPlan plan)
     : m_plan(std::move(plan))
 {
 }
 
-Admin::~Admin()
+AdminClient::~AdminClient()
 {
-    for (const auto& [address, line] : m_lines) {
+    for (const auto& [address, line] : m_channels) {
         line->close("the operator has finished");
     }
     m_io.restart();
     m_io.poll();
 }
 
-std::vector<AdminAnswer> Admin::ask(const std::vector<std::string>& addresses,
+std::vector<AdminResponse> AdminClient::sendToAll(const std::vector<std::string>& addresses,
                                     const ExplorerMessage& message, Duration timeout)
 {
     // Notices the connections that have ended since the last call.
     m_io.restart();
     m_io.poll();
     for (const auto& address : std::set(addresses.begin(), addresses.end())) {
-        auto& line = m_lines[address];
+        auto& line = m_channels[address];
         if (!line || line->closed()) {
-            line = std::make_shared<Line>();
+            line = std::make_shared<NodeChannel>();
             line->dial(m_io, m_plan, address);
         }
         line->ask(message);
@@ -128,17 +128,17 @@ std::vector<AdminAnswer> Admin::ask(const std::vector<std::string>& addresses,
     const auto end = [this, near = std::chrono::steady_clock::now() + timeout] {
         constexpr int roundTripsToAnswer = 3;
         Duration longest{};
-        for (const auto& each : m_lines) {
+        for (const auto& each : m_channels) {
             longest = std::max(longest, each.second->roundTrip());
         }
         return near + roundTripsToAnswer * longest;
     };
     m_io.restart();
-    while (!m_interrupted && std::ranges::any_of(m_lines, waits)
+    while (!m_interrupted && std::ranges::any_of(m_channels, waits)
            && m_io.run_one_until(end()) != 0) { }
-    std::vector<AdminAnswer> answers;
+    std::vector<AdminResponse> answers;
     for (const auto& address : addresses) {
-        auto& line = *m_lines[address];
+        auto& line = *m_channels[address];
         if (line.waits()) {
             line.close("no answer within " + toText(timeout));
         }
@@ -148,14 +148,14 @@ std::vector<AdminAnswer> Admin::ask(const std::vector<std::string>& addresses,
 }
 
 /// Asks each known address that has not been asked yet.
-void Admin::askConfigurations(std::map<std::string, AdminAnswer>& byAddress)
+void AdminClient::fetchConfigurations(std::map<std::string, AdminResponse>& byAddress)
 {
     auto addresses = m_plan.addresses;
     for (const auto& member : m_known.welcome.members) {
-        addresses.push_back(controlOf(member));
+        addresses.push_back(controlAddressOf(member));
     }
     std::erase_if(addresses, [&](const auto& each) { return byAddress.contains(each); });
-    const auto answers = ask(addresses, Inspect{1, Topic::Configuration}, m_plan.timeout);
+    const auto answers = sendToAll(addresses, Inspect{1, Topic::Configuration}, m_plan.timeout);
     for (std::size_t i = 0; i < answers.size(); ++i) {
         const auto& answer = byAddress[addresses[i]] = answers[i];
         if (answer.whyNot.empty() && std::ranges::count(m_plan.addresses, addresses[i]) > 0) {
@@ -170,37 +170,37 @@ void Admin::askConfigurations(std::map<std::string, AdminAnswer>& byAddress)
     }
 }
 
-void Admin::interrupt()
+void AdminClient::interrupt()
 {
     m_interrupted = true;
     m_io.stop();
 }
 
-const std::string& Admin::controlOf(const MemberAddress& member) const
+const std::string& AdminClient::controlAddressOf(const MemberAddress& member) const
 {
     const auto given = m_respondingAddresses.find(member.id);
     return given != m_respondingAddresses.end() ? given->second : member.control;
 }
 
-std::string Admin::controlOf(const std::string& member) const
+std::string AdminClient::controlAddressOf(const std::string& member) const
 {
     const auto& members = m_known.welcome.members;
     const auto found = std::ranges::find(members, member, &MemberAddress::name);
-    return found != members.end() ? controlOf(*found) : std::string();
+    return found != members.end() ? controlAddressOf(*found) : std::string();
 }
 
-Result<ClusterHealth> Admin::health()
+Result<ClusterHealth> AdminClient::health()
 {
-    auto health = survey();
+    auto health = healthOrLastKnown();
     return m_whyNone.empty() ? Result<ClusterHealth>(std::move(health)) : fail(m_whyNone);
 }
 
-ClusterHealth Admin::survey()
+ClusterHealth AdminClient::healthOrLastKnown()
 {
-    std::map<std::string, AdminAnswer> answers;
-    askConfigurations(answers);
-    askConfigurations(answers); // the members that the first ones have named
-    std::map<NodeId, const AdminAnswer*> byNode;
+    std::map<std::string, AdminResponse> answers;
+    fetchConfigurations(answers);
+    fetchConfigurations(answers); // the members that the first ones have named
+    std::map<NodeId, const AdminResponse*> byNode;
     std::string whyNone = "no node could be reached";
     for (const auto& [address, answer] : answers) {
         whyNone += "; " + printable(address) + ": " + answer.whyNot;
@@ -225,19 +225,19 @@ ClusterHealth Admin::survey()
                 needs = *reported;
             }
         } else {
-            const auto& why = answers[controlOf(each)].whyNot;
+            const auto& why = answers[controlAddressOf(each)].whyNot;
             member.whyDown = why.empty() ? "another member answers at its address" : why;
         }
         health.members.push_back(std::move(member));
     }
-    conclude(health, needs);
+    evaluateHealth(health, needs);
     if (health.members.empty()) {
         health.problems.push_back(whyNone);
     }
     return health;
 }
 
-std::vector<Address> Admin::peerAddresses() const
+std::vector<Address> AdminClient::peerAddresses() const
 {
     auto addresses = m_plan.peers;
     for (const auto& member : m_known.welcome.members) {

@@ -24,7 +24,7 @@ struct AdminPlan
 };
 
 /// What a node answered on its control port.
-struct AdminAnswer
+struct AdminResponse
 {
     std::string whyNot{}; ///< empty if the request succeeded
     Welcome welcome{};
@@ -34,27 +34,27 @@ struct AdminAnswer
 
 /// An operator's connections to the control ports of a cluster. It repeats no steps, so it works
 /// with every build. Calls block; use it from one thread at a time.
-class Admin
+class AdminClient
 {
 public:
-    explicit Admin(AdminPlan);
-    Admin(const Admin&) = delete;
-    Admin& operator=(const Admin&) = delete;
-    ~Admin();
+    explicit AdminClient(AdminPlan);
+    AdminClient(const AdminClient&) = delete;
+    AdminClient& operator=(const AdminClient&) = delete;
+    ~AdminClient();
 
     /// Sends a message to several nodes at once. The answers have the order of the addresses.
-    std::vector<AdminAnswer> ask(const std::vector<std::string>& addresses, const ExplorerMessage&,
+    std::vector<AdminResponse> sendToAll(const std::vector<std::string>& addresses, const ExplorerMessage&,
                                  Duration timeout);
 
     /// Asks all members. Fails if none answers.
     Result<ClusterHealth> health();
 
     /// The same, but if none answers, it has the members that were known before.
-    ClusterHealth survey();
+    ClusterHealth healthOrLastKnown();
 
     /// After health(): where a member is reached. A given address at which it has ever answered
     /// wins over the one that it names.
-    [[nodiscard]] std::string controlOf(const std::string& member) const;
+    [[nodiscard]] std::string controlAddressOf(const std::string& member) const;
 
     void setTimeout(Duration timeout) { m_plan.timeout = timeout; }
 
@@ -62,7 +62,7 @@ public:
     void interrupt();
 
     /// After health(): the answer of the node that knows the most members.
-    [[nodiscard]] const AdminAnswer& known() const { return m_known; }
+    [[nodiscard]] const AdminResponse& fullestResponse() const { return m_known; }
 
     /// After health(): where clients reach the members.
     [[nodiscard]] std::vector<Address> peerAddresses() const;
@@ -70,14 +70,14 @@ public:
     [[nodiscard]] const AdminPlan& plan() const { return m_plan; }
 
 private:
-    class Line;
-    [[nodiscard]] const std::string& controlOf(const MemberAddress&) const;
-    void askConfigurations(std::map<std::string, AdminAnswer>& byAddress);
+    class NodeChannel;
+    [[nodiscard]] const std::string& controlAddressOf(const MemberAddress&) const;
+    void fetchConfigurations(std::map<std::string, AdminResponse>& byAddress);
 
     AdminPlan m_plan;
     boost::asio::io_context m_io{1};
-    std::map<std::string, std::shared_ptr<Line>> m_lines;
-    AdminAnswer m_known;
+    std::map<std::string, std::shared_ptr<NodeChannel>> m_channels;
+    AdminResponse m_known;
     std::map<NodeId, std::string> m_respondingAddresses; ///< where members have answered
     std::string m_whyNone; ///< of the last survey; empty if a member has answered
     std::atomic<bool> m_interrupted{false};

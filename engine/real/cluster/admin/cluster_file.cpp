@@ -28,7 +28,7 @@ Result<std::string> addressIn(TomlTable& table, std::string_view key)
         return found({});
     }
     if (auto address = parseAddress((*text)->value); !address) {
-        return table.wrong(**text, std::string(key) + ": " + address.error().message);
+        return table.error(**text, std::string(key) + ": " + address.error().message);
     }
     return found((*text)->value);
 }
@@ -50,11 +50,11 @@ Result<std::vector<MemberAddress>> readMembers(TomlTable& root)
             return name.error();
         }
         if (!*name || (*name)->value.empty()) {
-            return table.wrong("a member needs a name: name = \"n1\"");
+            return table.error("a member needs a name: name = \"n1\"");
         }
         member.name = (*name)->value;
         if (std::ranges::find(members, member.name, &MemberAddress::name) != members.end()) {
-            return table.wrong(**name, "duplicate member name '" + member.name + "'");
+            return table.error(**name, "duplicate member name '" + member.name + "'");
         }
         auto peer = addressIn(table, "peer");
         auto control = addressIn(table, "control");
@@ -64,10 +64,10 @@ Result<std::vector<MemberAddress>> readMembers(TomlTable& root)
         member.peer = *peer;
         member.control = *control;
         if (member.peer.empty() && member.control.empty()) {
-            return table.wrong("member '" + member.name
+            return table.error("member '" + member.name
                                + "' needs an address: peer = \"127.0.0.1:7101\"");
         }
-        if (auto finished = table.finish(); !finished) {
+        if (auto finished = table.rejectUnknownKeys(); !finished) {
             return finished.error();
         }
         members.push_back(std::move(member));
@@ -95,9 +95,9 @@ Result<TlsFiles> readTlsFiles(TomlTable& root, const TomlFile& file)
     }
     const bool any = !files.authority.empty() || !files.certificate.empty() || !files.key.empty();
     if (any && (files.authority.empty() || files.certificate.empty() || files.key.empty())) {
-        return table->wrong("[tls] needs authority, certificate and key together");
+        return table->error("[tls] needs authority, certificate and key together");
     }
-    if (auto finished = table->finish(); !finished) {
+    if (auto finished = table->rejectUnknownKeys(); !finished) {
         return finished.error();
     }
     return files;
@@ -158,14 +158,14 @@ Result<ClusterFile> readClusterFile(const std::string& path)
     }
     out.members = std::move(*members);
     if (out.members.empty()) {
-        return root.wrong("expected the cluster's nodes, each as a [[member]]");
+        return root.error("expected the cluster's nodes, each as a [[member]]");
     }
     auto tls = readTlsFiles(root, *file);
     if (!tls) {
         return tls.error();
     }
     out.tls = std::move(*tls);
-    if (auto finished = root.finish(); !finished) {
+    if (auto finished = root.rejectUnknownKeys(); !finished) {
         return finished.error();
     }
     return out;

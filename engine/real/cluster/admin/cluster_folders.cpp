@@ -69,9 +69,9 @@ Result<void> writeNew(const fs::path& path, const std::string& text, Secrecy sec
 }
 
 /// Creates a certificate, or copies the token.
-Result<void> writeProof(const ClusterFolders& all, const Subject& subject)
+Result<void> writeProof(const ClusterFolders& all, const CertificateSubject& certificateSubject)
 {
-    const auto folder = all.root / subject.name;
+    const auto folder = all.root / certificateSubject.name;
     if (auto made = makePrivateFolder(folder); !made) {
         return made;
     }
@@ -79,7 +79,7 @@ Result<void> writeProof(const ClusterFolders& all, const Subject& subject)
         return all.token.empty() ? Result<void>()
                                  : writeNew(folder / "token", all.token + "\n", Secrecy::Secret);
     }
-    const auto credentials = certify(all.authority, subject);
+    const auto credentials = issueCertificate(all.authority, certificateSubject);
     if (!credentials) {
         return credentials.error();
     }
@@ -207,7 +207,7 @@ Result<Credentials> readAuthority(const fs::path& root)
     return Credentials{*certificate, *key};
 }
 
-Result<void> tellUsers(const fs::path& root, const MemberAddress& member)
+Result<void> addMemberToUserFiles(const fs::path& root, const MemberAddress& member)
 {
     for (const auto& path : filesNamed(root, "cluster.toml")) {
         const auto file = readClusterFile(path);
@@ -242,7 +242,7 @@ Result<std::vector<std::string>> renewCertificates(const fs::path& root, const V
             if (old->find("-----BEGIN") != old->rfind("-----BEGIN")) {
                 return Error{"expected one certificate, found several", path};
             }
-            const auto renewed = renew(*authority, {*old, {}}, validity);
+            const auto renewed = renewCertificate(*authority, {*old, {}}, validity);
             if (!renewed) {
                 return Error{renewed.error().message, path};
             }

@@ -39,7 +39,7 @@ Result<void> makePrivateFolder(const std::filesystem::path&);
 Result<Credentials> readAuthority(const std::filesystem::path& root);
 
 /// Adds a member to each user's cluster.toml that does not name it yet.
-Result<void> tellUsers(const std::filesystem::path& root, const MemberAddress&);
+Result<void> addMemberToUserFiles(const std::filesystem::path& root, const MemberAddress&);
 
 /// Renews the authority's certificate and that of each folder. Returns the files that it replaced.
 /// It changes nothing unless all of them can be renewed.

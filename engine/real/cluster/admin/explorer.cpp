@@ -14,10 +14,10 @@ Hello explorersHello(std::string software, std::string cluster, std::string toke
     return hello;
 }
 
-class Explorer::Inside final : public Receiver, public std::enable_shared_from_this<Inside>
+class ControlClient::Impl final : public FrameReceiver, public std::enable_shared_from_this<Impl>
 {
 public:
-    Inside(const boost::asio::any_io_executor& executor, Plan plan, NodeObserver& watcher)
+    Impl(const boost::asio::any_io_executor& executor, Plan plan, NodeObserver& watcher)
         : m_executor(executor)
         , m_plan(std::move(plan))
         , m_observer(&watcher)
@@ -42,7 +42,7 @@ public:
                 if (const auto self = weak.lock(); self && self->m_observer != nullptr) {
                     self->m_observer->onFailed(why, self->m_dialing->wasRefused(),
                                                rejected.has_value());
-                    self->later(rejected.has_value());
+                    self->scheduleReconnect(rejected.has_value());
                 }
             });
     }
@@ -60,7 +60,7 @@ public:
     void connectNow()
     {
         if (!m_connection && m_timer.cancel() > 0) {
-            m_redial.succeeded();
+            m_redial.reset();
             dial();
         }
     }
@@ -72,7 +72,7 @@ public:
         }
     }
 
-    bool say(const ExplorerMessage& requested)
+    bool send(const ExplorerMessage& requested)
     {
         return m_connection && m_connection->send(FrameKind::Control, toBody(requested));
     }
@@ -97,7 +97,7 @@ public:
         }
         // The connection may be used once the node's first frame, Terms, has arrived.
         if (m_first) {
-            if (!say(*std::exchange(m_first, std::nullopt))) {
+            if (!send(*std::exchange(m_first, std::nullopt))) {
                 return fail("the explorer's first message does not fit into the queue");
             }
         }
@@ -110,7 +110,7 @@ public:
         m_first.reset();
         if (m_observer != nullptr) {
             m_observer->onClosed(why);
-            later(false);
+            scheduleReconnect(false);
         }
     }
 
@@ -120,11 +120,11 @@ private:
         if (m_observer == nullptr) {
             return false;
         }
-        m_redial.succeeded();
+        m_redial.reset();
         auto first = m_observer->onOpened(welcome);
         if (!first) {
             m_observer->onFailed(first.error().message, false, true);
-            later(true);
+            scheduleReconnect(true);
             return false;
         }
         m_connection = connection;
@@ -132,12 +132,12 @@ private:
         return true;
     }
 
-    void later(bool wasRejected)
+    void scheduleReconnect(bool wasRejected)
     {
         if (m_observer == nullptr) {
             return;
         }
-        m_timer.expires_after(m_redial.failed(m_dice, wasRejected));
+        m_timer.expires_after(m_redial.nextDelay(m_dice, wasRejected));
         m_timer.async_wait([weak = weak_from_this()](const boost::system::error_code& error) {
             const auto self = weak.lock();
             if (!error && self && self->m_observer != nullptr) {
@@ -149,7 +149,7 @@ private:
     boost::asio::any_io_executor m_executor;
     Plan m_plan;
     NodeObserver* m_observer; ///< nullptr after stop()
-    Redial m_redial;
+    RedialBackoff m_redial;
     Dice m_dice;
     boost::asio::steady_timer m_timer;
     std::unique_ptr<Dial> m_dialing;
@@ -157,49 +157,49 @@ private:
     std::optional<ExplorerMessage> m_first;
 };
 
-Explorer::Explorer(const boost::asio::any_io_executor& executor, Plan plan, NodeObserver& watcher)
-    : m_inside(std::make_shared<Inside>(executor, std::move(plan), watcher))
+ControlClient::ControlClient(const boost::asio::any_io_executor& executor, Plan plan, NodeObserver& watcher)
+    : m_impl(std::make_shared<Impl>(executor, std::move(plan), watcher))
 {
 }
 
-Explorer::~Explorer()
+ControlClient::~ControlClient()
 {
-    m_inside->stop();
+    m_impl->stop();
 }
 
-void Explorer::start()
+void ControlClient::start()
 {
-    m_inside->dial();
+    m_impl->dial();
 }
 
-void Explorer::stop()
+void ControlClient::stop()
 {
-    m_inside->stop();
+    m_impl->stop();
 }
 
-void Explorer::connectNow()
+void ControlClient::connectNow()
 {
-    m_inside->connectNow();
+    m_impl->connectNow();
 }
 
-void Explorer::reconnect(const std::string& why)
+void ControlClient::reconnect(const std::string& why)
 {
-    m_inside->reconnect(why);
+    m_impl->reconnect(why);
 }
 
-bool Explorer::say(const ExplorerMessage& requested)
+bool ControlClient::send(const ExplorerMessage& requested)
 {
-    return m_inside->say(requested);
+    return m_impl->send(requested);
 }
 
-bool Explorer::isOpen() const
+bool ControlClient::isOpen() const
 {
-    return m_inside->isOpen();
+    return m_impl->isOpen();
 }
 
-Duration Explorer::roundTrip() const
+Duration ControlClient::roundTrip() const
 {
-    return m_inside->roundTrip();
+    return m_impl->roundTrip();
 }
 
 } // namespace lightcone::real::cluster

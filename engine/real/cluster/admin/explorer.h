@@ -40,7 +40,7 @@ public:
 
 /// The explorer's side of a control port. It connects, and reconnects whenever the connection ends,
 /// with growing pauses. Runs on the executor.
-class Explorer
+class ControlClient
 {
 public:
     struct Plan
@@ -51,15 +51,15 @@ public:
                                 ///< of the cluster
         Hello hello{}; ///< includes the token, where one is required
         TransportSettings transport{};
-        Redial::Settings redial{};
+        RedialBackoff::Settings redial{};
         std::uint64_t seed = 0; ///< of the jitter
     };
 
     /// The observer must outlive the explorer.
-    Explorer(const boost::asio::any_io_executor&, Plan, NodeObserver&);
-    Explorer(const Explorer&) = delete;
-    Explorer& operator=(const Explorer&) = delete;
-    ~Explorer();
+    ControlClient(const boost::asio::any_io_executor&, Plan, NodeObserver&);
+    ControlClient(const ControlClient&) = delete;
+    ControlClient& operator=(const ControlClient&) = delete;
+    ~ControlClient();
 
     void start();
 
@@ -73,7 +73,7 @@ public:
     void reconnect(const std::string& why);
 
     /// Returns false when there is no connection or its queue is full.
-    bool say(const ExplorerMessage&);
+    bool send(const ExplorerMessage&);
 
     [[nodiscard]] bool isOpen() const;
 
@@ -81,8 +81,8 @@ public:
     [[nodiscard]] Duration roundTrip() const;
 
 private:
-    class Inside;
-    std::shared_ptr<Inside> m_inside;
+    class Impl;
+    std::shared_ptr<Impl> m_impl;
 };
 
 /// The Hello of an explorer. An empty cluster or protocol accepts any.

@@ -39,7 +39,7 @@ std::vector<FaultInForce> faultsIn(const ClusterHealth& health)
     return all;
 }
 
-Result<void> endFaults(Admin& admin, const ClusterHealth& health,
+Result<void> endFaults(AdminClient& admin, const ClusterHealth& health,
                        const std::vector<std::string>& lines)
 {
     const auto isMeant = [&](const FaultInForce& each) {
@@ -56,12 +56,12 @@ Result<void> endFaults(Admin& admin, const ClusterHealth& health,
         std::vector<std::string> addresses;
         for (const auto& member : health.members) {
             if (std::ranges::count(member.status.faults, nameOfFault(fault), nameOfFault) > 0) {
-                addresses.push_back(admin.controlOf(member.name));
+                addresses.push_back(admin.controlAddressOf(member.name));
             }
         }
         // Without a line, a node heals link by link, and leaves the other cuts.
         const auto line = keepsCuts && cuts(fault) ? std::string() : fault.ending;
-        const auto answers = admin.ask(
+        const auto answers = admin.sendToAll(
             addresses, InjectFault{1, faults::network::RemoveRule{nameOfFault(fault)}, line},
             admin.plan().timeout);
         for (std::size_t i = 0; i < answers.size(); ++i) {
@@ -69,8 +69,8 @@ Result<void> endFaults(Admin& admin, const ClusterHealth& health,
         }
     }
     // One ending can end several faults, so only the next status says whether a refusal matters.
-    for (const auto& member : admin.survey().members) {
-        const auto& why = reasons[admin.controlOf(member.name)];
+    for (const auto& member : admin.healthOrLastKnown().members) {
+        const auto& why = reasons[admin.controlAddressOf(member.name)];
         if (const auto left = std::ranges::find_if(member.status.faults, isMeant);
             left != member.status.faults.end()) {
             return fail(fmt::format("'{}' is still active on {}{}", left->line, member.name,

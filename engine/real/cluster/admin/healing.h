@@ -12,6 +12,6 @@ std::vector<FaultInForce> faultsIn(const ClusterHealth&);
 
 /// Ends the faults that have these lines, on the members that reported them in the admin's last
 /// health, and asks again. The error names one that is left, and why.
-Result<void> endFaults(Admin&, const ClusterHealth&, const std::vector<std::string>& lines);
+Result<void> endFaults(AdminClient&, const ClusterHealth&, const std::vector<std::string>& lines);
 
 } // namespace lightcone::real::cluster

@@ -117,20 +117,20 @@ void addReported(ClusterHealth& health, const MemberHealth& member)
     }
 }
 
-struct Need
+struct QuorumRequirement
 {
     std::vector<const MemberHealth*> among{};
     std::int64_t count = 0;
 };
 
 /// The voters change while the cluster runs, so no card names them.
-std::vector<Need> needsOf(const ClusterHealth& health, const std::vector<std::string>& voters,
+std::vector<QuorumRequirement> needsOf(const ClusterHealth& health, const std::vector<std::string>& voters,
                           const boost::json::value& reported)
 {
     constexpr std::size_t maxNeeds = 16;
-    std::vector<Need> needs;
+    std::vector<QuorumRequirement> needs;
     const auto add = [&](const auto& isAmong, std::int64_t count) {
-        Need need;
+        QuorumRequirement need;
         for (const auto& member : health.members) {
             if (isAmong(member)) {
                 need.among.push_back(&member);
@@ -166,7 +166,7 @@ bool areInTouch(const MemberHealth& one, const MemberHealth& other)
 }
 
 /// An injected fault is only a warning while a member of the first need reaches enough of each.
-void noteTooFewLeft(ClusterHealth& health, const std::vector<Need>& needs)
+void noteTooFewLeft(ClusterHealth& health, const std::vector<QuorumRequirement>& needs)
 {
     if (std::ranges::none_of(health.members, [](const MemberHealth& each) {
             return isPaused(each) || !each.status.cutFrom.empty();
@@ -310,7 +310,7 @@ void concludeChecks(ClusterHealth& health)
 
 } // namespace
 
-void conclude(ClusterHealth& health, const boost::json::value& needs)
+void evaluateHealth(ClusterHealth& health, const boost::json::value& needs)
 {
     if (health.members.empty()) {
         return;

@@ -35,7 +35,7 @@ std::string_view nameOf(const toml::node& node)
 }
 
 template <class T>
-Placed<T> placed(const toml::node& node, T value)
+Located<T> placed(const toml::node& node, T value)
 {
     const auto& begin = node.source().begin;
     return {std::move(value), begin.line, begin.column};
@@ -43,15 +43,15 @@ Placed<T> placed(const toml::node& node, T value)
 
 } // namespace
 
-struct TomlFile::Inside
+struct TomlFile::Impl
 {
     std::string path;
     toml::table root;
 };
 
-struct TomlTable::Inside
+struct TomlTable::Impl
 {
-    std::shared_ptr<const TomlFile::Inside> file;
+    std::shared_ptr<const TomlFile::Impl> file;
     const toml::table* table = nullptr; ///< nullptr: the table is missing
     std::string name; ///< its name in the file, for errors: "[parameters]"
     std::vector<std::string> asked;
@@ -60,7 +60,7 @@ struct TomlTable::Inside
     [[nodiscard]] TomlTable below(const toml::table* other, std::string title) const
     {
         TomlTable made;
-        made.m_inside = std::make_shared<Inside>(Inside{file, other, std::move(title), {}});
+        made.m_impl = std::make_shared<Impl>(Impl{file, other, std::move(title), {}});
         return made;
     }
 
@@ -88,7 +88,7 @@ Result<TomlFile> TomlFile::read(const std::string& path)
 
 Result<TomlFile> TomlFile::parse(std::string_view text, const std::string& path)
 {
-    auto inside = std::make_shared<Inside>();
+    auto inside = std::make_shared<Impl>();
     inside->path = path;
     try {
         inside->root = toml::parse(text, std::string_view(path));
@@ -98,16 +98,16 @@ Result<TomlFile> TomlFile::parse(std::string_view text, const std::string& path)
                      wrong.source().begin.column};
     }
     TomlFile file;
-    file.m_inside = std::move(inside);
+    file.m_impl = std::move(inside);
     return file;
 }
 
 TomlTable TomlFile::root() const
 {
     TomlTable table;
-    table.m_inside = std::make_shared<TomlTable::Inside>();
-    table.m_inside->file = m_inside;
-    table.m_inside->table = &m_inside->root;
+    table.m_impl = std::make_shared<TomlTable::Impl>();
+    table.m_impl->file = m_impl;
+    table.m_impl->table = &m_impl->root;
     return table;
 }
 
@@ -121,57 +121,57 @@ std::string TomlFile::pathOf(const std::string& relative) const
     if (home != nullptr && *given.begin() == "~") {
         return std::string(home) + relative.substr(1);
     }
-    return (std::filesystem::path(m_inside->path).parent_path() / given).string();
+    return (std::filesystem::path(m_impl->path).parent_path() / given).string();
 }
 
 Error TomlTable::errorAt(std::size_t line, std::size_t column, std::string message) const
 {
-    return Error{std::move(message), m_inside->file->path, line, column};
+    return Error{std::move(message), m_impl->file->path, line, column};
 }
 
-Error TomlTable::wrong(std::string message) const
+Error TomlTable::error(std::string message) const
 {
-    if (m_inside->table == nullptr) {
+    if (m_impl->table == nullptr) {
         return errorAt(0, 0, std::move(message));
     }
-    const auto& begin = m_inside->table->source().begin;
+    const auto& begin = m_impl->table->source().begin;
     return errorAt(begin.line, begin.column, std::move(message));
 }
 
-Result<std::optional<Placed<std::string>>> TomlTable::text(std::string_view key)
+Result<std::optional<Located<std::string>>> TomlTable::text(std::string_view key)
 {
-    const auto* node = m_inside->find(key);
+    const auto* node = m_impl->find(key);
     if (node == nullptr) {
-        return std::optional<Placed<std::string>>();
+        return std::optional<Located<std::string>>();
     }
     const auto* value = node->as_string();
     if (value == nullptr) {
-        return wrong(
+        return error(
             placed(*node, 0),
             fmt::format("expected a quoted string for '{}', found {}", key, nameOf(*node)));
     }
     return std::optional(placed(*node, value->get()));
 }
 
-Result<std::optional<Placed<bool>>> TomlTable::flag(std::string_view key)
+Result<std::optional<Located<bool>>> TomlTable::flag(std::string_view key)
 {
-    const auto* node = m_inside->find(key);
+    const auto* node = m_impl->find(key);
     if (node == nullptr) {
-        return std::optional<Placed<bool>>();
+        return std::optional<Located<bool>>();
     }
     const auto* value = node->as_boolean();
     if (value == nullptr) {
-        return wrong(placed(*node, 0),
+        return error(placed(*node, 0),
                      fmt::format("expected true or false for '{}', found {}", key, nameOf(*node)));
     }
     return std::optional(placed(*node, value->get()));
 }
 
-Result<std::optional<Placed<std::string>>> TomlTable::word(std::string_view key)
+Result<std::optional<Located<std::string>>> TomlTable::scalarText(std::string_view key)
 {
-    const auto* node = m_inside->find(key);
+    const auto* node = m_impl->find(key);
     if (node == nullptr) {
-        return std::optional<Placed<std::string>>();
+        return std::optional<Located<std::string>>();
     }
     if (const auto* value = node->as_string()) {
         return std::optional(placed(*node, value->get()));
@@ -185,35 +185,35 @@ Result<std::optional<Placed<std::string>>> TomlTable::word(std::string_view key)
     if (const auto* value = node->as_boolean()) {
         return std::optional(placed(*node, std::string(value->get() ? "true" : "false")));
     }
-    return wrong(placed(*node, 0),
+    return error(placed(*node, 0),
                  fmt::format("expected a single value for '{}', found {}", key, nameOf(*node)));
 }
 
 Result<TomlTable> TomlTable::table(std::string_view key)
 {
-    const auto* node = m_inside->find(key);
+    const auto* node = m_impl->find(key);
     if (node != nullptr && !node->is_table()) {
-        return wrong(placed(*node, 0),
+        return error(placed(*node, 0),
                      fmt::format("expected a table [{}], found {}", key, nameOf(*node)));
     }
-    return m_inside->below(node != nullptr ? node->as_table() : nullptr, fmt::format("[{}]", key));
+    return m_impl->below(node != nullptr ? node->as_table() : nullptr, fmt::format("[{}]", key));
 }
 
 Result<std::vector<TomlTable>> TomlTable::tables(std::string_view key)
 {
-    const auto* node = m_inside->find(key);
+    const auto* node = m_impl->find(key);
     std::vector<TomlTable> out;
     if (node == nullptr) {
         return out;
     }
     const auto* list = node->as_array();
     if (list == nullptr || !list->is_homogeneous(toml::node_type::table)) {
-        return wrong(placed(*node, 0),
+        return error(placed(*node, 0),
                      fmt::format("expected tables [[{}]], found {}", key,
                                  list == nullptr ? nameOf(*node) : "something else"));
     }
     for (const auto& each : *list) {
-        out.push_back(m_inside->below(each.as_table(), fmt::format("[[{}]]", key)));
+        out.push_back(m_impl->below(each.as_table(), fmt::format("[[{}]]", key)));
     }
     return out;
 }
@@ -221,21 +221,21 @@ Result<std::vector<TomlTable>> TomlTable::tables(std::string_view key)
 std::vector<std::string> TomlTable::keys() const
 {
     std::vector<std::string> out;
-    if (m_inside->table != nullptr) {
-        for (const auto& [key, node] : *m_inside->table) {
+    if (m_impl->table != nullptr) {
+        for (const auto& [key, node] : *m_impl->table) {
             out.emplace_back(key.str());
         }
     }
     return out;
 }
 
-Result<void> TomlTable::finish() const
+Result<void> TomlTable::rejectUnknownKeys() const
 {
-    if (m_inside->table == nullptr) {
+    if (m_impl->table == nullptr) {
         return {};
     }
-    for (const auto& [key, node] : *m_inside->table) {
-        const auto& asked = m_inside->asked;
+    for (const auto& [key, node] : *m_impl->table) {
+        const auto& asked = m_impl->asked;
         if (std::find(asked.begin(), asked.end(), key.str()) != asked.end()) {
             continue;
         }
@@ -246,7 +246,7 @@ Result<void> TomlTable::finish() const
         const auto& begin = key.source().begin;
         return errorAt(begin.line, begin.column,
                        fmt::format("unknown key '{}' {}: expected one of {}", key.str(),
-                                   m_inside->name.empty() ? "in this file" : "in " + m_inside->name,
+                                   m_impl->name.empty() ? "in this file" : "in " + m_impl->name,
                                    known));
     }
     return {};

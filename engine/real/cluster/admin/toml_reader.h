@@ -19,7 +19,7 @@ class TomlTable;
 
 /// A value and its position in the file.
 template <class T>
-struct Placed
+struct Located
 {
     T value{};
     std::size_t line = 0;
@@ -39,19 +39,19 @@ public:
 
 private:
     friend class TomlTable;
-    struct Inside;
-    std::shared_ptr<const Inside> m_inside;
+    struct Impl;
+    std::shared_ptr<const Impl> m_impl;
 };
 
 /// One table of a file. Call finish() at the end: it reports keys that were never asked for.
 class TomlTable
 {
 public:
-    Result<std::optional<Placed<std::string>>> text(std::string_view key);
-    Result<std::optional<Placed<bool>>> flag(std::string_view key);
+    Result<std::optional<Located<std::string>>> text(std::string_view key);
+    Result<std::optional<Located<bool>>> flag(std::string_view key);
 
     /// Any single value, as the text that a person would write: 3, 0.5, true or a string.
-    Result<std::optional<Placed<std::string>>> word(std::string_view key);
+    Result<std::optional<Located<std::string>>> scalarText(std::string_view key);
 
     /// [key]; an empty table if it is missing.
     Result<TomlTable> table(std::string_view key);
@@ -63,23 +63,23 @@ public:
     [[nodiscard]] std::vector<std::string> keys() const;
 
     /// Fails on the first key that was never asked for.
-    [[nodiscard]] Result<void> finish() const;
+    [[nodiscard]] Result<void> rejectUnknownKeys() const;
 
     /// An error at a value, or at the table when there is none.
     template <class T>
-    [[nodiscard]] Error wrong(const Placed<T>& at, std::string message) const
+    [[nodiscard]] Error error(const Located<T>& at, std::string message) const
     {
         return errorAt(at.line, at.column, std::move(message));
     }
-    [[nodiscard]] Error wrong(std::string message) const;
+    [[nodiscard]] Error error(std::string message) const;
 
 private:
     friend class TomlFile;
-    struct Inside;
+    struct Impl;
 
     [[nodiscard]] Error errorAt(std::size_t line, std::size_t column, std::string message) const;
 
-    std::shared_ptr<Inside> m_inside;
+    std::shared_ptr<Impl> m_impl;
 };
 
 } // namespace lightcone::real::cluster

@@ -19,10 +19,10 @@
 namespace lightcone::real::cluster {
 
 /// The state shared with pending callbacks, which may outlive the ClusterClient.
-class ClusterClient::Inside final : public std::enable_shared_from_this<Inside>
+class ClusterClient::Impl final : public std::enable_shared_from_this<Impl>
 {
 public:
-    Inside(boost::asio::any_io_executor executor, ClientPlan plan)
+    Impl(boost::asio::any_io_executor executor, ClientPlan plan)
         : m_executor(std::move(executor))
         , m_plan(std::move(plan))
         , m_dice(randomSeed())
@@ -34,7 +34,7 @@ public:
     {
         check(!m_onOpen && !m_protocol, "a cluster is opened once");
         m_onOpen = std::move(onOpen);
-        const auto contact = std::make_shared<FirstContact>(
+        const auto contact = std::make_shared<DialRace>(
             m_executor, seedDialPlans(),
             [this](const ConnectionPtr& connection, const Welcome& welcome) {
                 return onWelcome(connection, welcome);
@@ -71,7 +71,7 @@ public:
     }
     [[nodiscard]] const std::vector<NodeId>& servers() const { return m_order; }
     [[nodiscard]] std::size_t clients() const { return m_clients.size(); }
-    [[nodiscard]] std::uint64_t silences() const { return m_silences; }
+    [[nodiscard]] std::uint64_t timedOutAttempts() const { return m_timedOutAttempts; }
 
     std::size_t addClient()
     {
@@ -83,13 +83,13 @@ public:
         return place;
     }
 
-    RequestId submit(std::size_t client, node::PayloadPtr body, OnAnswered onAnswered, NodeId only)
+    RequestId submit(std::size_t client, node::PayloadPtr body, OnResult onAnswered, NodeId only)
     {
         auto effects = spareEffects();
         const auto request =
             m_clients[client].submit(steadyNow(), std::move(body), only, {}, effects);
         m_waiting[client].push_back({request, std::move(onAnswered)});
-        perform(client, std::move(effects));
+        performEffects(client, std::move(effects));
         return request;
     }
 
@@ -104,15 +104,15 @@ private:
         Instant sentAt{}; ///< its newest request, or else its Welcome
         std::unique_ptr<Dial> dial{};
         std::vector<node::Client::Transmit> pending{}; ///< requests to send once connected
-        Redial redial{};
+        RedialBackoff redial{};
         Instant notBefore{}; ///< do not dial before
         std::unique_ptr<boost::asio::steady_timer> redialing{};
     };
 
-    struct Waiting
+    struct PendingOperation
     {
         RequestId request;
-        OnAnswered onAnswered;
+        OnResult onAnswered;
         std::uint32_t tries = 0;
         std::uint32_t unanswered = 0; ///< attempts that have left, and that no node has answered
         bool readOnly = false;
@@ -121,17 +121,17 @@ private:
         void settleAttempt() { unanswered -= unanswered > 0 ? 1 : 0; }
     };
 
-    class ReplyReceiver final : public Receiver
+    class ReplyReceiver final : public FrameReceiver
     {
     public:
-        ReplyReceiver(std::weak_ptr<Inside> inside, NodeId server)
-            : m_inside(std::move(inside))
+        ReplyReceiver(std::weak_ptr<Impl> inside, NodeId server)
+            : m_impl(std::move(inside))
             , m_server(server)
         {
         }
         Result<void> onFrame(FrameKind kind, BytesView body) override
         {
-            const auto inside = m_inside.lock();
+            const auto inside = m_impl.lock();
             if (!inside || inside->m_over) {
                 return {};
             }
@@ -140,7 +140,7 @@ private:
                 if (!roster) {
                     return roster.error();
                 }
-                inside->meet(roster->added);
+                inside->addNewMembers(roster->added);
                 return {};
             }
             if (kind != FrameKind::Reply) {
@@ -151,13 +151,13 @@ private:
         }
         void onClosed(const std::string&) override
         {
-            if (const auto inside = m_inside.lock(); inside && !inside->m_over) {
+            if (const auto inside = m_impl.lock(); inside && !inside->m_over) {
                 inside->onClosed(m_server);
             }
         }
 
     private:
-        std::weak_ptr<Inside> m_inside;
+        std::weak_ptr<Impl> m_impl;
         NodeId m_server;
     };
 
@@ -201,9 +201,9 @@ private:
         m_welcome = welcome;
         const auto fitting = clientSettingsFor(welcome.roundTrip, connection->roundTrip());
         auto& settings = m_plan.settings;
-        settings.timeout = m_plan.fitsTimeout ? fitting.timeout : settings.timeout;
+        settings.timeout = m_plan.adaptsTimeout ? fitting.timeout : settings.timeout;
         settings.patience = m_plan.adaptsDeadline ? fitting.patience : settings.patience;
-        if (auto known = learn(); !known) {
+        if (auto known = readWelcome(); !known) {
             // Posted, because the callback may destroy this object.
             boost::asio::post(m_executor, [self = weak_from_this(), error = known.error()] {
                 if (const auto inside = self.lock(); inside && !inside->m_over) {
@@ -222,7 +222,7 @@ private:
         }
         m_seedAddresses = std::make_unique<SeedAddresses>(m_executor, seedDialPlans(), welcome.members);
         const auto timeout = std::chrono::milliseconds(300) + 4 * connection->roundTrip();
-        m_seedAddresses->ask(timeout, [self = weak_from_this()] {
+        m_seedAddresses->probe(timeout, [self = weak_from_this()] {
             if (const auto inside = self.lock(); inside && !inside->m_over) {
                 inside->opened({});
             }
@@ -231,7 +231,7 @@ private:
     }
 
     /// Reads the members and the protocol from the Welcome.
-    Result<void> learn()
+    Result<void> readWelcome()
     {
         const auto* protocol =
             m_plan.findProtocol ? m_plan.findProtocol(m_welcome.protocol) : nullptr;
@@ -277,7 +277,7 @@ private:
         auto& server = m_servers[member.id];
         server.member = member;
         server.address = address;
-        server.redial = Redial(m_plan.redial);
+        server.redial = RedialBackoff(m_plan.redial);
         m_order.push_back(member.id);
     }
 
@@ -327,8 +327,8 @@ private:
     void dial(NodeId id)
     {
         auto& server = m_servers[id];
-        m_seedAddresses->ask(); // a member may have been down until now
-        auto plan = dialPlan(m_seedAddresses->of(id, server.address));
+        m_seedAddresses->probe(); // a member may have been down until now
+        auto plan = dialPlan(m_seedAddresses->addressOf(id, server.address));
         plan.hello.protocol = m_welcome.protocol;
         plan.hello.shapes = m_welcome.shapes;
         plan.hello.belongs.exchanged = messageShapes(m_protocol->card());
@@ -342,7 +342,7 @@ private:
                 if (!inside || inside->m_over) {
                     return nullptr;
                 }
-                inside->meet(welcome.members);
+                inside->addNewMembers(welcome.members);
                 inside->m_servers[id].connection = connection;
                 inside->m_servers[id].wire = welcome.version;
                 inside->m_servers[id].sentAt = steadyNow();
@@ -365,7 +365,7 @@ private:
     {
         auto& server = m_servers[id];
         server.dial.reset();
-        server.redial.succeeded();
+        server.redial.reset();
         const auto pending = std::exchange(server.pending, {});
         for (const auto& each : pending) {
             if (server.connection && waiterFor(each.request)) {
@@ -378,8 +378,8 @@ private:
     {
         auto& server = m_servers[id];
         server.dial.reset();
-        const bool hasOther = m_seedAddresses->tryOther(id);
-        server.notBefore = steadyNow() + server.redial.failed(m_dice, wasRejected && !hasOther);
+        const bool hasOther = m_seedAddresses->switchAddress(id);
+        server.notBefore = steadyNow() + server.redial.nextDelay(m_dice, wasRejected && !hasOther);
         for (const auto& each : std::exchange(server.pending, {})) {
             unreachable(id, each.request, Attempt::Unsent);
         }
@@ -409,7 +409,7 @@ private:
         }
         auto effects = spareEffects();
         m_clients[*place].onUnreachable(steadyNow(), id, request, effects);
-        perform(*place, std::move(effects));
+        performEffects(*place, std::move(effects));
     }
 
     /// The client that waits for this answer; nothing if its operation or its session has ended.
@@ -420,11 +420,11 @@ private:
         return waits ? std::optional(place->second) : std::nullopt;
     }
 
-    std::list<Waiting>::iterator waitingOf(std::size_t place, RequestId request)
+    std::list<PendingOperation>::iterator waitingOf(std::size_t place, RequestId request)
     {
         auto& open = m_waiting[place];
         const auto found = std::ranges::find_if(
-            open, [&](const Waiting& each) { return each.request.sequence == request.sequence; });
+            open, [&](const PendingOperation& each) { return each.request.sequence == request.sequence; });
         check(found != open.end(), "an operation that was submitted and has not ended");
         return found;
     }
@@ -447,12 +447,12 @@ private:
         waitingOf(*place, header.request)->settleAttempt();
         auto effects = spareEffects();
         m_clients[*place].onReply(steadyNow(), from, header.request, header.answer, *body, effects);
-        perform(*place, std::move(effects));
+        performEffects(*place, std::move(effects));
         return {};
     }
 
     /// Adds the members that have joined since this client connected.
-    void meet(const std::vector<MemberAddress>& members)
+    void addNewMembers(const std::vector<MemberAddress>& members)
     {
         for (const auto& member : members) {
             const auto address = parseAddress(member.peer);
@@ -472,9 +472,9 @@ private:
         case node::Answer::Done:
             return m_protocol->payload(node::PayloadRole::Reply, bytes);
         case node::Answer::Redirected:
-            return typed<node::Redirect>(bytes);
+            return decodePayload<node::Redirect>(bytes);
         case node::Answer::Refused:
-            return typed<node::Refusal>(bytes);
+            return decodePayload<node::Refusal>(bytes);
         case node::Answer::Unknown:
             break;
         }
@@ -482,7 +482,7 @@ private:
     }
 
     template <class T>
-    static Result<node::PayloadPtr> typed(BytesView bytes)
+    static Result<node::PayloadPtr> decodePayload(BytesView bytes)
     {
         auto value = describe::fromBytes<T>(bytes);
         return value ? Result<node::PayloadPtr>(node::makePayload(std::move(*value)))
@@ -503,13 +503,13 @@ private:
         return effects;
     }
 
-    void perform(std::size_t place, node::Client::Effects effects)
+    void performEffects(std::size_t place, node::Client::Effects effects)
     {
         for (const auto& effect : effects) {
             if (m_over) {
                 return;
             }
-            std::visit([&](const auto& what) { carryOut(place, what); }, effect);
+            std::visit([&](const auto& what) { performEffect(place, what); }, effect);
         }
         effects.clear();
         m_spareEffects.push_back(std::move(effects));
@@ -518,9 +518,9 @@ private:
         }
     }
 
-    void carryOut(std::size_t /*place*/, const node::Client::Begin&) { }
+    void performEffect(std::size_t /*place*/, const node::Client::Begin&) { }
 
-    void carryOut(std::size_t place, const node::Client::Transmit& what)
+    void performEffect(std::size_t place, const node::Client::Transmit& what)
     {
         const auto waiting = waitingOf(place, what.request);
         ++waiting->unanswered;
@@ -532,19 +532,19 @@ private:
         transmit(what);
     }
 
-    void carryOut(std::size_t /*place*/, const node::Client::TimedOut&) { ++m_silences; }
+    void performEffect(std::size_t /*place*/, const node::Client::TimedOut&) { ++m_timedOutAttempts; }
 
-    void carryOut(std::size_t /*place*/, const node::Client::Renewed& what)
+    void performEffect(std::size_t /*place*/, const node::Client::Renewed& what)
     {
         m_clientIndices.erase(what.was);
     }
 
-    void carryOut(std::size_t place, const node::Client::Finish& what)
+    void performEffect(std::size_t place, const node::Client::Finish& what)
     {
         const auto waiting = waitingOf(place, what.request);
         const auto reported = std::move(*waiting);
         m_waiting[place].erase(waiting);
-        Answered answered{what.request, what.answer, what.by, what.body, reported.tries, reported.triedAt};
+        OperationResult answered{what.request, what.answer, what.by, what.body, reported.tries, reported.triedAt};
         if (what.answer == node::Answer::Unknown && what.by) {
             answered.body = node::makePayload(node::Refusal{std::string(node::lostSession)});
         } else if (mayBeExecuted(reported, what)) {
@@ -556,7 +556,7 @@ private:
     }
 
     /// A refusal speaks only for the attempt that it answers.
-    static bool mayBeExecuted(const Waiting& reported, const node::Client::Finish& what)
+    static bool mayBeExecuted(const PendingOperation& reported, const node::Client::Finish& what)
     {
         if (what.answer == node::Answer::Done) {
             return false;
@@ -596,7 +596,7 @@ private:
             if (const auto due = m_clients[place].due(); due && *due <= now) {
                 auto effects = spareEffects();
                 m_clients[place].onDue(now, effects);
-                perform(place, std::move(effects));
+                performEffects(place, std::move(effects));
             }
             if (m_over) {
                 return;
@@ -616,7 +616,7 @@ private:
     boost::asio::steady_timer m_timer;
     std::optional<Instant> m_timerAt;
     OnOpen m_onOpen;
-    std::shared_ptr<FirstContact> m_opening;
+    std::shared_ptr<DialRace> m_opening;
     std::unique_ptr<SeedAddresses> m_seedAddresses;
     Welcome m_welcome;
     const node::Protocol* m_protocol = nullptr;
@@ -624,15 +624,15 @@ private:
     std::vector<NodeId> m_order;
     std::vector<node::Client> m_clients;
     std::unordered_map<NodeId, std::size_t> m_clientIndices;
-    std::vector<std::list<Waiting>> m_waiting; ///< for each client, oldest first
+    std::vector<std::list<PendingOperation>> m_waiting; ///< for each client, oldest first
     std::vector<node::Client::Effects> m_spareEffects;
     Bytes m_head;
     Bytes m_body;
-    std::uint64_t m_silences = 0;
+    std::uint64_t m_timedOutAttempts = 0;
     bool m_over = false;
 };
 
-std::string whyNotDone(const Answered& answered)
+std::string whyNotDone(const OperationResult& answered)
 {
     if (const auto* refusal = node::payloadIf<node::Refusal>(answered.body.get())) {
         return printable(refusal->reason);
@@ -641,54 +641,54 @@ std::string whyNotDone(const Answered& answered)
 }
 
 ClusterClient::ClusterClient(boost::asio::any_io_executor executor, ClientPlan plan)
-    : m_inside(std::make_shared<Inside>(std::move(executor), std::move(plan)))
+    : m_impl(std::make_shared<Impl>(std::move(executor), std::move(plan)))
 {
 }
 
 ClusterClient::~ClusterClient()
 {
-    m_inside->close();
+    m_impl->close();
 }
 
 void ClusterClient::open(OnOpen onOpen)
 {
-    m_inside->open(std::move(onOpen));
+    m_impl->open(std::move(onOpen));
 }
 
 const Welcome& ClusterClient::welcome() const
 {
-    return m_inside->welcome();
+    return m_impl->welcome();
 }
 
 const node::Protocol& ClusterClient::protocol() const
 {
-    return m_inside->protocol();
+    return m_impl->protocol();
 }
 
 const std::vector<NodeId>& ClusterClient::servers() const
 {
-    return m_inside->servers();
+    return m_impl->servers();
 }
 
 std::size_t ClusterClient::addClient()
 {
-    return m_inside->addClient();
+    return m_impl->addClient();
 }
 
 std::size_t ClusterClient::clients() const
 {
-    return m_inside->clients();
+    return m_impl->clients();
 }
 
-RequestId ClusterClient::submit(std::size_t client, node::PayloadPtr body, OnAnswered onAnswered,
+RequestId ClusterClient::submit(std::size_t client, node::PayloadPtr body, OnResult onAnswered,
                                 NodeId only)
 {
-    return m_inside->submit(client, std::move(body), std::move(onAnswered), only);
+    return m_impl->submit(client, std::move(body), std::move(onAnswered), only);
 }
 
-std::uint64_t ClusterClient::silences() const
+std::uint64_t ClusterClient::timedOutAttempts() const
 {
-    return m_inside->silences();
+    return m_impl->timedOutAttempts();
 }
 
 } // namespace lightcone::real::cluster

@@ -37,20 +37,20 @@ struct ClientPlan
     std::string software = "lightcone";
     node::ClientSettings settings{};
     TransportSettings transport{};
-    Redial::Settings redial{std::chrono::milliseconds(20), std::chrono::milliseconds(200),
+    RedialBackoff::Settings redial{std::chrono::milliseconds(20), std::chrono::milliseconds(200),
                             std::chrono::seconds(1)};
 
     /// Looks up a protocol by id; returns nullptr when this build does not include it.
     std::function<const node::Protocol*(std::string_view)> findProtocol{};
 
     // Whether these times of `settings` give way to those that fit the cluster and its distance.
-    bool fitsTimeout = false;
+    bool adaptsTimeout = false;
     bool adaptsDeadline = false;
 };
 
 /// How an operation ended. It is Unknown also if a node has refused it, but an earlier attempt may
 /// have been executed.
-struct Answered
+struct OperationResult
 {
     RequestId request{};
     node::Answer answer = node::Answer::Unknown;
@@ -62,7 +62,7 @@ struct Answered
 };
 
 /// The reason of a node, or that none has answered.
-std::string whyNotDone(const Answered&);
+std::string whyNotDone(const OperationResult&);
 
 /// Clients of a cluster of real nodes. Each one is a node::Client: it follows redirects, tries the
 /// next node when one does not answer, retries with the same RequestId, and renews its session. All
@@ -71,7 +71,7 @@ class ClusterClient
 {
 public:
     using OnOpen = std::function<void(const Result<void>&)>;
-    using OnAnswered = std::function<void(const Answered&)>;
+    using OnResult = std::function<void(const OperationResult&)>;
 
     ClusterClient(boost::asio::any_io_executor executor, ClientPlan plan);
     ClusterClient(const ClusterClient&) = delete;
@@ -95,15 +95,15 @@ public:
     [[nodiscard]] std::size_t clients() const;
 
     /// Queues an operation of that client. `only`: ask this node and no other.
-    RequestId submit(std::size_t client, node::PayloadPtr body, OnAnswered onAnswered,
+    RequestId submit(std::size_t client, node::PayloadPtr body, OnResult onAnswered,
                      NodeId only = {});
 
     /// How many attempts were repeated because a node did not answer.
-    [[nodiscard]] std::uint64_t silences() const;
+    [[nodiscard]] std::uint64_t timedOutAttempts() const;
 
 private:
-    class Inside;
-    std::shared_ptr<Inside> m_inside;
+    class Impl;
+    std::shared_ptr<Impl> m_impl;
 };
 
 } // namespace lightcone::real::cluster

@@ -12,53 +12,53 @@ SeedAddresses::SeedAddresses(const boost::asio::any_io_executor& executor,
 {
     for (const auto& plan : given) {
         if (std::ranges::count(members, plan.address.text(), &MemberAddress::peer) == 0) {
-            m_strangers.push_back({plan});
+            m_seeds.push_back({plan});
         }
     }
 }
 
-void SeedAddresses::ask()
+void SeedAddresses::probe()
 {
-    for (auto& each : m_strangers) {
+    for (auto& each : m_seeds) {
         if (each.member || std::exchange(each.isAsked, true)) {
             continue;
         }
         each.dial = Dial::start(
             m_timer.get_executor(), each.plan,
             [this, &each](const ConnectionPtr&, const Welcome& welcome) -> ReceiverPtr {
-                settle(each, welcome.node);
+                finishProbe(each, welcome.node);
                 return nullptr;
             },
-            [this, &each](const std::string&, std::optional<Rejection>) { settle(each, {}); });
+            [this, &each](const std::string&, std::optional<Rejection>) { finishProbe(each, {}); });
     }
 }
 
-void SeedAddresses::ask(Duration timeout, std::function<void()> done)
+void SeedAddresses::probe(Duration timeout, std::function<void()> done)
 {
-    m_timer.expires_after(m_strangers.empty() ? Duration::zero() : timeout);
+    m_timer.expires_after(m_seeds.empty() ? Duration::zero() : timeout);
     m_timer.async_wait([done = std::move(done)](const boost::system::error_code&) { done(); });
-    ask();
+    probe();
 }
 
-void SeedAddresses::settle(Stranger& stranger, NodeId member)
+void SeedAddresses::finishProbe(SeedAddress& stranger, NodeId member)
 {
     stranger.isAsked = false;
     stranger.member = member;
-    if (std::ranges::none_of(m_strangers, &Stranger::isAsked)) {
+    if (std::ranges::none_of(m_seeds, &SeedAddress::isAsked)) {
         m_timer.cancel();
     }
 }
 
-Address SeedAddresses::of(NodeId member, const Address& named) const
+Address SeedAddresses::addressOf(NodeId member, const Address& named) const
 {
-    const auto found = std::ranges::find(m_strangers, member, &Stranger::member);
-    return found != m_strangers.end() && !found->hasFailed ? found->plan.address : named;
+    const auto found = std::ranges::find(m_seeds, member, &SeedAddress::member);
+    return found != m_seeds.end() && !found->hasFailed ? found->plan.address : named;
 }
 
-bool SeedAddresses::tryOther(NodeId member)
+bool SeedAddresses::switchAddress(NodeId member)
 {
-    const auto found = std::ranges::find(m_strangers, member, &Stranger::member);
-    if (found == m_strangers.end()) {
+    const auto found = std::ranges::find(m_seeds, member, &SeedAddress::member);
+    if (found == m_seeds.end()) {
         return false;
     }
     found->hasFailed = !found->hasFailed;

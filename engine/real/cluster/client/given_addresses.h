@@ -19,21 +19,21 @@ public:
                    const std::vector<MemberAddress>&);
 
     /// Greets the addresses whose member is not known yet.
-    void ask();
+    void probe();
 
     /// Also calls `done` from the executor, when all have answered or after `patience`, and even
     /// if this object is gone.
-    void ask(Duration timeout, std::function<void()> done);
+    void probe(Duration timeout, std::function<void()> done);
 
     /// Where that member has answered; otherwise the address that it names.
-    [[nodiscard]] Address of(NodeId, const Address& named) const;
+    [[nodiscard]] Address addressOf(NodeId, const Address& named) const;
 
     /// An attempt at of() has failed. A given address may lead to several members, so it takes
     /// turns with the named one. Returns whether the named one is next.
-    bool tryOther(NodeId);
+    bool switchAddress(NodeId);
 
 private:
-    struct Stranger
+    struct SeedAddress
     {
         Dial::Plan plan;
         std::unique_ptr<Dial> dial{};
@@ -42,10 +42,10 @@ private:
         bool hasFailed = false;
     };
 
-    void settle(Stranger&, NodeId member);
+    void finishProbe(SeedAddress&, NodeId member);
 
     boost::asio::steady_timer m_timer;
-    std::vector<Stranger> m_strangers;
+    std::vector<SeedAddress> m_seeds;
 };
 
 } // namespace lightcone::real::cluster

@@ -17,7 +17,7 @@ namespace lightcone::real::cluster {
 
 double LoadResult::perSecond() const
 {
-    const auto seconds = std::chrono::duration<double>(took).count();
+    const auto seconds = std::chrono::duration<double>(elapsed).count();
     return seconds > 0 ? static_cast<double>(done) / seconds : 0;
 }
 
@@ -37,9 +37,9 @@ Result<void> mismatch(const LoadPlan& plan)
     return {};
 }
 
-std::vector<LoadResult::Kind> kindsOf(const node::Protocol& protocol)
+std::vector<LoadResult::RequestTypeStats> kindsOf(const node::Protocol& protocol)
 {
-    std::vector<LoadResult::Kind> kinds;
+    std::vector<LoadResult::RequestTypeStats> kinds;
     for (const auto& alternative : protocol.card().request->fields) {
         kinds.push_back({describe::enumeratorName(alternative.name)});
     }
@@ -48,10 +48,10 @@ std::vector<LoadResult::Kind> kindsOf(const node::Protocol& protocol)
 
 } // namespace
 
-class Load::Inside final : public std::enable_shared_from_this<Inside>
+class LoadGenerator::Impl final : public std::enable_shared_from_this<Impl>
 {
 public:
-    Inside(boost::asio::any_io_executor executor, ClusterClient& cluster, const LoadPlan& plan)
+    Impl(boost::asio::any_io_executor executor, ClusterClient& cluster, const LoadPlan& plan)
         : m_cluster(&cluster)
         , m_plan(plan)
         , m_dice(plan.dice)
@@ -71,7 +71,7 @@ public:
         m_begun = steadyNow();
         m_measured = m_begun + m_plan.warmUp;
         m_lastDone = m_measured;
-        m_silencesBefore = m_cluster->silences();
+        m_timedOutBefore = m_cluster->timedOutAttempts();
         if (m_plan.lasts != Duration::zero()) {
             m_end.expires_after(m_plan.warmUp + m_plan.lasts);
             m_end.async_wait([self = weak_from_this()](const boost::system::error_code& error) {
@@ -84,7 +84,7 @@ public:
             m_next = m_begun;
         } else {
             for (std::uint32_t client = 0; client < m_plan.clients; ++client) {
-                rest(client, m_plan.think ? m_begun + m_plan.think(m_dice) : m_begun);
+                pauseClient(client, m_plan.think ? m_begun + m_plan.think(m_dice) : m_begun);
             }
         }
         beginDue();
@@ -116,7 +116,7 @@ public:
     std::function<void(const LoadOperation&)> onEnded;
 
 private:
-    struct One
+    struct ClientState
     {
         std::size_t index = 0; ///< its index in the ClusterClient
         std::uint64_t open = 0; ///< its operations that have begun or are queued
@@ -128,7 +128,7 @@ private:
     /// Begins the operations that are due and arms the timer for the next.
     void beginDue()
     {
-        const auto next = isOpen() ? beginArrivals() : beginRested();
+        const auto next = isOpen() ? beginArrivals() : resumeDueClients();
         if (m_stopping || !next) {
             return;
         }
@@ -149,7 +149,7 @@ private:
             if (m_plan.lasts != Duration::zero() && m_next - m_measured > m_plan.lasts) {
                 return std::nullopt; // This thread is late, and the timer of the end comes next.
             }
-            ask(idlestClient(), m_next);
+            submitOperation(idlestClient(), m_next);
             m_next += m_plan.loop == node::Loop::Poisson ? m_dice.exponential(m_plan.interval)
                                                          : m_plan.interval;
         }
@@ -172,35 +172,35 @@ private:
 
     // Closed loop
 
-    void rest(std::uint32_t client, Instant until) { m_resting.emplace(until, client); }
+    void pauseClient(std::uint32_t client, Instant until) { m_resting.emplace(until, client); }
 
-    std::optional<Instant> beginRested()
+    std::optional<Instant> resumeDueClients()
     {
         while (!m_stopping && !m_resting.empty() && m_resting.begin()->first <= steadyNow()) {
             const auto client = m_resting.begin()->second;
             m_resting.erase(m_resting.begin());
-            askAgain(client);
+            submitNext(client);
         }
         return m_resting.empty() ? std::nullopt : std::optional(m_resting.begin()->first);
     }
 
-    void askAgain(std::uint32_t client)
+    void submitNext(std::uint32_t client)
     {
         const auto now = steadyNow();
         m_clients[client].from = now + m_plan.interval;
-        ask(client, now);
+        submitOperation(client, now);
     }
 
     /// Begins the client's next operation, at once or after a pause.
-    void goOn(std::uint32_t client)
+    void scheduleNext(std::uint32_t client)
     {
         if (m_plan.interval == Duration::zero() && !m_plan.think) {
-            askAgain(client);
+            submitNext(client);
             return;
         }
         const auto now = steadyNow();
         const auto thought = m_plan.think ? now + m_plan.think(m_dice) : now;
-        rest(client, std::max(m_clients[client].from, thought));
+        pauseClient(client, std::max(m_clients[client].from, thought));
         if (m_resting.begin()->second == client) {
             beginDue();
         }
@@ -208,7 +208,7 @@ private:
 
     // One operation
 
-    void ask(std::uint32_t client, Instant meant)
+    void submitOperation(std::uint32_t client, Instant meant)
     {
         if (m_plan.operations != 0 && m_asked == m_plan.operations) {
             stop();
@@ -219,7 +219,7 @@ private:
         operation.body = nextBody();
         operation.number = ++m_asked;
         operation.begun = meant;
-        ++m_result.kinds[operation.body->tag()].asked;
+        ++m_result.kinds[operation.body->tag()].submitted;
         m_intendedStarts.emplace_back(meant);
         m_availability.observeSubmit({.submittedAt = meant});
         ++m_clients[client].open;
@@ -229,7 +229,7 @@ private:
         auto body = operation.body;
         m_cluster->submit(m_clients[client].index, std::move(body),
                           [self = weak_from_this(),
-                           operation = std::move(operation)](const Answered& answered) mutable {
+                           operation = std::move(operation)](const OperationResult& answered) mutable {
                               if (const auto inside = self.lock(); inside && !inside->m_abandoned) {
                                   operation.answered = answered;
                                   inside->ended(operation);
@@ -240,7 +240,7 @@ private:
     node::PayloadPtr nextBody()
     {
         if (!std::exchange(m_preparing, true)) {
-            m_endOfTurn->later([self = weak_from_this()] {
+            m_endOfTurn->defer([self = weak_from_this()] {
                 if (const auto inside = self.lock()) {
                     inside->prepare();
                 }
@@ -278,7 +278,7 @@ private:
             count(operation, request);
         }
         if (!m_stopping && !isOpen()) {
-            goOn(operation.client);
+            scheduleNext(operation.client);
         }
         finishIfOver();
     }
@@ -347,15 +347,15 @@ private:
                 m_result.firstRefusal = why->reason;
             }
         }
-        m_result.took = (m_stopping ? m_stoppedAt : operation.ended) - m_measured;
-        m_result.silences = m_cluster->silences() - m_silencesBefore;
+        m_result.elapsed = (m_stopping ? m_stoppedAt : operation.ended) - m_measured;
+        m_result.timedOutAttempts = m_cluster->timedOutAttempts() - m_timedOutBefore;
     }
 
     void finishIfOver()
     {
         if (m_stopping && m_intendedStarts.empty() && !m_abandoned) {
             m_result.unavailable = unavailable();
-            m_result.took = std::max(m_stoppedAt - m_measured, Duration::zero());
+            m_result.elapsed = std::max(m_stoppedAt - m_measured, Duration::zero());
             // Also count an outage that lasts until the end of the load, when no answer follows it.
             m_result.longestGap = std::max(m_result.longestGap, m_stoppedAt - m_lastDone);
             if (const auto onOver = std::exchange(m_onOver, nullptr)) {
@@ -369,9 +369,9 @@ private:
     Dice m_dice;
     boost::asio::steady_timer m_pace;
     boost::asio::steady_timer m_end;
-    std::shared_ptr<Turn> m_endOfTurn = Turn::of(m_pace.get_executor());
+    std::shared_ptr<DeferredTasks> m_endOfTurn = DeferredTasks::forExecutor(m_pace.get_executor());
     std::function<void(const LoadResult&)> m_onOver;
-    std::vector<One> m_clients;
+    std::vector<ClientState> m_clients;
     std::set<std::pair<Instant, std::uint32_t>> m_resting; ///< clients that pause between two
                                                            ///< operations
     LoadResult m_result;
@@ -387,48 +387,48 @@ private:
     std::deque<std::optional<Instant>> m_intendedStarts;
     analysis::requests::OutageDetector m_availability{{}, {}};
     trace::About m_about; ///< only its card
-    std::uint64_t m_silencesBefore = 0;
+    std::uint64_t m_timedOutBefore = 0;
     std::uint32_t m_turn = 0;
     bool m_stopping = false;
     bool m_abandoned = false;
 };
 
-Result<std::unique_ptr<Load>> Load::prepare(boost::asio::any_io_executor executor,
+Result<std::unique_ptr<LoadGenerator>> LoadGenerator::prepare(boost::asio::any_io_executor executor,
                                             ClusterClient& cluster, const LoadPlan& plan)
 {
     check(plan.workload != nullptr, "a load of something");
     if (const auto fits = mismatch(plan); !fits) {
         return fits.error();
     }
-    return std::unique_ptr<Load>(
-        new Load(std::make_shared<Inside>(std::move(executor), cluster, plan)));
+    return std::unique_ptr<LoadGenerator>(
+        new LoadGenerator(std::make_shared<Impl>(std::move(executor), cluster, plan)));
 }
 
-Load::Load(std::shared_ptr<Inside> inside)
-    : m_inside(std::move(inside))
+LoadGenerator::LoadGenerator(std::shared_ptr<Impl> inside)
+    : m_impl(std::move(inside))
 {
 }
 
-Load::~Load()
+LoadGenerator::~LoadGenerator()
 {
-    m_inside->abandon();
+    m_impl->abandon();
 }
 
-void Load::start(std::function<void(const LoadResult&)> onOver)
+void LoadGenerator::start(std::function<void(const LoadResult&)> onOver)
 {
-    m_inside->onBegun = onBegun;
-    m_inside->onEnded = onEnded;
-    m_inside->start(std::move(onOver));
+    m_impl->onBegun = onBegun;
+    m_impl->onEnded = onEnded;
+    m_impl->start(std::move(onOver));
 }
 
-void Load::stop()
+void LoadGenerator::stop()
 {
-    m_inside->stop();
+    m_impl->stop();
 }
 
-const LoadResult& Load::result() const
+const LoadResult& LoadGenerator::result() const
 {
-    return m_inside->result();
+    return m_impl->result();
 }
 
 } // namespace lightcone::real::cluster

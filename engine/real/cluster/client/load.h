@@ -28,27 +28,27 @@ struct LoadOperation
     node::PayloadPtr body{};
     Instant begun{};
     Instant ended{};
-    Answered answered{};
+    OperationResult answered{};
 };
 
 struct LoadResult
 {
-    struct Kind
+    struct RequestTypeStats
     {
         std::string name{}; ///< as the card names the request: "put"
         Histogram latency{}; ///< of operations that were Done
-        std::uint64_t asked = 0; ///< including the warm-up
+        std::uint64_t submitted = 0; ///< including the warm-up
         std::uint64_t done = 0;
     };
-    std::vector<Kind> kinds{}; ///< by the request's tag
+    std::vector<RequestTypeStats> kinds{}; ///< by the request's tag
     Histogram latency{}; ///< of all operations that were Done
     std::uint64_t done = 0;
     std::uint64_t failed = 0; ///< of those: answered with a failure
     std::map<std::string, std::uint64_t> failures{}; ///< the same by the card's word: "aborted"
     std::uint64_t refused = 0;
     std::uint64_t unknown = 0; ///< operations without an answer
-    std::uint64_t silences = 0; ///< attempts that a node did not answer
-    Duration took{}; ///< the measured time
+    std::uint64_t timedOutAttempts = 0; ///< attempts that a node did not answer
+    Duration elapsed{}; ///< the measured time
     Duration longestGap{}; ///< the longest time in which none was Done
     Duration unavailable{}; ///< the outages of analysis::requests::Availability; known at the end
     std::string firstRefusal{};
@@ -57,16 +57,16 @@ struct LoadResult
 };
 
 /// Generates load through a ClusterClient and measures it. Runs on the executor.
-class Load
+class LoadGenerator
 {
 public:
     /// The error: the plan is contradictory. The workload must be one of the cluster's protocol.
-    static Result<std::unique_ptr<Load>> prepare(boost::asio::any_io_executor, ClusterClient&,
+    static Result<std::unique_ptr<LoadGenerator>> prepare(boost::asio::any_io_executor, ClusterClient&,
                                                  const LoadPlan&);
 
-    Load(const Load&) = delete;
-    Load& operator=(const Load&) = delete;
-    ~Load();
+    LoadGenerator(const LoadGenerator&) = delete;
+    LoadGenerator& operator=(const LoadGenerator&) = delete;
+    ~LoadGenerator();
 
     // Called before and after each operation, the warm-up included.
     std::function<void(const LoadOperation&)> onBegun;
@@ -81,8 +81,8 @@ public:
     [[nodiscard]] const LoadResult& result() const;
 
 private:
-    class Inside;
-    explicit Load(std::shared_ptr<Inside> inside);
-    std::shared_ptr<Inside> m_inside;
+    class Impl;
+    explicit LoadGenerator(std::shared_ptr<Impl> inside);
+    std::shared_ptr<Impl> m_impl;
 };
 } // namespace lightcone::real::cluster

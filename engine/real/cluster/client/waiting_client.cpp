@@ -42,13 +42,13 @@ Result<std::unique_ptr<ClusterClient>> openCluster(boost::asio::io_context& cont
     return cluster;
 }
 
-Answered askAndWait(boost::asio::io_context& context, ClusterClient& cluster,
+OperationResult submitAndWait(boost::asio::io_context& context, ClusterClient& cluster,
                     const node::PayloadPtr& request, NodeId only)
 {
-    std::optional<Answered> result;
+    std::optional<OperationResult> result;
     cluster.submit(
         cluster.clients() == 0 ? cluster.addClient() : 0, request,
-        [&](const Answered& answered) { result = answered; }, only);
+        [&](const OperationResult& answered) { result = answered; }, only);
     context.restart();
     while (!result) {
         context.run_one();

@@ -23,13 +23,13 @@ public:
     }
 
     /// How much time passes on this machine while this clock advances by `local`.
-    [[nodiscard]] Duration real(Duration local) const
+    [[nodiscard]] Duration toRealDuration(Duration local) const
     {
         return m_rate == 1 ? local : scaled(local, 1 / m_rate);
     }
 
     /// How far this clock advances in that much time.
-    [[nodiscard]] Duration passed(Duration real) const
+    [[nodiscard]] Duration toLocalDuration(Duration real) const
     {
         return m_rate == 1 ? real : scaled(real, m_rate);
     }
@@ -79,13 +79,13 @@ public:
         }
     }
 
-    [[nodiscard]] std::optional<Instant> due() const
+    [[nodiscard]] std::optional<Instant> nextDue() const
     {
         return m_order.empty() ? std::nullopt : std::optional(m_order.begin()->first);
     }
 
     /// Disarms the timer that is overdue the longest and returns it; nothing when none is due.
-    std::optional<node::TimerId> take(Instant now)
+    std::optional<node::TimerId> popDue(Instant now)
     {
         if (m_order.empty() || m_order.begin()->first > now) {
             return std::nullopt;
@@ -106,7 +106,7 @@ public:
     }
 
     /// The remaining time of each timer, on this machine's clock.
-    [[nodiscard]] std::vector<ArmedTimer> left(Instant now) const
+    [[nodiscard]] std::vector<ArmedTimer> remaining(Instant now) const
     {
         std::vector<ArmedTimer> out;
         for (const auto& [timer, due] : m_dues) {

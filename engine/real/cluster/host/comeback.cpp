@@ -11,7 +11,7 @@
 
 namespace lightcone::real::cluster {
 
-const node::Rescue* watchfulRescue(const node::Protocol& protocol, const node::Setup& setup)
+const node::Rescue* rescueUnlessBugInjected(const node::Protocol& protocol, const node::Setup& setup)
 {
     const auto* mistake = setup.parameters.find("mistake");
     const bool errs = mistake != nullptr && describe::toText(*mistake) != "none";
@@ -44,8 +44,8 @@ Result<std::unique_ptr<RejoinCoordinator>> RejoinCoordinator::open(Filesystem& f
     coordinator->m_footing = stored->value_or(FolderFooting{});
     // Release 0.2 prepares a replacement without that file.
     if (!*stored && coordinator->m_declared != 0 && storage.incarnation() == 1
-        && !coordinator->keep(node::Footing::Blank)) {
-        return fail(coordinator->m_whyNotKept);
+        && !coordinator->storeFooting(node::Footing::Blank)) {
+        return fail(coordinator->m_storeError);
     }
     auto guard =
         DiskGuard::open(files, storage, setup, coordinator->m_footing, self, boot, coordinator->m_log);
@@ -60,8 +60,8 @@ void RejoinCoordinator::begin(Host& host, const Membership& membership)
 {
     m_host = &host;
     m_membership = &membership;
-    host.onAhead = [this](NodeId leader, std::uint64_t index) {
-        stepAside(fmt::format("it is ahead of its leader {}, which lacks the committed entry {}",
+    host.onCommitConflict = [this](NodeId leader, std::uint64_t index) {
+        withdraw(fmt::format("it is ahead of its leader {}, which lacks the committed entry {}",
                               nameOf(leader), index));
     };
     host.onCaughtUp = [this] {
@@ -94,17 +94,17 @@ Bytes RejoinCoordinator::dataReport(Bytes digests) const
     const bool withDetail = std::ranges::any_of(
         m_peers.byNode, [](const auto& each) { return !each.second.isWhole(); });
     DataReport dataReport{m_footing.lineage, m_rescue->positionOf(m_host->node(), withDetail)};
-    dataReport.position.footing = m_host->isAside() ? node::Footing::CatchingUp : m_footing.footing;
-    return describe::toBytes(dataReport) + m_gossip.after(std::move(digests));
+    dataReport.position.footing = m_host->isWithdrawn() ? node::Footing::CatchingUp : m_footing.footing;
+    return describe::toBytes(dataReport) + m_gossip.appendTo(std::move(digests));
 }
 
-PeerStatus RejoinCoordinator::presence() const
+PeerStatus RejoinCoordinator::peerStatus() const
 {
-    const bool hasData = node::Position{m_footing.footing}.isWhole() && !m_host->isAside();
+    const bool hasData = node::Position{m_footing.footing}.isWhole() && !m_host->isWithdrawn();
     return {hasData, hasData && m_host->roles().leads(m_host->node())};
 }
 
-std::optional<Rejected> RejoinCoordinator::whyOtherData(const std::string& name, const Hello& hello)
+std::optional<Rejected> RejoinCoordinator::checkPeerData(const std::string& name, const Hello& hello)
 {
     if (auto why = m_guard->checkPeer(name, hello); !why.empty()) {
         return Rejected{Rejection::Data, std::move(why)};
@@ -124,21 +124,21 @@ std::optional<Rejected> RejoinCoordinator::whyOtherData(const std::string& name,
                                 name, twoHistories)};
 }
 
-void RejoinCoordinator::meet(const Hello& hello)
+void RejoinCoordinator::onPeerConnected(const Hello& hello)
 {
     m_peers.byNode.erase(hello.from); // What it told before may be of another disk.
-    m_guard->meet(nameOf(hello.from), hello);
-    passOn(m_gossip.meet(hello));
+    m_guard->onPeerConnected(nameOf(hello.from), hello);
+    applyReplacements(m_gossip.onPeerConnected(hello));
     if (!hello.origin && m_footing.lineage == 0) {
         m_peers.byNode[hello.from].known = false;
         advance();
     }
 }
 
-void RejoinCoordinator::hearDurable(NodeId peer, std::uint64_t durable)
+void RejoinCoordinator::setPeerDurable(NodeId peer, std::uint64_t durable)
 {
-    if (m_guard->advance(peer, durable)) {
-        passOn({});
+    if (m_guard->setPeerDurable(peer, durable)) {
+        applyReplacements({});
     }
     // Otherwise a peer that has heard less would accept an older copy, and be ignored for it.
     if (durable != 0) {
@@ -169,7 +169,7 @@ void RejoinCoordinator::acceptedBy(NodeId peer)
     }
 }
 
-std::string RejoinCoordinator::whatItDidWithout(NodeId peer) const
+std::string RejoinCoordinator::progressWithoutPeer(NodeId peer) const
 {
     const auto then = std::ranges::find(m_footing.without, peer, &WithoutPeer::peer);
     const auto now = m_rescue->positionOf(m_host->node(), false);
@@ -180,7 +180,7 @@ std::string RejoinCoordinator::whatItDidWithout(NodeId peer) const
                        then->last, now.last, twoHistories);
 }
 
-Result<BytesView> RejoinCoordinator::hear(NodeId peer, BytesView dataReport)
+Result<BytesView> RejoinCoordinator::handleDataReport(NodeId peer, BytesView dataReport)
 {
     ByteReader reader(dataReport);
     auto [lineage, position] = describe::decode<DataReport>(reader);
@@ -201,20 +201,20 @@ Result<BytesView> RejoinCoordinator::hear(NodeId peer, BytesView dataReport)
     }
     const auto rest = dataReport.substr(reader.position());
     // What a blank peer knows of another lineage is void as soon as it joins this one.
-    const auto disks = lineage == m_footing.lineage ? PeerGossip::beyond(rest) : BytesView();
-    if (const auto heard = hearDisks(peer, disks, position); !heard) {
+    const auto disks = lineage == m_footing.lineage ? PeerGossip::remainderOf(rest) : BytesView();
+    if (const auto heard = handleKnownDisks(peer, disks, position); !heard) {
         return heard.error();
     }
     if (m_guard->forkOf(peer)) {
         m_peers.byNode.erase(peer);
-        passOn({});
+        applyReplacements({});
         return BytesView();
     }
-    const auto replaced = m_gossip.hear(peer, rest);
+    const auto replaced = m_gossip.handleUpdate(peer, rest);
     if (!replaced) {
         return replaced.error();
     }
-    passOn(*replaced);
+    applyReplacements(*replaced);
     const bool beginsToWait = m_peers.of(peer) == nullptr && !position.isWhole();
     m_peers.byNode[peer] = std::move(position);
     advance();
@@ -224,9 +224,9 @@ Result<BytesView> RejoinCoordinator::hear(NodeId peer, BytesView dataReport)
     return rest;
 }
 
-Result<void> RejoinCoordinator::hearDisks(NodeId peer, BytesView disks, const node::Position& position)
+Result<void> RejoinCoordinator::handleKnownDisks(NodeId peer, BytesView disks, const node::Position& position)
 {
-    const auto hasNewBoots = m_guard->hear(nameOf(peer), peer, disks, position.last != 0);
+    const auto hasNewBoots = m_guard->mergeKnownDisks(nameOf(peer), peer, disks, position.last != 0);
     if (!hasNewBoots) {
         return hasNewBoots.error();
     }
@@ -245,7 +245,7 @@ void RejoinCoordinator::storeBoots()
     }
 }
 
-void RejoinCoordinator::passOn(const std::vector<NodeId>& replaced)
+void RejoinCoordinator::applyReplacements(const std::vector<NodeId>& replaced)
 {
     auto distrusted = m_gossip.distrusted();
     for (const auto& member : m_membership->members) {
@@ -253,7 +253,7 @@ void RejoinCoordinator::passOn(const std::vector<NodeId>& replaced)
             distrusted[member.id] = Host::Distrust::Messages;
         }
     }
-    m_host->distrust(std::move(distrusted));
+    m_host->setDistrustedPeers(std::move(distrusted));
     for (const auto peer : replaced) {
         m_host->peerReplaced(peer);
     }
@@ -290,7 +290,7 @@ void RejoinCoordinator::advance()
         ? m_rescue->isFounded(m_host->node(), m_peers)
         : footing != node::Footing::Whole && m_hasCaughtUp;
     // The old disk may have been a witness of another replacement.
-    if (isOver && storeDiskUpdates() && keep(node::Footing::Whole)) {
+    if (isOver && storeDiskUpdates() && storeFooting(node::Footing::Whole)) {
         m_host->endRejoin();
         m_log(LogLevel::Info,
               footing == node::Footing::Founder ? "the cluster has recovered its data"
@@ -310,7 +310,7 @@ void RejoinCoordinator::tryToBoot()
     m_opening = m_rejoin->open(m_host->node());
     const bool wasBlank = origin().blank;
     // The lineage is on disk before any data of it.
-    if (!m_opening.waitsFor.empty() || (wasBlank && !keep(node::Footing::CatchingUp))) {
+    if (!m_opening.waitsFor.empty() || (wasBlank && !storeFooting(node::Footing::CatchingUp))) {
         return;
     }
     if (wasBlank && m_footing.lineage != 0) {
@@ -323,14 +323,14 @@ void RejoinCoordinator::tryToBoot()
 /// If the node's files are gone, the directory of that name may be another node's.
 Result<void> RejoinCoordinator::store(const FolderFooting& footing)
 {
-    return m_host == nullptr || m_host->checkFiles() ? keepFooting(*m_files, m_directory, footing)
+    return m_host == nullptr || m_host->checkFiles() ? saveFooting(*m_files, m_directory, footing)
                                                      : fail(m_host->whyFilesAreLost());
 }
 
-bool RejoinCoordinator::keep(node::Footing footing)
+bool RejoinCoordinator::storeFooting(node::Footing footing)
 {
     const auto kept = store({footing, m_footing.lineage, m_footing.without});
-    m_whyNotKept = kept ? "" : kept.error().text();
+    m_storeError = kept ? "" : kept.error().text();
     if (kept) {
         m_footing.footing = footing;
     }
@@ -338,18 +338,18 @@ bool RejoinCoordinator::keep(node::Footing footing)
 }
 
 /// The mark stays, because after a restart the node would not know what it had committed.
-void RejoinCoordinator::stepAside(const std::string& why)
+void RejoinCoordinator::withdraw(const std::string& why)
 {
-    if (!m_whyAside.empty() || !m_host->checkFiles()) {
+    if (!m_whyWithdrawn.empty() || !m_host->checkFiles()) {
         return;
     }
-    m_host->stepAside();
-    m_causeAside = why;
-    m_whyAside =
+    m_host->withdraw();
+    m_withdrawalCause = why;
+    m_whyWithdrawn =
         fmt::format("{}, so {}, and acknowledged writes may exist only here", why, twoHistories);
-    m_log(LogLevel::Error, "stopped participating", {{"why", m_whyAside}});
-    if (const auto marked = markOutdated(*m_files, m_directory, m_whyAside); !marked) {
-        m_whyNotKept = marked.error().text();
+    m_log(LogLevel::Error, "stopped participating", {{"why", m_whyWithdrawn}});
+    if (const auto marked = markOutdated(*m_files, m_directory, m_whyWithdrawn); !marked) {
+        m_storeError = marked.error().text();
     }
 }
 
@@ -416,7 +416,7 @@ void RejoinCoordinator::addPeerAlarms(NodeStatus& status) const
 void RejoinCoordinator::addTo(NodeStatus& status) const
 {
     const auto footing = m_footing.footing;
-    if (m_host->isAside()) {
+    if (m_host->isWithdrawn()) {
         status.role = "aside";
         status.leads = false;
     }
@@ -433,14 +433,14 @@ void RejoinCoordinator::addTo(NodeStatus& status) const
                         : "")});
         return;
     }
-    if (!m_whyAside.empty()) {
-        std::erase(status.alarms, m_causeAside);
+    if (!m_whyWithdrawn.empty()) {
+        std::erase(status.alarms, m_withdrawalCause);
         std::erase_if(status.conditions,
-                      [&](const auto& each) { return each.text == m_causeAside; });
+                      [&](const auto& each) { return each.text == m_withdrawalCause; });
         addCondition(
             status,
             {.name = trace::asideSymptom,
-             .text = m_whyAside
+             .text = m_whyWithdrawn
                  + ": it takes no more part; stop it, and run 'lightcone-node inspect' on it"});
     } else if (footing == node::Footing::Founder) {
         addCondition(status,
@@ -460,8 +460,8 @@ void RejoinCoordinator::addTo(NodeStatus& status) const
     if (!m_host->hasBooted()) {
         status.role = "waiting";
     }
-    if (!m_whyNotKept.empty()) {
-        addCondition(status, {.name = "notKept", .text = m_whyNotKept});
+    if (!m_storeError.empty()) {
+        addCondition(status, {.name = "notKept", .text = m_storeError});
     }
 }
 

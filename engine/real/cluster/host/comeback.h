@@ -29,7 +29,7 @@ struct DataReport
 BOOST_DESCRIBE_STRUCT(DataReport, (), (lineage, position))
 
 /// For HostPlan::rescue. nullptr with a deliberate mistake, whose damage people want to watch.
-const node::Rescue* watchfulRescue(const node::Protocol&, const node::Setup&);
+const node::Rescue* rescueUnlessBugInjected(const node::Protocol&, const node::Setup&);
 
 /// Brings a node back whose data an operator has replaced, restored or declared the only one, by
 /// the rules of its protocol. It also tells the peers what they need for that, and keeps data of
@@ -58,27 +58,27 @@ public:
     [[nodiscard]] Bytes knownDisks() { return m_guard->knownDisks(m_host->report().durable); }
 
     /// Why a peer must not take part, because of its data.
-    std::optional<Rejected> whyOtherData(const std::string& name, const Hello&);
-    void meet(const Hello&);
+    std::optional<Rejected> checkPeerData(const std::string& name, const Hello&);
+    void onPeerConnected(const Hello&);
 
     /// A peer has so many durable records; 0 also when its connection has ended.
-    void hearDurable(NodeId peer, std::uint64_t durable);
+    void setPeerDurable(NodeId peer, std::uint64_t durable);
 
     /// A peer has accepted this node's data.
     void acceptedBy(NodeId peer);
 
     /// For a peer's refusal of the data: what this node has done without that peer. Empty if its
     /// log is as it was.
-    [[nodiscard]] std::string whatItDidWithout(NodeId peer) const;
+    [[nodiscard]] std::string progressWithoutPeer(NodeId peer) const;
 
     /// Returns the bytes after the DataReport. The error: they begin with none, or with one of
     /// another lineage. None are returned of a peer that knows another history of a disk.
-    Result<BytesView> hear(NodeId peer, BytesView dataReport);
+    Result<BytesView> handleDataReport(NodeId peer, BytesView dataReport);
 
     /// The node's history is not that of the others. It keeps its data, and takes no more part.
-    void stepAside(const std::string& why);
+    void withdraw(const std::string& why);
 
-    [[nodiscard]] PeerStatus presence() const;
+    [[nodiscard]] PeerStatus peerStatus() const;
 
     /// Repeats what has failed on a full disk.
     void retry();
@@ -90,13 +90,13 @@ private:
     RejoinCoordinator(Filesystem&, const Storage&, PeerGossip, Log);
 
     void advance();
-    void passOn(const std::vector<NodeId>& replaced);
+    void applyReplacements(const std::vector<NodeId>& replaced);
     bool storeDiskUpdates();
     void storeBoots();
-    Result<void> hearDisks(NodeId peer, BytesView, const node::Position&);
+    Result<void> handleKnownDisks(NodeId peer, BytesView, const node::Position&);
     void addPeerAlarms(NodeStatus&) const;
     void tryToBoot();
-    bool keep(node::Footing);
+    bool storeFooting(node::Footing);
     Result<void> store(const FolderFooting&);
     [[nodiscard]] std::string nameOf(NodeId) const;
     [[nodiscard]] std::string whyWaiting() const;
@@ -118,9 +118,9 @@ private:
     bool m_mayBoot = false;
     bool m_wasAccepted = false; ///< by any peer, in this boot
     bool m_hasCaughtUp = false;
-    std::string m_whyAside;
-    std::string m_causeAside; ///< perhaps an alarm too, which m_whyAside replaces
-    std::string m_whyNotKept; ///< the last error of keep()
+    std::string m_whyWithdrawn;
+    std::string m_withdrawalCause; ///< perhaps an alarm too, which m_whyAside replaces
+    std::string m_storeError; ///< the last error of keep()
 };
 
 } // namespace lightcone::real::cluster

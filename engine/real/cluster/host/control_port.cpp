@@ -33,8 +33,8 @@ class ControlPort::Encoder
 {
 public:
     /// The result must not outlive the encoder.
-    std::shared_ptr<const EncodedState> encode(KeptState kept, bool isSmall,
-                                               const std::optional<ReleasedForm>& form)
+    std::shared_ptr<const EncodedState> encode(UnencodedCheckpoint kept, bool isSmall,
+                                               const std::optional<LegacyNodeFormat>& form)
     {
         const auto encoded = std::make_shared<EncodedState>();
         auto work = [encoded, kept = std::move(kept), form] {
@@ -63,12 +63,12 @@ private:
 };
 
 /// The connection to one explorer. It may outlive the port; late answers are then ignored.
-class ControlPort::Conversation final : public Receiver,
-                                        public std::enable_shared_from_this<Conversation>
+class ControlPort::ExplorerConnection final : public FrameReceiver,
+                                        public std::enable_shared_from_this<ExplorerConnection>
 {
 public:
-    Conversation(ObservedNode& watched, Encoder& encoder, const ControlLimits& limits,
-                 ConnectionPtr connection, std::uint32_t wire, std::optional<ReleasedForm> form)
+    ExplorerConnection(ObservedNode& watched, Encoder& encoder, const ControlLimits& limits,
+                 ConnectionPtr connection, std::uint32_t wire, std::optional<LegacyNodeFormat> form)
         : m_watched(&watched)
         , m_encoder(&encoder)
         , m_limits(limits)
@@ -83,7 +83,7 @@ public:
         if (!open()) {
             return {};
         }
-        greet();
+        sendTerms();
         if (kind != FrameKind::Control) {
             return fail(fmt::format("expected a Control frame on the control port, not kind {}",
                                     static_cast<unsigned>(kind)));
@@ -95,7 +95,7 @@ public:
         return std::visit([this](auto& text) { return handle(text); }, *message);
     }
 
-    void onDrained() override { sayPieces(); }
+    void onDrained() override { sendCheckpointParts(); }
 
     void onClosed(const std::string& /*why*/) override
     {
@@ -110,7 +110,7 @@ public:
         if (!open()) {
             return;
         }
-        greet();
+        sendTerms();
         const auto waiting = m_connection->queued();
         if (waiting < m_waiting || waiting == 0 || m_waiting == 0) {
             m_movedAt = now;
@@ -121,13 +121,13 @@ public:
                             trace::millisecondsText(now - m_movedAt)));
             return;
         }
-        sayPieces();
+        sendCheckpointParts();
         // An empty part tells the explorer that the node lives.
         if (!m_checkpoints.empty() && waiting == 0
             && now - m_watermarkAt >= m_limits.watermarkInterval
             && !m_checkpoints.front().state->isReady) {
             m_watermarkAt = now;
-            say(CheckpointPart{m_checkpoints.front().id});
+            send(CheckpointPart{m_checkpoints.front().id});
         }
         if (!m_watching || !m_checkpoints.empty()) {
             return;
@@ -164,7 +164,7 @@ public:
 
 private:
     /// Sends Terms once the connection may be used.
-    void greet()
+    void sendTerms()
     {
         if (std::exchange(m_greeted, true)) {
             return;
@@ -173,7 +173,7 @@ private:
         terms.parameters = m_form ? m_form->parameters : m_watched->parameters();
         terms.whyNoFaults = whyNoFaults();
         terms.whyNoRequests = whyNoRequests();
-        say(terms);
+        send(terms);
     }
 
     Result<void> handle(const Watch& watch)
@@ -191,15 +191,15 @@ private:
         }
         auto checkpoint = watch.from == WatchFrom::Now ? feed.state() : feed.oldestState();
         if (watch.from == WatchFrom::After) {
-            sayMissing(watch, checkpoint);
+            sendInputsMissing(watch, checkpoint);
         }
         m_next = checkpoint.entry + 1;
-        sayCheckpoint(0, std::move(checkpoint));
+        sendCheckpoint(0, std::move(checkpoint));
         return {};
     }
 
     /// Nothing is missing if the node has restarted and all entries since then are available.
-    void sayMissing(const Watch& watch, const KeptState& checkpoint)
+    void sendInputsMissing(const Watch& watch, const UnencodedCheckpoint& checkpoint)
     {
         const auto& feed = m_watched->feed();
         InputsMissing missing{
@@ -217,18 +217,18 @@ private:
                                       "boot {} are no longer available",
                                       checkpoint.entry + 1, feed.incarnation());
         }
-        say(missing);
+        send(missing);
     }
 
     Result<void> handle(const Inspect& inspect)
     {
         if (inspect.topic == Topic::State && m_checkpoints.size() >= maxPendingInspections) {
-            say(CommandRejected{inspect.id,
+            send(CommandRejected{inspect.id,
                                 "the states that were requested before are still being sent"});
         } else if (inspect.topic == Topic::State) {
-            sayCheckpoint(inspect.id, m_watched->feed().state());
+            sendCheckpoint(inspect.id, m_watched->feed().state());
         } else {
-            say(TextReply{inspect.id, m_watched->configuration()});
+            send(TextReply{inspect.id, m_watched->configuration()});
         }
         return {};
     }
@@ -236,21 +236,21 @@ private:
     Result<void> handle(Submit& submit)
     {
         if (const auto why = whyNoRequests(); !why.empty()) {
-            say(CommandRejected{submit.id, why});
+            send(CommandRejected{submit.id, why});
             return {};
         }
         if (!isClient(submit.request.client) || submit.request.sequence == 0) {
-            say(CommandRejected{submit.id,
+            send(CommandRejected{submit.id,
                                 "expected a request of a client with a sequence from 1 on"});
             return {};
         }
         auto answered = [self = weak_from_this(), id = submit.id](node::Answer answer, Bytes body) {
             if (const auto conversation = self.lock()) {
-                conversation->say(RequestReply{id, answer, std::move(body)});
+                conversation->send(RequestReply{id, answer, std::move(body)});
             }
         };
         if (auto done = m_watched->submit(submit.request, submit.body, answered); !done) {
-            say(CommandRejected{submit.id, done.error().message});
+            send(CommandRejected{submit.id, done.error().message});
         }
         return {};
     }
@@ -258,42 +258,42 @@ private:
     Result<void> handle(const InjectFault& command)
     {
         if (const auto why = whyNoFaults(); !why.empty()) {
-            say(CommandRejected{command.id, why});
+            send(CommandRejected{command.id, why});
             return {};
         }
-        const auto by = m_connection->visitor().name;
+        const auto by = m_connection->remote().name;
         if (auto done = m_watched->injectFault(command.fault, by, command.line); !done) {
-            say(CommandRejected{command.id, done.error().message});
+            send(CommandRejected{command.id, done.error().message});
         } else {
-            say(CommandAccepted{command.id});
+            send(CommandAccepted{command.id});
         }
         return {};
     }
 
     Result<void> handle(const ChangeRoster& command)
     {
-        if (m_connection->visitor().role != Role::Operator) {
-            say(CommandRejected{
+        if (m_connection->remote().role != Role::Operator) {
+            send(CommandRejected{
                 command.id,
                 "observers cannot change members: this needs an operator's certificate"});
         } else if (auto done = m_watched->changeRoster(command.roster); !done) {
-            say(CommandRejected{command.id, done.error().message});
+            send(CommandRejected{command.id, done.error().message});
         } else {
-            say(CommandAccepted{command.id});
+            send(CommandAccepted{command.id});
         }
         return {};
     }
 
     [[nodiscard]] std::string whyNoRequests() const
     {
-        return m_connection->visitor().role == Role::Operator
+        return m_connection->remote().role == Role::Operator
             ? std::string()
             : "observers cannot send requests: this needs an operator's certificate";
     }
 
     [[nodiscard]] std::string whyNoFaults() const
     {
-        if (m_connection->visitor().role != Role::Operator) {
+        if (m_connection->remote().role != Role::Operator) {
             return "observers cannot inject faults: this needs an operator's certificate";
         }
         return m_watched->allowsFaults()
@@ -321,7 +321,7 @@ private:
             }
             m_next += reported.stretch.count;
             news = true;
-            say(reported);
+            send(reported);
         }
         return news;
     }
@@ -331,21 +331,21 @@ private:
         const auto time = m_watched->tick();
         // Reading the clock may have recorded a standstill, whose entries must come first.
         if (const auto last = m_watched->feed().last(); m_next > last) {
-            say(Watermark{time, last, m_watched->wall()});
+            send(Watermark{time, last, m_watched->wall()});
         }
     }
 
-    void sayCheckpoint(std::uint64_t id, KeptState kept)
+    void sendCheckpoint(std::uint64_t id, UnencodedCheckpoint kept)
     {
         if (open()) {
             const bool isSmall = m_watched->feed().isSmall(kept);
             m_checkpoints.push_back({id, m_encoder->encode(std::move(kept), isSmall, m_form), 0});
         }
-        sayPieces();
+        sendCheckpointParts();
     }
 
     /// Sends a few checkpoint parts; encrypting more at once would delay the next step.
-    void sayPieces()
+    void sendCheckpointParts()
     {
         while (open() && !m_checkpoints.empty() && m_checkpoints.front().state->isReady
                && m_connection->queued() < std::min(m_limits.window, 4 * maxControlFrameBytes)) {
@@ -358,11 +358,11 @@ private:
             if (last) {
                 m_checkpoints.pop_front();
             }
-            say(piece);
+            send(piece);
         }
     }
 
-    void say(const NodeMessage& message)
+    void send(const NodeMessage& message)
     {
         if (open() && !m_connection->send(FrameKind::Control, toBody(message))) {
             end(fmt::format("too slow: {} bytes are waiting to be read, which is the limit",
@@ -374,9 +374,9 @@ private:
     Encoder* m_encoder;
     ControlLimits m_limits;
     std::uint32_t m_wire;
-    std::optional<ReleasedForm> m_form;
+    std::optional<LegacyNodeFormat> m_form;
     ConnectionPtr m_connection;
-    struct Sending
+    struct PendingCheckpoint
     {
         std::uint64_t id = 0;
         std::shared_ptr<const EncodedState> state;
@@ -385,7 +385,7 @@ private:
 
     bool m_greeted = false;
     bool m_watching = false;
-    std::deque<Sending> m_checkpoints;
+    std::deque<PendingCheckpoint> m_checkpoints;
     std::uint64_t m_next = 0; ///< the number of the next entry to send
     std::size_t m_waiting = 0; ///< queued bytes at the last flush
     Now m_movedAt{};
@@ -403,7 +403,7 @@ ControlPort::ControlPort(ObservedNode& watched, ControlLimits limits)
 
 ControlPort::~ControlPort()
 {
-    for (const auto& each : m_conversations) {
+    for (const auto& each : m_connections) {
         if (const auto conversation = each.lock()) {
             conversation->end("the node is gone");
             conversation->forgetNode();
@@ -411,30 +411,30 @@ ControlPort::~ControlPort()
     }
 }
 
-std::string ControlPort::whyNot(Role role)
+std::string ControlPort::whyRoleIsRejected(Role role)
 {
     return role == Role::Observer || role == Role::Operator
         ? std::string()
         : "the control port is for observers and operators: this certificate is for another role";
 }
 
-ReceiverPtr ControlPort::enter(const ConnectionPtr& connection, std::uint32_t wire)
+ReceiverPtr ControlPort::addConnection(const ConnectionPtr& connection, std::uint32_t wire)
 {
-    check(whyNot(connection->visitor().role).empty(), "a visitor who may come in");
-    auto conversation = std::make_shared<Conversation>(m_watched, *m_encoder, m_limits, connection,
-                                                       wire, releasedFormFor(wire));
-    m_conversations.push_back(conversation);
+    check(whyRoleIsRejected(connection->remote().role).empty(), "a visitor who may come in");
+    auto conversation = std::make_shared<ExplorerConnection>(m_watched, *m_encoder, m_limits, connection,
+                                                       wire, legacyFormatFor(wire));
+    m_connections.push_back(conversation);
     return conversation;
 }
 
 void ControlPort::flush(Now now)
 {
-    for (const auto& each : m_conversations) {
+    for (const auto& each : m_connections) {
         if (const auto conversation = each.lock()) {
             conversation->flush(now);
         }
     }
-    std::erase_if(m_conversations, [](const auto& each) {
+    std::erase_if(m_connections, [](const auto& each) {
         const auto conversation = each.lock();
         return !conversation || !conversation->open();
     });
@@ -444,17 +444,17 @@ void ControlPort::flush(Now now)
 void ControlPort::close(const std::string& why)
 {
     flush(m_now);
-    for (const auto& each : m_conversations) {
+    for (const auto& each : m_connections) {
         if (const auto conversation = each.lock()) {
             conversation->end(why);
         }
     }
-    m_conversations.clear();
+    m_connections.clear();
 }
 
-std::size_t ControlPort::explorers() const
+std::size_t ControlPort::explorerCount() const
 {
-    return static_cast<std::size_t>(std::ranges::count_if(m_conversations, [](const auto& each) {
+    return static_cast<std::size_t>(std::ranges::count_if(m_connections, [](const auto& each) {
         const auto conversation = each.lock();
         return conversation && conversation->open();
     }));

@@ -38,7 +38,7 @@ public:
     [[nodiscard]] virtual Bytes parameters() const = 0;
 
     /// For explorers of earlier releases.
-    [[nodiscard]] virtual std::optional<ReleasedForm> releasedForm() const { return std::nullopt; }
+    [[nodiscard]] virtual std::optional<LegacyNodeFormat> legacyFormat() const { return std::nullopt; }
 
     /// The configuration as JSON, without secrets.
     [[nodiscard]] virtual std::string configuration() const = 0;
@@ -56,12 +56,12 @@ public:
         return fail("this node cannot change its members");
     }
 
-    using Answered = std::function<void(node::Answer, Bytes body)>;
+    using OnResponse = std::function<void(node::Answer, Bytes body)>;
 
     /// Sends a request to the node, as a client would. `done` is called at most once, on the same
     /// thread; never, if the protocol does not answer. The error: the body is not a request of the
     /// protocol.
-    virtual Result<void> submit(RequestId request, BytesView body, Answered done) = 0;
+    virtual Result<void> submit(RequestId request, BytesView body, OnResponse done) = 0;
 };
 
 struct ControlLimits
@@ -93,16 +93,16 @@ public:
 
     /// Adds an accepted connection and returns its receiver. Observers may watch; operators may
     /// also send requests and inject faults; other roles may do nothing.
-    ReceiverPtr enter(const ConnectionPtr&, std::uint32_t wire = newestWire);
+    ReceiverPtr addConnection(const ConnectionPtr&, std::uint32_t wire = newestWire);
 
     /// Nothing if an explorer with this wire gets the node as it is.
-    [[nodiscard]] std::optional<ReleasedForm> releasedFormFor(std::uint32_t wire) const
+    [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormatFor(std::uint32_t wire) const
     {
-        return wire < deadlineWire ? m_watched.releasedForm() : std::nullopt;
+        return wire < deadlineWire ? m_watched.legacyFormat() : std::nullopt;
     }
 
     /// Why a role may not use the control port; empty when it may.
-    [[nodiscard]] static std::string whyNot(Role);
+    [[nodiscard]] static std::string whyRoleIsRejected(Role);
 
     /// Sends new entries to all explorers.
     void flush(Now);
@@ -110,15 +110,15 @@ public:
     /// Sends the last entries and closes all connections, before a clean stop.
     void close(const std::string& why);
 
-    [[nodiscard]] std::size_t explorers() const;
+    [[nodiscard]] std::size_t explorerCount() const;
 
 private:
-    class Conversation;
+    class ExplorerConnection;
     class Encoder;
 
     ObservedNode& m_watched;
     ControlLimits m_limits;
-    std::vector<std::weak_ptr<Conversation>> m_conversations;
+    std::vector<std::weak_ptr<ExplorerConnection>> m_connections;
     Now m_now{};
     std::unique_ptr<Encoder> m_encoder;
 };

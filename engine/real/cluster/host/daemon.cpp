@@ -42,10 +42,10 @@ constexpr std::size_t reportsInStall = std::chrono::seconds(stallSeconds) / betw
 } // namespace
 
 /// The state shared with pending callbacks, which may outlive the Daemon.
-class Daemon::Inside final : public ObservedNode, public std::enable_shared_from_this<Inside>
+class Daemon::Impl final : public ObservedNode, public std::enable_shared_from_this<Impl>
 {
 public:
-    Inside(boost::asio::any_io_executor executor, DaemonPlan plan, Log log)
+    Impl(boost::asio::any_io_executor executor, DaemonPlan plan, Log log)
         : m_executor(std::move(executor))
         , m_plan(std::move(plan))
         , m_log(std::move(log))
@@ -101,9 +101,9 @@ public:
         if (!fits) {
             return fits;
         }
-        m_outlet = std::make_unique<Gate>();
-        HostPlan host{m_plan.protocol, m_plan.setup, m_plan.self, randomSeed(), m_plan.feed};
-        host.rescue = watchfulRescue(*m_plan.protocol, *m_plan.setup);
+        m_outlet = std::make_unique<DeferredSender>();
+        HostPlan host{m_plan.protocol, m_plan.setup, m_plan.self, randomSeed(), m_plan.inputLogLimits};
+        host.rescue = rescueUnlessBugInjected(*m_plan.protocol, *m_plan.setup);
         host.minStandstill = m_plan.minStandstill;
         m_host = std::make_shared<Host>(m_executor, std::move(host), std::move(*storage), *m_outlet,
                                         m_log);
@@ -116,31 +116,31 @@ public:
     {
         m_peerGatekeeper = std::make_unique<PeerGatekeeper>(m_host, m_log, [this](NodeId peer) {
             if (m_peers) {
-                m_peers->hint(peer);
+                m_peers->connectNow(peer);
             }
         });
-        m_peerGatekeeper->whyOtherData = [this](const MemberAddress& peer, const Hello& hello) {
-            return m_rejoinCoordinator->whyOtherData(peer.name, hello);
+        m_peerGatekeeper->checkPeerData = [this](const MemberAddress& peer, const Hello& hello) {
+            return m_rejoinCoordinator->checkPeerData(peer.name, hello);
         };
         // Earlier releases do not say which boot answers.
         m_peerGatekeeper->isAtItsAddress = [this](const Hello& hello) {
             return !hello.origin || m_peers->bootOf(hello.from) == hello.belongs.boot;
         };
-        m_peerGatekeeper->onMet = [this](const MemberAddress&, const Hello& hello) {
-            m_rejoinCoordinator->meet(hello);
-            m_replicas.meet(hello.from, m_host->node());
+        m_peerGatekeeper->onPeerVerified = [this](const MemberAddress&, const Hello& hello) {
+            m_rejoinCoordinator->onPeerConnected(hello);
+            m_replicas.onPeerConnected(hello.from, m_host->node());
         };
-        m_peerGatekeeper->presence = [this] { return m_rejoinCoordinator->presence(); };
+        m_peerGatekeeper->peerStatus = [this] { return m_rejoinCoordinator->peerStatus(); };
         m_peerGatekeeper->onDataReport = [this](NodeId peer, BytesView dataReport) {
-            const auto rest = m_rejoinCoordinator->hear(peer, dataReport);
-            return rest ? m_replicas.hear(*m_plan.setup->member(peer), *rest) : rest.error();
+            const auto rest = m_rejoinCoordinator->handleDataReport(peer, dataReport);
+            return rest ? m_replicas.compareDigests(*m_plan.setup->member(peer), *rest) : rest.error();
         };
         m_peerGatekeeper->onReport = [this](NodeId peer, const PeerReport& report) {
-            m_rejoinCoordinator->hearDurable(peer, report.durable);
+            m_rejoinCoordinator->setPeerDurable(peer, report.durable);
             const bool isRemoved = std::ranges::count(m_stored.removed, peer) != 0;
             m_host->setPeerReport(peer, isRemoved ? PeerReport{} : report);
         };
-        m_peerGatekeeper->onRoster = [this](const Roster& heard) { adopt(heard); };
+        m_peerGatekeeper->onRoster = [this](const Roster& heard) { adoptRoster(heard); };
     }
 
     void begin(std::vector<MemberAddress> members)
@@ -149,11 +149,11 @@ public:
         m_membership = {m_plan.setup, std::move(members), {}};
         const auto identity = ownIdentity();
         // Only `recover` needs the addresses, and only if its configuration lacks them.
-        static_cast<void>(keepMembers(
+        static_cast<void>(saveMembers(
             filesystem(), m_plan.directory,
             fixedMembersOf(*m_plan.protocol, m_plan.setup, m_plan.self, m_membership.members)));
 
-        Peers::Plan plan;
+        PeerConnections::Plan plan;
         plan.hello.purpose = Purpose::Peer;
         plan.hello.software = identity.software;
         plan.hello.cluster = identity.cluster;
@@ -170,7 +170,7 @@ public:
         plan.onExcluded = [this](const MemberAddress& peer, Rejection code,
                                  const std::string& why) {
             const auto since =
-                code == Rejection::Data ? m_rejoinCoordinator->whatItDidWithout(peer.id) : std::string();
+                code == Rejection::Data ? m_rejoinCoordinator->progressWithoutPeer(peer.id) : std::string();
             exclude(code, peer.name + " does not accept this node: " + why + since);
         };
         plan.members = identity.members;
@@ -178,7 +178,7 @@ public:
         plan.transport = m_plan.transport;
         plan.redial = m_plan.redial;
         plan.seed = randomSeed();
-        m_peers = std::make_unique<Peers>(
+        m_peers = std::make_unique<PeerConnections>(
             m_executor, std::move(plan),
             [this](NodeId peer, bool up, const std::string& why) {
                 if (up) {
@@ -186,8 +186,8 @@ public:
                 }
                 m_returns.insert_or_assign(peer,
                                            m_returns.contains(peer) ? steadyNow() : Instant{});
-                m_host->contact(peer, up, why);
-                m_peerGatekeeper->reached(peer);
+                m_host->onContactChanged(peer, up, why);
+                m_peerGatekeeper->onPeerReached(peer);
             },
             m_log);
         m_outlet->peers = m_peers.get();
@@ -195,7 +195,7 @@ public:
         m_host->onAlarm = [this] { m_peers->reportToAll(); };
         m_controlGatekeeper.onExplorer = [this] { flushSoon(); };
         m_peers->start();
-        adopt(Roster(m_stored));
+        adoptRoster(Roster(m_stored));
         m_rejoinCoordinator->onReportChanged = [this] { m_peers->announce(); };
         m_rejoinCoordinator->onLineage = [this] {
             boost::asio::post(m_executor, [weak = weak_from_this()] {
@@ -205,7 +205,7 @@ public:
             });
         };
         m_rejoinCoordinator->begin(*m_host, m_membership);
-        openGates();
+        acceptConnections();
         flushSoon();
         reportRegularly();
     }
@@ -227,23 +227,23 @@ public:
         m_reporting.cancel();
         m_metrics.reset();
         for (const auto peer : m_rejoinCoordinator->guard().peers()) {
-            m_rejoinCoordinator->hearDurable(peer, 0); // stores what is left to store
+            m_rejoinCoordinator->setPeerDurable(peer, 0); // stores what is left to store
         }
     }
 
-    std::function<void(const Error&)> onDisowned;
+    std::function<void(const Error&)> onExcluded;
 
     // ObservedNode
-    [[nodiscard]] const InputLog& feed() const override { return m_host->feed(); }
+    [[nodiscard]] const InputLog& feed() const override { return m_host->inputLog(); }
     HybridTime tick() override { return m_host->tick(); }
     [[nodiscard]] std::int64_t wall() const override { return wallNow(); }
     [[nodiscard]] Bytes parameters() const override
     {
         return encodeParameters(m_plan.protocol->card(), m_plan.setup->parameters);
     }
-    [[nodiscard]] std::optional<ReleasedForm> releasedForm() const override
+    [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormat() const override
     {
-        return releasedFormOf(m_plan.protocol->card(), m_plan.setup->parameters);
+        return legacyFormatOf(m_plan.protocol->card(), m_plan.setup->parameters);
     }
     [[nodiscard]] std::string configuration() const override;
     [[nodiscard]] bool allowsFaults() const override { return m_plan.allowFaults; }
@@ -252,9 +252,9 @@ public:
     {
         return m_host->injectFault(fault, by, line);
     }
-    Result<void> submit(RequestId request, BytesView body, Answered done) override
+    Result<void> submit(RequestId request, BytesView body, OnResponse done) override
     {
-        return m_host->askAnytime(request, body, std::move(done));
+        return m_host->submitOrQueue(request, body, std::move(done));
     }
 
     Result<void> changeRoster(const Roster&) override;
@@ -265,15 +265,15 @@ public:
     [[nodiscard]] const Listener* controlListener() const { return m_controlListener.get(); }
     [[nodiscard]] std::size_t connections() const
     {
-        return m_peerGatekeeper->connections() + m_control.explorers();
+        return m_peerGatekeeper->connectionCount() + m_control.explorerCount();
     }
 
 private:
     /// The host exists before the connections to its peers; until then messages are dropped.
-    class Gate final : public MessageSender
+    class DeferredSender final : public MessageSender
     {
     public:
-        Peers* peers = nullptr;
+        PeerConnections* peers = nullptr;
 
         bool send(NodeId to, const MessageHeader& header, const node::PayloadPtr& message) override
         {
@@ -320,7 +320,7 @@ private:
 
     void describeRoundTrip(NodeStatus&) const;
 
-    void openGates()
+    void acceptConnections()
     {
         auto identity = ownIdentity();
         m_peerGatekeeper->open(identity);
@@ -328,7 +328,7 @@ private:
         m_controlGatekeeper.open(identity);
     }
 
-    void adopt(const Roster& roster)
+    void adoptRoster(const Roster& roster)
     {
         if (const auto changed = changeRoster(roster); !changed) {
             m_log(LogLevel::Error, "cannot change the members", {{"why", changed.error().text()}});
@@ -351,7 +351,7 @@ private:
             const auto* next = code == Rejection::Removed
                 ? "; 'lightcone-cli member add' gives its machine a new member"
                 : "";
-            self->onDisowned(fail(why + next));
+            self->onExcluded(fail(why + next));
         });
     }
 
@@ -363,8 +363,8 @@ private:
         m_alarms.tick(m_host->node(), steadyNow());
         m_replicas.tick(m_host->node(), betweenReports);
         const auto why = m_replicas.whyOutvoted(m_host->node());
-        if (!why.empty() && watchfulRescue(*m_plan.protocol, *m_plan.setup) != nullptr) {
-            m_rejoinCoordinator->stepAside(why);
+        if (!why.empty() && rescueUnlessBugInjected(*m_plan.protocol, *m_plan.setup) != nullptr) {
+            m_rejoinCoordinator->withdraw(why);
         }
     }
 
@@ -444,7 +444,7 @@ private:
                 self->m_flushPending = false;
                 self->m_control.flush(
                     std::chrono::duration_cast<ControlPort::Now>(steadyNow().time_since_epoch()));
-                if (self->m_control.explorers() > 0) {
+                if (self->m_control.explorerCount() > 0) {
                     self->flushSoon();
                 }
             });
@@ -460,9 +460,9 @@ private:
     CardAlarms m_alarms;
     Membership m_membership;
     Roster m_stored; ///< the roster in the data directory
-    std::unique_ptr<Gate> m_outlet;
+    std::unique_ptr<DeferredSender> m_outlet;
     std::shared_ptr<Host> m_host;
-    std::unique_ptr<Peers> m_peers;
+    std::unique_ptr<PeerConnections> m_peers;
     boost::asio::steady_timer m_flushing;
     boost::asio::steady_timer m_reporting;
     Instant m_begun = steadyNow();
@@ -479,9 +479,9 @@ private:
     bool m_stopped = false;
 };
 
-Result<void> Daemon::Inside::changeRoster(const Roster& roster)
+Result<void> Daemon::Impl::changeRoster(const Roster& roster)
 {
-    auto next = merged(*m_plan.protocol, m_membership, roster);
+    auto next = mergeRoster(*m_plan.protocol, m_membership, roster);
     if (!next) {
         return next.error();
     }
@@ -505,7 +505,7 @@ Result<void> Daemon::Inside::changeRoster(const Roster& roster)
                {"removed", std::to_string(m_stored.removed.size())}});
     }
     if (next->setup != m_plan.setup) {
-        if (auto grown = m_host->grow(next->setup); !grown) {
+        if (auto grown = m_host->addMembers(next->setup); !grown) {
             return grown;
         }
         m_plan.setup = next->setup;
@@ -519,21 +519,21 @@ Result<void> Daemon::Inside::changeRoster(const Roster& roster)
     }
     m_membership = std::move(*next);
     m_peers->setRoster(m_stored);
-    m_peerGatekeeper->tellClients(m_stored);
-    openGates();
+    m_peerGatekeeper->sendRosterToClients(m_stored);
+    acceptConnections();
     for (const auto removed : m_stored.removed) {
         m_host->setPeerReport(removed, {});
     }
     return {};
 }
 
-void Daemon::Inside::describeRoundTrip(NodeStatus& status) const
+void Daemon::Impl::describeRoundTrip(NodeStatus& status) const
 {
     Duration longest{};
     std::string farthest;
     for (const auto& member : m_membership.members) {
         const auto measured = m_peers->roundTrip(member.id);
-        const auto roundTrip = measured + m_host->injected().addedRoundTrip(member.id);
+        const auto roundTrip = measured + m_host->linkFaults().addedRoundTrip(member.id);
         // The greeting of a peer that was frozen has waited, and is at first the only measurement.
         const auto back = m_returns.find(member.id);
         if (measured > Duration::zero() && roundTrip > longest && back != m_returns.end()
@@ -543,19 +543,19 @@ void Daemon::Inside::describeRoundTrip(NodeStatus& status) const
         }
     }
     if (!farthest.empty()) {
-        describeDistance(m_plan.protocol->card(), *m_plan.setup, m_plan.self, farthest, longest,
+        addRoundTripStatus(m_plan.protocol->card(), *m_plan.setup, m_plan.self, farthest, longest,
                          status);
     }
 }
 
-NodeStatus Daemon::Inside::status() const
+NodeStatus Daemon::Impl::status() const
 {
     const auto secondsSince = [](Instant then) {
         return std::chrono::duration_cast<std::chrono::seconds>(steadyNow() - then).count();
     };
     NodeStatus status;
-    describeProtocol(m_plan.protocol->card(), *m_plan.setup, m_host->node(), status);
-    describeDisk(filesystem(), m_plan.directory, status);
+    addProtocolStatus(m_plan.protocol->card(), *m_plan.setup, m_host->node(), status);
+    addDiskStatus(filesystem(), m_plan.directory, status);
     describeRoundTrip(status);
     m_host->addTo(status);
     if (m_recentCommits.size() > reportsInStall) {
@@ -574,7 +574,7 @@ NodeStatus Daemon::Inside::status() const
     }
     m_replicas.addTo(status, m_host->node());
     m_rejoinCoordinator->addTo(status);
-    describeHost(*m_host, status);
+    addHostStatus(*m_host, status);
     m_alarms.addTo(status);
     if (m_plan.tls) {
         status.certificateExpires = m_plan.tls->expires;
@@ -585,7 +585,7 @@ NodeStatus Daemon::Inside::status() const
     return status;
 }
 
-std::string Daemon::Inside::configuration() const
+std::string Daemon::Impl::configuration() const
 {
     boost::json::object out;
     out["software"] = m_plan.software;
@@ -596,7 +596,7 @@ std::string Daemon::Inside::configuration() const
     out["parameters"] = describe::toJson(m_plan.setup->parameters);
     out["directory"] = m_plan.directory;
     out["status"] = statusJson(status());
-    out["needs"] = needsJson(m_plan.protocol->card(), *m_plan.setup);
+    out["needs"] = quorumRequirementsJson(m_plan.protocol->card(), *m_plan.setup);
     out["tls"] = m_plan.tls != nullptr;
     out["allowFaults"] = m_plan.allowFaults;
     boost::json::array members;
@@ -610,21 +610,21 @@ std::string Daemon::Inside::configuration() const
     return boost::json::serialize(out);
 }
 
-Daemon::Daemon(std::shared_ptr<Inside> inside)
-    : m_inside(std::move(inside))
+Daemon::Daemon(std::shared_ptr<Impl> inside)
+    : m_impl(std::move(inside))
 {
 }
 
 Daemon::~Daemon()
 {
-    m_inside->stop("the node stops");
+    m_impl->stop("the node stops");
 }
 
 Result<std::unique_ptr<Daemon>> Daemon::open(const boost::asio::any_io_executor& executor,
                                              DaemonPlan plan, Log log)
 {
     check(plan.protocol != nullptr && plan.setup != nullptr && plan.self, "a complete plan");
-    auto inside = std::make_shared<Inside>(executor, std::move(plan), std::move(log));
+    auto inside = std::make_shared<Impl>(executor, std::move(plan), std::move(log));
     if (auto opened = inside->open(); !opened) {
         return opened.error();
     }
@@ -636,10 +636,10 @@ Result<std::unique_ptr<Daemon>> Daemon::open(const boost::asio::any_io_executor&
             raw->onFailed(error);
         }
     };
-    inside->onDisowned = [raw](const Error& error) {
+    inside->onExcluded = [raw](const Error& error) {
         raw->stop(error.text());
-        if (raw->onDisowned) {
-            raw->onDisowned(error);
+        if (raw->onExcluded) {
+            raw->onExcluded(error);
         }
     };
     inside->host().onCrash = [raw] {
@@ -652,38 +652,38 @@ Result<std::unique_ptr<Daemon>> Daemon::open(const boost::asio::any_io_executor&
 
 Address Daemon::peerAddress() const
 {
-    return m_inside->peerListener().address();
+    return m_impl->peerListener().address();
 }
 
 std::optional<Address> Daemon::controlAddress() const
 {
-    const auto* listener = m_inside->controlListener();
+    const auto* listener = m_impl->controlListener();
     return listener == nullptr ? std::nullopt : std::optional(listener->address());
 }
 
 void Daemon::begin(std::vector<MemberAddress> members)
 {
-    m_inside->begin(std::move(members));
+    m_impl->begin(std::move(members));
 }
 
 void Daemon::stop(const std::string& why)
 {
-    m_inside->stop(why);
+    m_impl->stop(why);
 }
 
 Host& Daemon::host()
 {
-    return m_inside->host();
+    return m_impl->host();
 }
 
-std::size_t Daemon::connections() const
+std::size_t Daemon::connectionCount() const
 {
-    return m_inside->connections();
+    return m_impl->connections();
 }
 
 NodeStatus Daemon::status() const
 {
-    return m_inside->status();
+    return m_impl->status();
 }
 
 } // namespace lightcone::real::cluster

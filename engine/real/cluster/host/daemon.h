@@ -37,9 +37,9 @@ struct DaemonPlan
     bool allowFaults = false;
     std::string software = "lightcone";
     TransportSettings transport{};
-    Redial::Settings redial{};
+    RedialBackoff::Settings redial{};
     StorageLimits storage{};
-    InputLogLimits feed{};
+    InputLogLimits inputLogLimits{};
     Filesystem* files = nullptr; ///< nullptr: the operating system's
     Duration minStandstill = std::chrono::milliseconds(250); ///< see HostPlan
 };
@@ -72,7 +72,7 @@ public:
 
     /// Called at most once, after the node has stopped because it has lost data, runs twice or
     /// was removed. An operator must decide what happens.
-    std::function<void(const Error&)> onDisowned;
+    std::function<void(const Error&)> onExcluded;
 
     /// Called when an operator crashes the node.
     std::function<void()> onCrash;
@@ -81,13 +81,13 @@ public:
     [[nodiscard]] NodeStatus status() const; ///< after begin()
 
     /// Connections that still send their last frames. A clean stop waits for them.
-    [[nodiscard]] std::size_t connections() const;
+    [[nodiscard]] std::size_t connectionCount() const;
 
 private:
-    class Inside;
-    explicit Daemon(std::shared_ptr<Inside> inside);
+    class Impl;
+    explicit Daemon(std::shared_ptr<Impl> inside);
 
-    std::shared_ptr<Inside> m_inside;
+    std::shared_ptr<Impl> m_impl;
 };
 
 } // namespace lightcone::real::cluster

@@ -15,13 +15,13 @@ namespace {
 constexpr std::size_t bootsInGreeting = 16;
 
 /// How the operator settles two histories of a cluster.
-enum class Settlement : std::uint8_t {
+enum class ForkResolution : std::uint8_t {
     Merge, ///< no member has all data, so `unmark` lets both go on together
     ChooseLog, ///< by `recover`; `unmark` refuses a copy whose log has gone on
     ChooseReplica, ///< by `recover`; nothing tells `unmark` whether a copy has taken writes
 };
 
-Settlement settlementOf(const node::Protocol& protocol, const node::Setup& setup)
+ForkResolution settlementOf(const node::Protocol& protocol, const node::Setup& setup)
 {
     const auto& rescue = node::rescueOf(protocol);
     const node::SetupPtr borrowed(node::SetupPtr(), &setup);
@@ -31,11 +31,11 @@ Settlement settlementOf(const node::Protocol& protocol, const node::Setup& setup
             const auto* replicated = node::replicatedOf(protocol);
             return replicated != nullptr
                     && replicated->replicaOf(*empty).kind == node::Replica::Kind::Unordered
-                ? Settlement::ChooseReplica
-                : Settlement::ChooseLog;
+                ? ForkResolution::ChooseReplica
+                : ForkResolution::ChooseLog;
         }
     }
-    return Settlement::Merge;
+    return ForkResolution::Merge;
 }
 
 } // namespace
@@ -89,18 +89,18 @@ void DiskGuard::boot(const Storage& storage, const node::Setup& setup, node::Foo
     const bool isNewDisk = !known.contains(m_self) || known.at(m_self).back().disk != disk;
     const auto settlement = isNewDisk && footing == node::Footing::Restored
         ? settlementOf(storage.protocol(), setup)
-        : Settlement::Merge;
-    if (settlement != Settlement::Merge) {
+        : ForkResolution::Merge;
+    if (settlement != ForkResolution::Merge) {
         known.erase(m_self);
         // A log that has not gone on has taken nothing from the other copies that it has met.
         m_guard = faults::disk_guard::AncestryGuard(m_self,
-                                            settlement == Settlement::ChooseLog
+                                            settlement == ForkResolution::ChooseLog
                                                 ? faults::disk_guard::KnownAncestries()
                                                 : std::move(known));
     }
     m_guard.boot(disk, {id, storage.durable()},
                  footing == node::Footing::Founder
-                     || (footing == node::Footing::Restored && settlement == Settlement::Merge));
+                     || (footing == node::Footing::Restored && settlement == ForkResolution::Merge));
 }
 
 Bytes DiskGuard::newestBoots() const
@@ -122,7 +122,7 @@ std::string DiskGuard::checkPeer(const std::string& name, const Hello& hello)
     if (!peer.refusal.empty() && peer.refusedBoot == hello.belongs.boot) {
         return peer.refusal;
     }
-    auto why = m_records->whyNot(name, hello);
+    auto why = m_records->findConflict(name, hello);
     ByteReader reader(hello.ancestry);
     const auto theirs = describe::decode<faults::disk_guard::Ancestry>(reader);
     if (why.empty() && reader.ok() && theirs.isValid()) {
@@ -165,19 +165,19 @@ void DiskGuard::refuse(const std::string& name, Peer& peer, std::uint64_t boot,
     }
 }
 
-void DiskGuard::meet(const std::string& name, const Hello& hello)
+void DiskGuard::onPeerConnected(const std::string& name, const Hello& hello)
 {
     m_peers[hello.from] = {hello.belongs.boot};
-    if (const auto kept = m_records->meet(hello); !kept) {
+    if (const auto kept = m_records->recordPeer(hello); !kept) {
         m_log(LogLevel::Warning, "cannot store a peer's data report",
               {{"peer", name}, {"why", kept.error().text()}});
     }
 }
 
-bool DiskGuard::advance(NodeId id, std::uint64_t durable)
+bool DiskGuard::setPeerDurable(NodeId id, std::uint64_t durable)
 {
     // A full disk has its own alarm, and the peer's next report tries again.
-    static_cast<void>(m_records->advance(id, durable));
+    static_cast<void>(m_records->setDurable(id, durable));
     auto& peer = m_peers[id];
     if (m_guard.updateRecordCount(id, peer.boot, durable) || peer.fork) {
         return false;
@@ -186,7 +186,7 @@ bool DiskGuard::advance(NodeId id, std::uint64_t durable)
     return true;
 }
 
-Result<bool> DiskGuard::hear(const std::string& name, NodeId id, BytesView bytes, bool hasLog)
+Result<bool> DiskGuard::mergeKnownDisks(const std::string& name, NodeId id, BytesView bytes, bool hasLog)
 {
     if (bytes.empty()) {
         return false;
@@ -243,7 +243,7 @@ std::string DiskGuard::refusalOf(NodeId peer) const
 
 Result<void> DiskGuard::store()
 {
-    auto kept = keepAncestry(*m_files, m_directory, {m_lineage, m_guard.knowledge()});
+    auto kept = saveAncestry(*m_files, m_directory, {m_lineage, m_guard.knowledge()});
     m_isStored = kept.has_value();
     return kept;
 }

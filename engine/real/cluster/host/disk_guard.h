@@ -36,14 +36,14 @@ public:
 
     /// Why the sender must not take part; empty if it may.
     std::string checkPeer(const std::string& name, const Hello&);
-    void meet(const std::string& name, const Hello&);
+    void onPeerConnected(const std::string& name, const Hello&);
 
     /// A peer has so many durable records. Returns whether forkOf() has changed.
-    bool advance(NodeId peer, std::uint64_t durable);
+    bool setPeerDurable(NodeId peer, std::uint64_t durable);
 
     /// Takes a peer's knownDisks(), and returns whether they had new boots. An error ends the
     /// connection. `hasLog`: the peer's protocol has one, and it has entries.
-    Result<bool> hear(const std::string& name, NodeId peer, BytesView, bool hasLog);
+    Result<bool> mergeKnownDisks(const std::string& name, NodeId peer, BytesView, bool hasLog);
 
     /// The cluster was started again from one survivor, so what is known of other disks is void.
     void joinLineage(std::int64_t);

@@ -33,7 +33,7 @@ std::vector<NodeId> namedNodes(const faults::network::NetworkFault& fault)
 
 Result<faults::network::LinkChange> changeOf(const AdjustLink& adjust)
 {
-    const auto all = adjust.replacing();
+    const auto all = adjust.toChangeLink();
     if (!(all.loss >= 0 && all.loss <= 1) || all.latency < Duration::zero()
         || all.jitter < Duration::zero() || all.jitter > Duration::max() - all.latency) {
         return fail(
@@ -54,7 +54,7 @@ trace::Direction directionOf(bool oneWay)
 
 } // namespace
 
-Faults::Faults(NodeId self, const std::vector<NodeId>& members, std::uint64_t seed)
+LinkFaults::LinkFaults(NodeId self, const std::vector<NodeId>& members, std::uint64_t seed)
     : m_self(self)
     , m_members(members)
     , m_network(members, {faults::network::LatencyModel{}}, Dice(seed),
@@ -62,14 +62,14 @@ Faults::Faults(NodeId self, const std::vector<NodeId>& members, std::uint64_t se
 {
 }
 
-void Faults::setMembers(const std::vector<NodeId>& members)
+void LinkFaults::setMembers(const std::vector<NodeId>& members)
 {
     m_members = members;
     m_network.setMembers(members);
 }
 
 /// twice: what is wrong with a node that is named twice.
-Result<void> Faults::known(const std::vector<NodeId>& nodes, const char* twice) const
+Result<void> LinkFaults::checkMembers(const std::vector<NodeId>& nodes, const char* twice) const
 {
     std::set<NodeId> named;
     for (const auto node : nodes) {
@@ -84,12 +84,12 @@ Result<void> Faults::known(const std::vector<NodeId>& nodes, const char* twice) 
 }
 
 /// A rule without a name gets its number as its name.
-Result<void> Faults::admit(faults::network::AddRule& add)
+Result<void> LinkFaults::validateRule(faults::network::AddRule& add)
 {
     constexpr std::size_t maxRules = 1000;
     const auto& rules = m_network.rules();
     for (const auto& node : {add.rule.from, add.rule.to}) {
-        if (auto there = known({node.value_or(m_self)}, sameEnds); !there) {
+        if (auto there = checkMembers({node.value_or(m_self)}, sameEnds); !there) {
             return there;
         }
     }
@@ -112,13 +112,13 @@ Result<void> Faults::admit(faults::network::AddRule& add)
     return {};
 }
 
-Result<std::vector<std::uint32_t>> Faults::apply(faults::network::NetworkFault fault)
+Result<std::vector<std::uint32_t>> LinkFaults::apply(faults::network::NetworkFault fault)
 {
-    auto valid = known(
+    auto valid = checkMembers(
         namedNodes(fault),
         std::holds_alternative<faults::network::Partition>(fault) ? "is in two groups" : sameEnds);
     if (auto* add = std::get_if<faults::network::AddRule>(&fault)) {
-        valid = admit(*add);
+        valid = validateRule(*add);
     }
     if (const auto* remove = std::get_if<faults::network::RemoveRule>(&fault); remove != nullptr
         && std::ranges::count(m_network.rules(), remove->rule,
@@ -138,7 +138,7 @@ Result<std::vector<std::uint32_t>> Faults::apply(faults::network::NetworkFault f
     return removed;
 }
 
-Result<std::vector<std::uint32_t>> Faults::apply(const ChangeLink& change)
+Result<std::vector<std::uint32_t>> LinkFaults::apply(const ChangeLink& change)
 {
     const AdjustLink all{change.from,    change.to,     change.oneWay,
                          change.latency, change.jitter, change.loss};
@@ -154,7 +154,7 @@ Result<std::vector<std::uint32_t>> Faults::apply(const ChangeLink& change)
         : apply(all);
 }
 
-Result<std::vector<std::uint32_t>> Faults::apply(const AdjustLink& adjust)
+Result<std::vector<std::uint32_t>> LinkFaults::apply(const AdjustLink& adjust)
 {
     const auto how = changeOf(adjust);
     if (!how) {
@@ -166,7 +166,7 @@ Result<std::vector<std::uint32_t>> Faults::apply(const AdjustLink& adjust)
             faults::network::ChangeLink{adjust.from, adjust.to, directionOf(adjust.oneWay), *how});
 }
 
-Duration Faults::addedRoundTrip(NodeId peer) const
+Duration LinkFaults::addedRoundTrip(NodeId peer) const
 {
     const auto mean = [](const faults::network::LinkModel& link) {
         const auto& latency = link.latency;
@@ -177,7 +177,7 @@ Duration Faults::addedRoundTrip(NodeId peer) const
     return mean(m_network.model(m_self, peer)) + mean(m_network.model(peer, m_self));
 }
 
-faults::network::DeliveryOutcome Faults::deliveryOutcomeOf(NodeId to, std::string_view type)
+faults::network::DeliveryOutcome LinkFaults::deliveryOutcomeOf(NodeId to, std::string_view type)
 {
     return m_network.isCut(m_self, to) ? faults::network::DeliveryOutcome{trace::DropReason::Cut}
                                        : m_network.send(m_self, to, type, Instant());

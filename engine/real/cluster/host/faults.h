@@ -12,10 +12,10 @@ namespace lightcone::real::cluster {
 
 /// Checks the faults on links that come over the wire, and applies them to a node's own copy of the
 /// network. That network adds its latency to the real one.
-class Faults
+class LinkFaults
 {
 public:
-    Faults(NodeId self, const std::vector<NodeId>& members, std::uint64_t seed);
+    LinkFaults(NodeId self, const std::vector<NodeId>& members, std::uint64_t seed);
 
     // These return the ids of removed rules, so that their held messages can be released. On an
     // error (an unknown node, a number out of range) nothing has changed.
@@ -27,13 +27,13 @@ public:
     faults::network::DeliveryOutcome deliveryOutcomeOf(NodeId to, std::string_view type);
 
     /// Whether messages from this node are discarded on arrival.
-    [[nodiscard]] bool isDeaf(NodeId from) const { return m_network.isCut(from, m_self); }
+    [[nodiscard]] bool dropsMessagesFrom(NodeId from) const { return m_network.isCut(from, m_self); }
 
     /// The mean latency that the links to that node and back add.
     [[nodiscard]] Duration addedRoundTrip(NodeId peer) const;
 
     /// Whether no fault is active.
-    [[nodiscard]] bool none() const
+    [[nodiscard]] bool isEmpty() const
     {
         return !m_network.hasCuts() && !m_network.isChanged() && m_network.rules().empty();
     }
@@ -43,8 +43,8 @@ public:
     void setMembers(const std::vector<NodeId>&);
 
 private:
-    [[nodiscard]] Result<void> known(const std::vector<NodeId>&, const char* twice) const;
-    Result<void> admit(faults::network::AddRule&);
+    [[nodiscard]] Result<void> checkMembers(const std::vector<NodeId>&, const char* twice) const;
+    Result<void> validateRule(faults::network::AddRule&);
 
     NodeId m_self;
     std::vector<NodeId> m_members;

@@ -31,14 +31,14 @@ constexpr auto heldTimerPause = std::chrono::milliseconds(100);
 Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
            std::unique_ptr<Storage> storage, MessageSender& outlet, Log log)
     : m_plan(std::move(plan))
-    , m_turn(Turn::of(executor))
-    , m_outlet(&outlet)
+    , m_turn(DeferredTasks::forExecutor(executor))
+    , m_sender(&outlet)
     , m_log(std::move(log))
     , m_dice(m_plan.seed)
     , m_faults(m_plan.self, m_plan.setup->ids(), m_dice.fork(faultsPurpose).next())
     , m_roles(m_plan.protocol->card(), m_log)
-    , m_feed(
-          storage->incarnation(), [this] { return snapshot(); }, m_plan.feed,
+    , m_inputLog(
+          storage->incarnation(), [this] { return snapshot(); }, m_plan.inputLogLimits,
           [this] { return m_committer->checkpointBytes(); })
     , m_timer(executor)
     , m_clockTimer(executor)
@@ -70,7 +70,7 @@ Host::~Host() = default;
 PeerReport Host::report() const
 {
     const bool full = !m_alarm.empty();
-    return {m_committer->durable(), full, full && m_committer->reserve() < electionReserve};
+    return {m_committer->durable(), full, full && m_committer->reservedBytes() < electionReserve};
 }
 
 void Host::setPeerReport(NodeId peer, const PeerReport& report)
@@ -112,7 +112,7 @@ std::string Host::whyRefused(const node::Payload& request, std::size_t bytes) co
     return {};
 }
 
-Result<void> Host::grow(node::SetupPtr setup)
+Result<void> Host::addMembers(node::SetupPtr setup)
 {
     if (m_node) {
         auto grown = m_plan.protocol->reseat(m_plan.self, setup, *m_node);
@@ -132,12 +132,12 @@ NodeSnapshot Host::snapshot() const
     now.node = m_node ? m_node->clone() : nullptr;
     now.disk = m_committer->disk().clone();
     now.dice = m_dice;
-    now.alarms = m_alarms.left(steadyNow());
-    for (auto& alarm : now.alarms) {
-        alarm.left = m_local.passed(alarm.left);
+    now.timers = m_timers.remaining(steadyNow());
+    for (auto& alarm : now.timers) {
+        alarm.left = m_local.toLocalDuration(alarm.left);
     }
     now.synced = m_node ? m_committer->synced() - m_writtenBeforeBoot : 0;
-    now.waiting.assign(m_unsynced.begin(), m_unsynced.end());
+    now.unsynced.assign(m_unsynced.begin(), m_unsynced.end());
     now.paused = m_paused;
     return now;
 }
@@ -189,7 +189,7 @@ HybridTime Host::tick()
 
 std::uint64_t Host::append(Input what, HybridTime time)
 {
-    return m_feed.append(std::move(what), time, m_local.local(m_now));
+    return m_inputLog.append(std::move(what), time, m_local.local(m_now));
 }
 
 /// Records the input first, then makes the step, then performs its effects.
@@ -197,13 +197,13 @@ template <class Handler>
 void Host::step(Input what, HybridTime time, Handler handler)
 {
     const auto now = m_local.local(m_now);
-    const auto cause = RoleWatch::causeOf(what);
+    const auto cause = RoleChangeLogger::causeOf(what);
     const auto deadline = node::Deadline::after(now, timeLeftOf(what));
-    const auto entry = m_feed.append(std::move(what), time, now);
+    const auto entry = m_inputLog.append(std::move(what), time, now);
     m_effects.clear();
     handler(*m_node, node::Moment{.now = now, .dice = m_dice, .deadline = deadline}, m_effects);
     m_roles.afterStep(*m_node, *m_plan.setup, cause, m_effects);
-    perform(entry);
+    performEffects(entry);
     if (onStep) {
         onStep(*m_node);
     }
@@ -219,7 +219,7 @@ void Host::start()
     auto fresh = m_plan.protocol->makeNode(m_plan.self, m_plan.setup);
     const auto disk = m_committer->disk().clone();
     const auto now = m_local.local(steadyNow());
-    const auto entry = m_feed.append(std::move(booted), tick(), now);
+    const auto entry = m_inputLog.append(std::move(booted), tick(), now);
     m_node = std::move(fresh);
     m_stored.reset();
     m_effects.clear();
@@ -229,10 +229,10 @@ void Host::start()
     m_wall = wallNow();
     m_now = steadyNow();
     readClockRegularly();
-    perform(entry);
+    performEffects(entry);
     for (const auto& [peer, up] : std::exchange(m_contactsBeforeBoot, {})) {
         if (up) {
-            contact(peer, up, {});
+            onContactChanged(peer, up, {});
         }
     }
     watchCatchUp();
@@ -268,16 +268,16 @@ void Host::deliver(const MessageName& name, const MessageHeader& header,
                    const node::Payload& message, Bytes encoded)
 {
     ++m_counters.messages;
-    if (!m_replacedPeers.empty() && !m_isAside) {
+    if (!m_replacedPeers.empty() && !m_isWithdrawn) {
         forgetVotes();
     }
     readClock();
     const auto time = m_clock.merge(m_wall, header.time);
-    if (m_faults.isDeaf(name.from)) {
+    if (m_faults.dropsMessagesFrom(name.from)) {
         append(MessageDropped{name, m_plan.self, trace::DropReason::Cut}, time);
         return;
     }
-    if (!receives(name.from, message)) {
+    if (!acceptsMessage(name.from, message)) {
         append(MessageDropped{name, m_plan.self, trace::DropReason::Down}, time);
         return;
     }
@@ -298,7 +298,7 @@ std::string Host::whyNotForClients(const node::Payload& request) const
         : std::string();
 }
 
-Result<void> Host::ask(RequestId id, BytesView body, const std::shared_ptr<Requester>& asker,
+Result<void> Host::handleRequest(RequestId id, BytesView body, const std::shared_ptr<Requester>& asker,
                        Duration timeLeft, Duration age)
 {
     auto payload = m_plan.protocol->payload(node::PayloadRole::Request, body);
@@ -317,13 +317,13 @@ Result<void> Host::ask(RequestId id, BytesView body, const std::shared_ptr<Reque
                         node::makePayload(node::Refusal{std::move(why)}));
         return {};
     }
-    m_askers[id.client] = asker;
-    forgetAskers();
-    request(id, *payload, Bytes(body), timeLeft, age);
+    m_requesters[id.client] = asker;
+    pruneRequesters();
+    executeRequest(id, *payload, Bytes(body), timeLeft, age);
     return {};
 }
 
-Result<void> Host::askAnytime(RequestId id, BytesView body,
+Result<void> Host::submitOrQueue(RequestId id, BytesView body,
                               std::function<void(node::Answer, Bytes body)> answered)
 {
     auto payload = m_plan.protocol->payload(node::PayloadRole::Request, body);
@@ -341,29 +341,29 @@ Result<void> Host::askAnytime(RequestId id, BytesView body,
                     + " requests wait already");
     }
     // A protocol may never answer a request, so the oldest waiting requests are dropped.
-    m_answered[id] = std::move(answered);
-    m_asked.push_back(id);
-    while (!m_asked.empty()
-           && (m_answered.size() > maxResponseHandlers || m_answered.count(m_asked.front()) == 0)) {
-        m_answered.erase(m_asked.front());
-        m_asked.pop_front();
+    m_responseHandlers[id] = std::move(answered);
+    m_handlerOrder.push_back(id);
+    while (!m_handlerOrder.empty()
+           && (m_responseHandlers.size() > maxResponseHandlers || m_responseHandlers.count(m_handlerOrder.front()) == 0)) {
+        m_responseHandlers.erase(m_handlerOrder.front());
+        m_handlerOrder.pop_front();
     }
     if (m_paused) {
         m_parked.push_back({id, *payload, steadyNow()});
     } else {
-        request(id, *payload);
+        executeRequest(id, *payload);
     }
     return {};
 }
 
-void Host::request(RequestId id, const node::PayloadPtr& body, Duration age)
+void Host::executeRequest(RequestId id, const node::PayloadPtr& body, Duration age)
 {
     Bytes encoded;
     body->encode(encoded);
-    request(id, body, std::move(encoded), {}, age);
+    executeRequest(id, body, std::move(encoded), {}, age);
 }
 
-void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded, Duration timeLeft,
+void Host::executeRequest(RequestId id, const node::PayloadPtr& body, Bytes encoded, Duration timeLeft,
                    Duration age)
 {
     if (m_over) {
@@ -377,7 +377,7 @@ void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded, Du
             == node::Replacement::Kind::Breaks;
     };
     if (redirectsClients() || std::ranges::any_of(m_distrusted, isNeeded)) {
-        answer({0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
+        sendResponse({0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
         return;
     }
     if (!m_fence.admitsRequest(node(), id, *body)) {
@@ -385,9 +385,9 @@ void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded, Du
         if (m_roles.leads(node())) {
             ++m_counters.refused;
             const auto refusal = node::makePayload(node::Refusal{whyRestoreIsUnfinished()});
-            answer({0, {}, {}, refusal, id, node::Answer::Refused});
+            sendResponse({0, {}, {}, refusal, id, node::Answer::Refused});
         } else {
-            answer({0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
+            sendResponse({0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
         }
         return;
     }
@@ -398,16 +398,16 @@ void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded, Du
 }
 
 /// Removes requesters that have disconnected, whenever their number has doubled.
-void Host::forgetAskers()
+void Host::pruneRequesters()
 {
     constexpr std::size_t minimum = 4096;
-    if (m_askers.size() > std::max(minimum, 2 * m_askersChecked)) {
-        std::erase_if(m_askers, [](const auto& each) { return each.second.expired(); });
-        m_askersChecked = m_askers.size();
+    if (m_requesters.size() > std::max(minimum, 2 * m_requestersChecked)) {
+        std::erase_if(m_requesters, [](const auto& each) { return each.second.expired(); });
+        m_requestersChecked = m_requesters.size();
     }
 }
 
-void Host::contact(NodeId peer, bool up, const std::string& why)
+void Host::onContactChanged(NodeId peer, bool up, const std::string& why)
 {
     if (m_over) {
         return;
@@ -418,12 +418,12 @@ void Host::contact(NodeId peer, bool up, const std::string& why)
     }
     append(ContactChanged{peer, up, why}, tick());
     if (!up) {
-        hintIfLeader(peer);
+        notifyIfLeaderLost(peer);
     }
 }
 
 /// A protocol with a timer named "leaderLost" learns that the connection to its leader has closed.
-void Host::hintIfLeader(NodeId lost)
+void Host::notifyIfLeaderLost(NodeId lost)
 {
     const auto& timers = m_plan.protocol->card().timers;
     const auto timer = std::ranges::find(timers, "leaderLost");
@@ -434,9 +434,9 @@ void Host::hintIfLeader(NodeId lost)
     if (leader.exists() && leader.kind() == describe::ShapeKind::Node && leader.asNode() == lost) {
         // Its last messages come on another connection, and would make it look alive again.
         constexpr auto lastMessages = std::chrono::milliseconds(3);
-        m_alarms.arm({static_cast<std::uint16_t>(timer - timers.begin()), 0},
+        m_timers.arm({static_cast<std::uint16_t>(timer - timers.begin()), 0},
                      steadyNow() + lastMessages);
-        wakeAt();
+        scheduleWake();
     }
 }
 
@@ -482,9 +482,9 @@ void Host::onDiskFailed(const Error& error)
     }
 }
 
-void Host::wakeAt()
+void Host::scheduleWake()
 {
-    auto due = m_alarms.due();
+    auto due = m_timers.nextDue();
     if (!m_delayed.empty() && (!due || m_delayed.begin()->first < *due)) {
         due = m_delayed.begin()->first;
     }
@@ -509,7 +509,7 @@ void Host::onWake()
     // Timers that are armed for now during this loop wait for the next turn, so that other work
     // gets done.
     while (!m_over && !m_paused) {
-        const auto due = m_alarms.due();
+        const auto due = m_timers.nextDue();
         const bool delayedFirst = !m_delayed.empty() && m_delayed.begin()->first <= now
             && (!due || m_delayed.begin()->first <= *due);
         if (delayedFirst) {
@@ -518,23 +518,23 @@ void Host::onWake()
             transmit(outgoing);
             continue;
         }
-        const auto timer = m_alarms.take(now);
+        const auto timer = m_timers.popDue(now);
         if (!timer) {
             break;
         }
-        if (m_isAside) {
+        if (m_isWithdrawn) {
             continue;
         }
         if (m_rejoin != nullptr && !m_rejoin->fires(*timer)) {
-            m_alarms.arm(*timer, now + heldTimerPause);
+            m_timers.arm(*timer, now + heldTimerPause);
             continue;
         }
-        fire(*timer);
+        fireTimer(*timer);
     }
-    wakeAt();
+    scheduleWake();
 }
 
-void Host::fire(node::TimerId timer)
+void Host::fireTimer(node::TimerId timer)
 {
     step(TimerFired{timer.kind, timer.about}, tick(),
          [&](node::Node& node, const node::Moment& moment, node::Effects& effects) {

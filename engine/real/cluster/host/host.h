@@ -74,7 +74,7 @@ struct HostPlan
     node::SetupPtr setup{};
     NodeId self{};
     std::uint64_t seed = 0; ///< the seed of the node's dice for this boot
-    InputLogLimits feed{};
+    InputLogLimits inputLogLimits{};
     Duration quickCommit = cluster::quickCommit; ///< see Committer
     const node::Rescue* rescue = nullptr; ///< to notice a leader that lacks committed entries
     Duration minStandstill{}; ///< the shortest one that it records; zero: none
@@ -109,7 +109,7 @@ public:
 
     /// Called at most once, when a leader contradicts an entry that this node has committed. The
     /// node makes no more steps, so that it keeps its data.
-    std::function<void(NodeId leader, std::uint64_t index)> onAhead;
+    std::function<void(NodeId leader, std::uint64_t index)> onCommitConflict;
 
     /// Called after each step.
     std::function<void(const node::Node&)> onStep;
@@ -132,11 +132,11 @@ public:
 
     /// What the node must not receive from a peer.
     enum class Distrust : std::uint8_t { Votes, Messages };
-    void distrust(std::map<NodeId, Distrust> peers) { m_distrusted = std::move(peers); }
+    void setDistrustedPeers(std::map<NodeId, Distrust> peers) { m_distrusted = std::move(peers); }
 
     /// The node makes no more steps, and sends clients to the others. Its state stays readable.
-    void stepAside() { m_isAside = true; }
-    [[nodiscard]] bool isAside() const { return m_isAside; }
+    void withdraw() { m_isWithdrawn = true; }
+    [[nodiscard]] bool isWithdrawn() const { return m_isWithdrawn; }
 
     /// Steps aside if the data directory has lost a file that the next boot needs. Returns whether
     /// all files are in place.
@@ -156,25 +156,25 @@ public:
                          BytesView body);
 
     /// A client sent a request. The error: it is not a request of this protocol.
-    Result<void> ask(RequestId, BytesView body, const std::shared_ptr<Requester>&,
+    Result<void> handleRequest(RequestId, BytesView body, const std::shared_ptr<Requester>&,
                      Duration timeLeft = {}, Duration age = {});
 
     /// The same, but also allowed while the node is paused: the request then waits.
-    Result<void> askAnytime(RequestId, BytesView body,
+    Result<void> submitOrQueue(RequestId, BytesView body,
                             std::function<void(node::Answer, Bytes body)> answered);
 
     /// The connection to a peer opened or closed.
-    void contact(NodeId peer, bool up, const std::string& why);
+    void onContactChanged(NodeId peer, bool up, const std::string& why);
 
     /// A RemoveRule that names the line of another fault ends that one.
     Result<void> injectFault(const Fault&, const std::string& by, const std::string& line);
 
     [[nodiscard]] NodeId self() const { return m_plan.self; }
-    [[nodiscard]] const InputLog& feed() const { return m_feed; }
+    [[nodiscard]] const InputLog& inputLog() const { return m_inputLog; }
 
     /// After start(). While a rejoining node waits, the node as it would boot.
     [[nodiscard]] const node::Node& node() const { return m_node ? *m_node : *m_stored; }
-    [[nodiscard]] std::uint64_t incarnation() const { return m_feed.incarnation(); }
+    [[nodiscard]] std::uint64_t incarnation() const { return m_inputLog.incarnation(); }
     HybridTime tick();
 
     /// Returns steadyNow(). If the previous reading is too long ago, it first records a standstill.
@@ -190,7 +190,7 @@ public:
     void setPeerReport(NodeId peer, const PeerReport&);
 
     /// Continues with the same state in a cluster that has more members.
-    Result<void> grow(node::SetupPtr);
+    Result<void> addMembers(node::SetupPtr);
 
     struct Counters
     {
@@ -200,18 +200,18 @@ public:
         std::int64_t commits = 0;
     };
     [[nodiscard]] const Counters& counters() const { return m_counters; }
-    [[nodiscard]] const RoleWatch& roles() const { return m_roles; }
+    [[nodiscard]] const RoleChangeLogger& roles() const { return m_roles; }
 
     /// Why the disk needs an operator; empty if it does not.
     [[nodiscard]] const std::string& alarm() const { return m_alarm; }
 
-    [[nodiscard]] const Faults& injected() const { return m_faults; }
+    [[nodiscard]] const LinkFaults& linkFaults() const { return m_faults; }
 
     /// Adds what an observer must know first: sizes and injected faults.
     void addTo(NodeStatus&) const;
 
 private:
-    struct Outgoing
+    struct OutgoingMessage
     {
         std::uint64_t barrier = 0; ///< this write must be durable first
         MessageHeader header{};
@@ -225,18 +225,18 @@ private:
     /// A message that a fault delays or holds.
     struct HeldMessage
     {
-        Outgoing outgoing;
+        OutgoingMessage outgoing;
         std::uint32_t heldBy = 0;
     };
 
-    struct Parked
+    struct QueuedRequest
     {
         RequestId request;
         node::PayloadPtr body;
         Instant since;
     };
 
-    struct ToSelf
+    struct SelfMessage
     {
         MessageHeader header;
         node::PayloadPtr body;
@@ -246,65 +246,65 @@ private:
     std::uint64_t append(Input, HybridTime);
     template <class Handler>
     void step(Input, HybridTime, Handler);
-    void perform(std::uint64_t step);
-    void say(Outgoing, node::Leaves);
-    void leave(const Outgoing&);
-    void transmit(const Outgoing&);
-    void answer(const Outgoing&);
-    void dropped(const Outgoing&, trace::DropReason);
-    void detain(Outgoing, const faults::network::DeliveryOutcome&);
+    void performEffects(std::uint64_t step);
+    void sendWhenDurable(OutgoingMessage, node::Leaves);
+    void dispatch(const OutgoingMessage&);
+    void transmit(const OutgoingMessage&);
+    void sendResponse(const OutgoingMessage&);
+    void recordDrop(const OutgoingMessage&, trace::DropReason);
+    void holdMessage(OutgoingMessage, const faults::network::DeliveryOutcome&);
     void deliver(const MessageName&, const MessageHeader&, const node::Payload&, Bytes encoded);
     void deliverToSelf(const MessageHeader&, const node::PayloadPtr&);
-    void release(const std::vector<std::uint32_t>& rules);
+    void releaseHeldMessages(const std::vector<std::uint32_t>& rules);
     void onSynced(std::uint64_t upTo);
     void onDiskFailed(const Error&);
     void flushOutbox();
-    void request(RequestId, const node::PayloadPtr&, Duration age = {});
-    void request(RequestId, const node::PayloadPtr& body, Bytes encoded, Duration timeLeft,
+    void executeRequest(RequestId, const node::PayloadPtr&, Duration age = {});
+    void executeRequest(RequestId, const node::PayloadPtr& body, Bytes encoded, Duration timeLeft,
                  Duration age);
     [[nodiscard]] std::string whyNotForClients(const node::Payload& request) const;
     [[nodiscard]] std::string whyRefused(const node::Payload& request, std::size_t bytes) const;
     void readClockRegularly();
-    void wakeAt();
+    void scheduleWake();
     void onWake();
     void resume();
-    void forgetAskers();
-    void hintIfLeader(NodeId lost);
-    [[nodiscard]] bool receives(NodeId from, const node::Payload& message);
-    [[nodiscard]] bool redirectsClients() const { return m_rejoin != nullptr || m_isAside; }
+    void pruneRequesters();
+    void notifyIfLeaderLost(NodeId lost);
+    [[nodiscard]] bool acceptsMessage(NodeId from, const node::Payload& message);
+    [[nodiscard]] bool redirectsClients() const { return m_rejoin != nullptr || m_isWithdrawn; }
     void watchCatchUp();
     void forgetVotes();
-    void fire(node::TimerId);
+    void fireTimer(node::TimerId);
 
-    using Tell = std::function<void()>;
-    Result<void> apply(const faults::network::Crash&, const Tell&);
-    Result<void> apply(const faults::network::Pause&, const Tell&);
-    Result<void> apply(const faults::network::Resume&, const Tell&);
-    Result<void> apply(const faults::network::SetClock&, const Tell&);
-    Result<void> apply(const faults::network::SetDisk&, const Tell&);
+    using OnApplied = std::function<void()>;
+    Result<void> apply(const faults::network::Crash&, const OnApplied&);
+    Result<void> apply(const faults::network::Pause&, const OnApplied&);
+    Result<void> apply(const faults::network::Resume&, const OnApplied&);
+    Result<void> apply(const faults::network::SetClock&, const OnApplied&);
+    Result<void> apply(const faults::network::SetDisk&, const OnApplied&);
 
     /// A fault on links has no effect until the next message is sent.
     template <class OnLinks>
-    Result<void> apply(const OnLinks& what, const Tell& tell)
+    Result<void> apply(const OnLinks& what, const OnApplied& tell)
     {
         const auto removedRules = m_faults.apply(what);
         if (!removedRules) {
             return removedRules.error();
         }
         tell();
-        release(*removedRules);
+        releaseHeldMessages(*removedRules);
         return {};
     }
-    [[nodiscard]] Result<void> here(NodeId) const;
+    [[nodiscard]] Result<void> checkIsSelf(NodeId) const;
 
     HostPlan m_plan;
-    std::shared_ptr<Turn> m_turn;
-    MessageSender* m_outlet;
+    std::shared_ptr<DeferredTasks> m_turn;
+    MessageSender* m_sender;
     Log m_log;
     HybridClock m_clock;
     SkewedClock m_local;
     Dice m_dice;
-    Faults m_faults;
+    LinkFaults m_faults;
     FaultLedger m_ledger{m_plan.self};
     std::unique_ptr<node::Node> m_node;
     std::unique_ptr<node::Node> m_stored;
@@ -314,31 +314,31 @@ private:
     std::map<NodeId, bool> m_contactsBeforeBoot;
     std::vector<NodeId> m_replacedPeers; ///< the node may still count their votes
     std::map<NodeId, Distrust> m_distrusted;
-    bool m_isAside = false;
+    bool m_isWithdrawn = false;
     std::string m_whyFilesAreLost;
-    RoleWatch m_roles;
+    RoleChangeLogger m_roles;
     RestoreFence m_fence{*m_plan.protocol};
     Counters m_counters;
     std::map<NodeId, PeerReport> m_fullPeers;
     std::string m_alarm;
     std::unique_ptr<Committer> m_committer;
-    InputLog m_feed;
+    InputLog m_inputLog;
     node::Effects m_effects;
-    ArmedTimers m_alarms;
-    std::deque<NodeSnapshot::Waiting> m_unsynced;
-    std::deque<Outgoing> m_outbox;
+    ArmedTimers m_timers;
+    std::deque<NodeSnapshot::UnsyncedWrite> m_unsynced;
+    std::deque<OutgoingMessage> m_outbox;
     std::map<NodeId, std::uint64_t>
         m_sentAhead; ///< the write that a peer's newest message overtook
-    std::multimap<Instant, Outgoing> m_delayed;
+    std::multimap<Instant, OutgoingMessage> m_delayed;
     std::map<NodeId, Instant> m_lastArrival; ///< of delayed messages: a link keeps their order
     std::vector<HeldMessage> m_held;
-    std::unordered_map<NodeId, std::weak_ptr<Requester>> m_askers;
-    std::size_t m_askersChecked = 0;
-    std::map<RequestId, std::function<void(node::Answer, Bytes)>> m_answered;
-    std::deque<RequestId> m_asked; ///< the keys of m_answered, oldest first; some may be gone
+    std::unordered_map<NodeId, std::weak_ptr<Requester>> m_requesters;
+    std::size_t m_requestersChecked = 0;
+    std::map<RequestId, std::function<void(node::Answer, Bytes)>> m_responseHandlers;
+    std::deque<RequestId> m_handlerOrder; ///< the keys of m_answered, oldest first; some may be gone
                                    ///< already
-    std::deque<Parked> m_parked;
-    std::deque<ToSelf> m_toSelf; ///< messages to itself that wait while it is paused
+    std::deque<QueuedRequest> m_parked;
+    std::deque<SelfMessage> m_toSelf; ///< messages to itself that wait while it is paused
     boost::asio::steady_timer m_timer;
     std::optional<Instant> m_timerAt;
     boost::asio::steady_timer m_clockTimer;

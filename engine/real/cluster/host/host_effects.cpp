@@ -32,30 +32,30 @@ node::Answer encodeAnswer(node::Answer answer, const node::Payload& body, Bytes&
     return node::Answer::Refused;
 }
 
-void Host::perform(std::uint64_t step)
+void Host::performEffects(std::uint64_t step)
 {
     std::optional<Instant> now; // Most steps arm no timer, and need not read the clock.
     // Writes and timers come first. A message that is lost on the way out is recorded in the input
     // log, which must happen after the step.
     for (const auto& effect : m_effects) {
         if (const auto* arm = std::get_if<node::Arm>(&effect)) {
-            m_alarms.arm(arm->timer,
-                         (now ? *now : now.emplace(steadyNow())) + m_local.real(arm->after));
+            m_timers.arm(arm->timer,
+                         (now ? *now : now.emplace(steadyNow())) + m_local.toRealDuration(arm->after));
         } else if (const auto* disarm = std::get_if<node::Disarm>(&effect)) {
-            m_alarms.disarm(disarm->timer);
+            m_timers.disarm(disarm->timer);
         } else if (const auto* write = std::get_if<node::Write>(&effect)) {
             m_committer->write(write->record, write->sync);
             m_unsynced.push_back({write->sync, write->record});
         }
     }
-    wakeAt();
+    scheduleWake();
     const auto barrier = m_committer->forced();
     std::uint32_t index = 0;
     // When a queue is full, further steps can follow from here, so the effects must stay unchanged
     // until now.
     for (auto& effect : m_effects) {
         if (auto* send = std::get_if<node::Send>(&effect)) {
-            say({barrier,
+            sendWhenDurable({barrier,
                  {step, index++, {}, send->timeLeft},
                  send->to,
                  std::move(send->message),
@@ -63,21 +63,21 @@ void Host::perform(std::uint64_t step)
                  {}},
                 send->leaves);
         } else if (auto* reply = std::get_if<node::Reply>(&effect)) {
-            say({barrier, {}, {}, std::move(reply->body), reply->request, reply->answer},
+            sendWhenDurable({barrier, {}, {}, std::move(reply->body), reply->request, reply->answer},
                 reply->leaves);
         }
     }
 }
 
 /// The durability rule: nothing leaves before the writes that it may depend on are durable.
-void Host::say(Outgoing outgoing, node::Leaves leaves)
+void Host::sendWhenDurable(OutgoingMessage outgoing, node::Leaves leaves)
 {
     const bool isFree = m_outbox.empty() && m_committer->synced() >= outgoing.barrier;
     if (isFree || leaves == node::Leaves::AtOnce) {
         if (outgoing.to && m_committer->synced() < outgoing.barrier) {
             m_sentAhead[outgoing.to] = outgoing.barrier;
         }
-        leave(outgoing);
+        dispatch(outgoing);
     } else {
         m_outbox.push_back(std::move(outgoing));
     }
@@ -89,49 +89,49 @@ void Host::flushOutbox()
     // Without this, a copy of the disk from before these writes would look like a crash to a peer.
     for (auto& [peer, write] : m_sentAhead) {
         if (write != 0) {
-            m_outlet->confirmWrites(peer);
+            m_sender->confirmWrites(peer);
             write = write > durable ? write : 0;
         }
     }
     while (!m_outbox.empty() && m_outbox.front().barrier <= durable) {
         auto outgoing = std::move(m_outbox.front());
         m_outbox.pop_front();
-        leave(outgoing);
+        dispatch(outgoing);
     }
 }
 
-void Host::leave(const Outgoing& outgoing)
+void Host::dispatch(const OutgoingMessage& outgoing)
 {
     if (!outgoing.to) {
-        answer(outgoing);
+        sendResponse(outgoing);
         return;
     }
     if (m_rejoin != nullptr && !m_rejoin->sends(*outgoing.payload)) {
-        dropped(outgoing, trace::DropReason::Down);
+        recordDrop(outgoing, trace::DropReason::Down);
         return;
     }
-    if (m_faults.none() || outgoing.to == m_plan.self) {
+    if (m_faults.isEmpty() || outgoing.to == m_plan.self) {
         transmit(outgoing);
         return;
     }
     const auto outcome = m_faults.deliveryOutcomeOf(outgoing.to, outgoing.payload->name());
     if (outcome.lost) {
-        dropped(outgoing, *outcome.lost);
+        recordDrop(outgoing, *outcome.lost);
         return;
     }
     for (int copies = outcome.isDuplicated ? 2 : 1; copies > 0; --copies) {
         if (outcome.heldBy != 0 || outcome.due > Instant()) {
-            detain(outgoing, outcome);
+            holdMessage(outgoing, outcome);
         } else {
             transmit(outgoing);
         }
     }
 }
 
-void Host::detain(Outgoing outgoing, const faults::network::DeliveryOutcome& outcome)
+void Host::holdMessage(OutgoingMessage outgoing, const faults::network::DeliveryOutcome& outcome)
 {
     if (m_held.size() + m_delayed.size() >= maxHeldMessages) {
-        dropped(outgoing, trace::DropReason::Rule);
+        recordDrop(outgoing, trace::DropReason::Rule);
         return;
     }
     if (outcome.heldBy != 0) {
@@ -141,11 +141,11 @@ void Host::detain(Outgoing outgoing, const faults::network::DeliveryOutcome& out
     auto& last = m_lastArrival[outgoing.to];
     last = std::max(last, steadyNow() + (outcome.due - Instant()));
     m_delayed.emplace(last, std::move(outgoing));
-    wakeAt();
+    scheduleWake();
 }
 
 /// Sends the messages that the removed rules held.
-void Host::release(const std::vector<std::uint32_t>& rules)
+void Host::releaseHeldMessages(const std::vector<std::uint32_t>& rules)
 {
     std::vector<HeldMessage> kept;
     std::vector<HeldMessage> freed;
@@ -159,22 +159,22 @@ void Host::release(const std::vector<std::uint32_t>& rules)
     }
 }
 
-void Host::transmit(const Outgoing& outgoing)
+void Host::transmit(const OutgoingMessage& outgoing)
 {
     auto header = outgoing.header;
     header.time = m_clock.last();
     if (outgoing.to == m_plan.self) {
-        m_turn->later([weak = std::weak_ptr(m_self), header, body = outgoing.payload] {
+        m_turn->defer([weak = std::weak_ptr(m_self), header, body = outgoing.payload] {
             if (const auto self = weak.lock()) {
                 (*self)->deliverToSelf(header, body);
             }
         });
-    } else if (outgoing.isForOldDisk || !m_outlet->send(outgoing.to, header, outgoing.payload)) {
-        dropped(outgoing, trace::DropReason::Down);
+    } else if (outgoing.isForOldDisk || !m_sender->send(outgoing.to, header, outgoing.payload)) {
+        recordDrop(outgoing, trace::DropReason::Down);
     }
 }
 
-void Host::dropped(const Outgoing& outgoing, trace::DropReason reason)
+void Host::recordDrop(const OutgoingMessage& outgoing, trace::DropReason reason)
 {
     if (!m_over) {
         append(MessageDropped{{m_plan.self, incarnation(), outgoing.header.step,
@@ -185,30 +185,30 @@ void Host::dropped(const Outgoing& outgoing, trace::DropReason reason)
     }
 }
 
-void Host::answer(const Outgoing& outgoing)
+void Host::sendResponse(const OutgoingMessage& outgoing)
 {
     if (outgoing.answer == node::Answer::Done && !m_fence.admitsReply(node(), outgoing.request)) {
         return; // A refusal would deny that the request was executed.
     }
     // Update the witness first, so that the next boot notices if an acknowledged write is lost.
-    m_committer->witness();
-    const auto once = m_answered.find(outgoing.request);
-    if (once != m_answered.end()) {
+    m_committer->updateWitness();
+    const auto once = m_responseHandlers.find(outgoing.request);
+    if (once != m_responseHandlers.end()) {
         const auto answered = std::move(once->second);
-        m_answered.erase(once);
+        m_responseHandlers.erase(once);
         Bytes body;
         const auto answer = encodeAnswer(outgoing.answer, *outgoing.payload, body);
         answered(answer, std::move(body));
         return;
     }
-    const auto found = m_askers.find(outgoing.request.client);
-    if (found == m_askers.end()) {
+    const auto found = m_requesters.find(outgoing.request.client);
+    if (found == m_requesters.end()) {
         return;
     }
     if (const auto asker = found->second.lock()) {
         asker->onAnswer(outgoing.request, outgoing.answer, outgoing.payload);
     } else {
-        m_askers.erase(found);
+        m_requesters.erase(found);
     }
 }
 

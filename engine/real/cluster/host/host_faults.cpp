@@ -6,7 +6,7 @@
 /// How an operator injects faults into a node.
 namespace lightcone::real::cluster {
 
-Result<void> Host::here(NodeId node) const
+Result<void> Host::checkIsSelf(NodeId node) const
 {
     if (node != m_plan.self) {
         return fail("this is node " + std::to_string(m_plan.self.value) + ", not "
@@ -25,7 +25,7 @@ Result<void> Host::injectFault(const Fault& fault, const std::string& by, const 
     }
     // The input log records a fault before its consequences, and only if it can be injected.
     FaultInForce reported{.line = line, .by = by};
-    const Tell tell = [&] {
+    const OnApplied tell = [&] {
         reported.entry = static_cast<std::int64_t>(append(FaultInjected{by, line}, tick()));
         m_log(LogLevel::Warning, "fault injected", {{"by", by}, {"line", line}});
     };
@@ -41,10 +41,10 @@ Result<void> Host::injectFault(const Fault& fault, const std::string& by, const 
             return {};
         }
     }
-    const auto meant = removal != nullptr ? m_ledger.endOf(removal->rule).value_or(fault) : fault;
+    const auto meant = removal != nullptr ? m_ledger.undoFaultFor(removal->rule).value_or(fault) : fault;
     auto done = std::visit([&](const auto& each) { return apply(each, tell); }, meant);
     if (done && !std::holds_alternative<faults::network::Crash>(meant)) {
-        m_ledger.enter(meant, std::move(reported), m_faults.network(), *m_plan.setup);
+        m_ledger.recordFault(meant, std::move(reported), m_faults.network(), *m_plan.setup);
     }
     return done;
 }
@@ -52,14 +52,14 @@ Result<void> Host::injectFault(const Fault& fault, const std::string& by, const 
 void Host::addTo(NodeStatus& status) const
 {
     status.stateBytes = static_cast<std::int64_t>(estimatedBytes(node().object()));
-    status.copiedBytes = static_cast<std::int64_t>(estimatedBytes(node().object(), SizeOf::Copy));
-    status.inputs = static_cast<std::int64_t>(m_feed.last());
+    status.copiedBytes = static_cast<std::int64_t>(estimatedBytes(node().object(), SizeMeasure::Copy));
+    status.inputs = static_cast<std::int64_t>(m_inputLog.last());
     m_ledger.addTo(status, m_faults.network(), *m_plan.setup);
 }
 
-Result<void> Host::apply(const faults::network::Crash& crash, const Tell& tell)
+Result<void> Host::apply(const faults::network::Crash& crash, const OnApplied& tell)
 {
-    if (auto mine = here(crash.node); !mine) {
+    if (auto mine = checkIsSelf(crash.node); !mine) {
         return mine;
     }
     if (!onCrash) {
@@ -72,9 +72,9 @@ Result<void> Host::apply(const faults::network::Crash& crash, const Tell& tell)
     return {};
 }
 
-Result<void> Host::apply(const faults::network::Pause& pause, const Tell& tell)
+Result<void> Host::apply(const faults::network::Pause& pause, const OnApplied& tell)
 {
-    if (auto mine = here(pause.node); !mine) {
+    if (auto mine = checkIsSelf(pause.node); !mine) {
         return mine;
     }
     if (m_paused) {
@@ -87,9 +87,9 @@ Result<void> Host::apply(const faults::network::Pause& pause, const Tell& tell)
     return {};
 }
 
-Result<void> Host::apply(const faults::network::Resume& resumed, const Tell& tell)
+Result<void> Host::apply(const faults::network::Resume& resumed, const OnApplied& tell)
 {
-    if (auto mine = here(resumed.node); !mine) {
+    if (auto mine = checkIsSelf(resumed.node); !mine) {
         return mine;
     }
     if (!m_paused) {
@@ -111,22 +111,22 @@ void Host::resume()
         onSynced(upTo);
     }
     for (const auto& each : std::exchange(m_parked, {})) {
-        request(each.request, each.body, m_now - each.since);
+        executeRequest(each.request, each.body, m_now - each.since);
     }
     for (const auto& each : std::exchange(m_toSelf, {})) {
         deliverToSelf(each.header, each.body);
     }
-    wakeAt();
+    scheduleWake();
     if (onResumed) {
         onResumed();
     }
 }
 
-Result<void> Host::apply(const faults::network::SetClock& set, const Tell& tell)
+Result<void> Host::apply(const faults::network::SetClock& set, const OnApplied& tell)
 {
     constexpr double slowest = 0.01;
     constexpr double fastest = 100;
-    if (auto mine = here(set.node); !mine) {
+    if (auto mine = checkIsSelf(set.node); !mine) {
         return mine;
     }
     if (set.rate && !(*set.rate >= slowest && *set.rate <= fastest)) {
@@ -136,17 +136,17 @@ Result<void> Host::apply(const faults::network::SetClock& set, const Tell& tell)
     const auto now = steadyNow();
     const auto before = m_local.rate();
     m_local.set(now, set.offset, set.rate);
-    m_alarms.rescale(now, before / m_local.rate());
+    m_timers.rescale(now, before / m_local.rate());
     // A timer of the node may now be due before the host's next wake-up.
     m_timerAt.reset();
-    wakeAt();
+    scheduleWake();
     return {};
 }
 
-Result<void> Host::apply(const faults::network::SetDisk& set, const Tell& tell)
+Result<void> Host::apply(const faults::network::SetDisk& set, const OnApplied& tell)
 {
     constexpr double slowest = 1e6;
-    if (auto mine = here(set.node); !mine) {
+    if (auto mine = checkIsSelf(set.node); !mine) {
         return mine;
     }
     const auto& disk = set.condition;

@@ -36,7 +36,7 @@ bool Host::checkFiles()
     if (!inPlace) {
         m_whyFilesAreLost = inPlace.error().text();
         m_alarm.clear(); // so that the others take writes
-        stepAside();
+        withdraw();
         m_log(LogLevel::Error, "stopped participating", {{"why", m_whyFilesAreLost}});
     }
     return inPlace.has_value();
@@ -45,7 +45,7 @@ bool Host::checkFiles()
 void Host::peerReplaced(NodeId peer)
 {
     m_replacedPeers.push_back(peer);
-    const auto mark = [&](Outgoing& each) {
+    const auto mark = [&](OutgoingMessage& each) {
         if (each.to == peer && node::rescueOf(*m_plan.protocol).isVote(*each.payload)) {
             each.isForOldDisk = true;
         }
@@ -61,32 +61,32 @@ void Host::forgetVotes()
 {
     for (const auto peer : std::exchange(m_replacedPeers, {})) {
         if (const auto timer = node::rescueOf(*m_plan.protocol).forgetting(*m_node, peer)) {
-            fire(*timer);
+            fireTimer(*timer);
         }
     }
 }
 
-bool Host::receives(NodeId from, const node::Payload& message)
+bool Host::acceptsMessage(NodeId from, const node::Payload& message)
 {
     if (const auto found = m_distrusted.find(from); found != m_distrusted.end()
         && (found->second == Distrust::Messages
             || node::rescueOf(*m_plan.protocol).isVote(message))) {
         return false;
     }
-    if (m_isAside || (m_rejoin != nullptr && !m_rejoin->receives(*m_node, from, message))) {
+    if (m_isWithdrawn || (m_rejoin != nullptr && !m_rejoin->receives(*m_node, from, message))) {
         return false;
     }
     const auto index = m_plan.rescue != nullptr ? m_plan.rescue->contradicted(*m_node, message) : 0;
-    m_isAside = index != 0;
-    if (m_isAside && onAhead) {
-        onAhead(from, index);
+    m_isWithdrawn = index != 0;
+    if (m_isWithdrawn && onCommitConflict) {
+        onCommitConflict(from, index);
     }
-    return !m_isAside;
+    return !m_isWithdrawn;
 }
 
 void Host::watchCatchUp()
 {
-    if (m_rejoin == nullptr || m_isAside) {
+    if (m_rejoin == nullptr || m_isWithdrawn) {
         return;
     }
     if (!m_caughtUpAt && m_rejoin->hasCaughtUp(*m_node)) {

@@ -48,10 +48,10 @@ void rewriteForWire3(EncodedEntries& interval)
     }
 }
 
-InputLog::InputLog(std::uint64_t incarnation, Stand stand, InputLogLimits limits,
+InputLog::InputLog(std::uint64_t incarnation, TakeSnapshot stand, InputLogLimits limits,
                    StateBytes stateBytes)
     : m_incarnation(incarnation)
-    , m_stand(std::move(stand))
+    , m_takeSnapshot(std::move(stand))
     , m_limits(limits)
     , m_stateBytes(std::move(stateBytes))
 {
@@ -78,7 +78,7 @@ std::uint64_t InputLog::append(Input what, HybridTime time, Instant now)
 void InputLog::beginBlock()
 {
     const bool large = m_last != 0 && storedBytes() > m_limits.largeState;
-    if (!large && (m_checkpoints.empty() || m_sinceCheckpoint >= m_limits.between)) {
+    if (!large && (m_checkpoints.empty() || m_sinceCheckpoint >= m_limits.checkpointInterval)) {
         m_checkpoints.push_back(state());
         m_sinceCheckpoint = 0;
     }
@@ -108,7 +108,7 @@ std::uint64_t InputLog::oldest() const
     return m_blocks.empty() ? m_last + 1 : m_blocks.front().first;
 }
 
-Checkpoint KeptState::encode(std::span<const std::string> withoutFields) const
+Checkpoint UnencodedCheckpoint::encode(std::span<const std::string> withoutFields) const
 {
     Checkpoint checkpoint{incarnation, entry, time};
     if (snapshot.node) {
@@ -124,9 +124,9 @@ Checkpoint KeptState::encode(std::span<const std::string> withoutFields) const
         snapshot.disk->encode(checkpoint.disk);
     }
     checkpoint.dice = stateOf(snapshot.dice);
-    checkpoint.alarms = snapshot.alarms;
+    checkpoint.alarms = snapshot.timers;
     checkpoint.synced = snapshot.synced;
-    for (const auto& waiting : snapshot.waiting) {
+    for (const auto& waiting : snapshot.unsynced) {
         PendingWrite write{waiting.sync, {}};
         waiting.record->encode(write.record);
         checkpoint.unsynced.push_back(std::move(write));
@@ -135,14 +135,14 @@ Checkpoint KeptState::encode(std::span<const std::string> withoutFields) const
     return checkpoint;
 }
 
-KeptState InputLog::oldestState() const
+UnencodedCheckpoint InputLog::oldestState() const
 {
     // The entry of a boot has the whole disk, which may not fit into a frame.
     return m_checkpoints.empty() || storedBytes() > m_limits.largeState ? state()
                                                                         : m_checkpoints.front();
 }
 
-bool InputLog::isSmall(const KeptState& kept) const
+bool InputLog::isSmall(const UnencodedCheckpoint& kept) const
 {
     constexpr std::size_t maximum = std::size_t{128} << 10;
     const auto& node = kept.snapshot.node;

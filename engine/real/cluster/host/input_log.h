@@ -23,7 +23,7 @@ namespace lightcone::real::cluster {
 /// so the host only pays for a clone.
 struct NodeSnapshot
 {
-    struct Waiting
+    struct UnsyncedWrite
     {
         node::Sync sync = node::Sync::Forced;
         node::PayloadPtr record;
@@ -32,14 +32,14 @@ struct NodeSnapshot
     std::shared_ptr<const node::Node> node; ///< nullptr: the node has not booted
     std::shared_ptr<const node::Disk> disk; ///< the durable content
     Dice dice{};
-    std::vector<ArmedTimer> alarms{};
+    std::vector<ArmedTimer> timers{};
     std::uint64_t synced = 0; ///< durable writes of this incarnation
-    std::vector<Waiting> waiting{}; ///< later writes, in order
+    std::vector<UnsyncedWrite> unsynced{}; ///< later writes, in order
     bool paused = false;
 };
 
 /// A checkpoint before it is encoded. Any thread may encode it, while the node goes on.
-struct KeptState
+struct UnencodedCheckpoint
 {
     std::uint64_t incarnation = 0;
     std::uint64_t entry = 0;
@@ -57,7 +57,7 @@ struct InputLogLimits
     std::size_t block = std::size_t{256} << 10; ///< entries are dropped in blocks of this size
 
     /// Bytes of entries between two checkpoints. Each can come to hold a whole copy of the state.
-    std::size_t between = std::size_t{32} << 20;
+    std::size_t checkpointInterval = std::size_t{32} << 20;
 
     /// A node whose disk has more bytes keeps no old states: new explorers begin at the present.
     std::size_t largeState = largeStateBytes;
@@ -86,12 +86,12 @@ class InputLog
 public:
     /// Returns the node's state right after the newest entry. Called within append() and
     /// state(), never during a step: the host appends an input before the node makes the step.
-    using Stand = std::function<NodeSnapshot()>;
+    using TakeSnapshot = std::function<NodeSnapshot()>;
 
     /// Returns roughly how many bytes that state has.
     using StateBytes = std::function<std::size_t()>;
 
-    InputLog(std::uint64_t incarnation, Stand stand, InputLogLimits limits = {},
+    InputLog(std::uint64_t incarnation, TakeSnapshot stand, InputLogLimits limits = {},
              StateBytes stateBytes = {});
 
     /// Appends an input before the node makes its step. Returns the entry's number, from 1. Times
@@ -108,13 +108,13 @@ public:
     [[nodiscard]] std::uint64_t oldest() const;
 
     /// The oldest state from which all later entries are available; the present one if it is large.
-    [[nodiscard]] KeptState oldestState() const;
+    [[nodiscard]] UnencodedCheckpoint oldestState() const;
 
     /// The node's state right after the newest entry. Not to be called during a step.
-    [[nodiscard]] KeptState state() const { return {m_incarnation, m_last, m_lastTime, m_stand()}; }
+    [[nodiscard]] UnencodedCheckpoint state() const { return {m_incarnation, m_last, m_lastTime, m_takeSnapshot()}; }
 
     /// Whether encoding it takes no longer than a few steps.
-    [[nodiscard]] bool isSmall(const KeptState&) const;
+    [[nodiscard]] bool isSmall(const UnencodedCheckpoint&) const;
 
     /// Entries starting with number `from`, as many as fit into `mostBytes`, but at least one if
     /// there is any. `from` must not be below oldest().
@@ -135,13 +135,13 @@ private:
     [[nodiscard]] std::size_t storedBytes() const { return m_stateBytes ? m_stateBytes() : 0; }
 
     std::uint64_t m_incarnation;
-    Stand m_stand;
+    TakeSnapshot m_takeSnapshot;
     InputLogLimits m_limits;
     StateBytes m_stateBytes;
     std::uint64_t m_last = 0;
     HybridTime m_lastTime{};
     std::deque<Block> m_blocks;
-    std::deque<KeptState> m_checkpoints; ///< can be empty if the state is large
+    std::deque<UnencodedCheckpoint> m_checkpoints; ///< can be empty if the state is large
     std::size_t m_size = 0;
     std::size_t m_sinceCheckpoint = 0;
 };

@@ -36,7 +36,7 @@ PeerGossip::PeerGossip(NodeId self, std::int64_t replaced, FolderNews stored,
     , m_replaced(replaced)
     , m_own{std::move(stored), true}
 {
-    learn({{self, replaced}});
+    mergeReplacements({{self, replaced}});
     for (const auto& each : parameters.fixed) {
         if (each.isShared) {
             const auto key = hashOfParameterText(each.name + " " + each.part);
@@ -47,13 +47,13 @@ PeerGossip::PeerGossip(NodeId self, std::int64_t replaced, FolderNews stored,
 }
 
 /// Each release ignores Digests of the method 0.
-Bytes PeerGossip::after(Bytes digests) const
+Bytes PeerGossip::appendTo(Bytes digests) const
 {
     return (digests.empty() ? describe::toBytes(Digests{0}) : std::move(digests))
         + describe::toBytes(m_own);
 }
 
-std::vector<NodeId> PeerGossip::meet(const Hello& hello)
+std::vector<NodeId> PeerGossip::onPeerConnected(const Hello& hello)
 {
     m_peers.erase(hello.from);
     if (!hello.origin) {
@@ -63,10 +63,10 @@ std::vector<NodeId> PeerGossip::meet(const Hello& hello)
         return {};
     }
     m_peers[hello.from].replaced = hello.belongs.replaced;
-    return learn({{hello.from, hello.belongs.replaced}});
+    return mergeReplacements({{hello.from, hello.belongs.replaced}});
 }
 
-Result<std::vector<NodeId>> PeerGossip::hear(NodeId peer, BytesView bytes)
+Result<std::vector<NodeId>> PeerGossip::handleUpdate(NodeId peer, BytesView bytes)
 {
     ByteReader reader(bytes);
     static_cast<void>(describe::decode<Digests>(reader));
@@ -82,10 +82,10 @@ Result<std::vector<NodeId>> PeerGossip::hear(NodeId peer, BytesView bytes)
         news = std::move(heard);
     }
     setListener(peer, news.has_value());
-    return news ? learn(news->disks.replaced) : std::vector<NodeId>();
+    return news ? mergeReplacements(news->disks.replaced) : std::vector<NodeId>();
 }
 
-BytesView PeerGossip::beyond(BytesView bytes)
+BytesView PeerGossip::remainderOf(BytesView bytes)
 {
     ByteReader reader(bytes);
     static_cast<void>(describe::decode<Digests>(reader));
@@ -93,7 +93,7 @@ BytesView PeerGossip::beyond(BytesView bytes)
     return reader.ok() ? bytes.substr(reader.position()) : BytesView();
 }
 
-std::vector<NodeId> PeerGossip::learn(const std::map<NodeId, std::int64_t>& replaced)
+std::vector<NodeId> PeerGossip::mergeReplacements(const std::map<NodeId, std::int64_t>& replaced)
 {
     std::vector<NodeId> members;
     for (const auto& [member, when] : replaced) {

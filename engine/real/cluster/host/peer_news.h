@@ -35,15 +35,15 @@ public:
     PeerGossip(NodeId self, std::int64_t replaced, FolderNews stored, FolderParameters);
 
     /// The encoded Digests, which may be empty, and then the News.
-    [[nodiscard]] Bytes after(Bytes digests) const;
+    [[nodiscard]] Bytes appendTo(Bytes digests) const;
 
     /// Both return the members whose replacement this node did not know. `hear` takes what a peer's
     /// after() gave, or the Digests of an earlier release.
-    std::vector<NodeId> meet(const Hello&);
-    Result<std::vector<NodeId>> hear(NodeId peer, BytesView);
+    std::vector<NodeId> onPeerConnected(const Hello&);
+    Result<std::vector<NodeId>> handleUpdate(NodeId peer, BytesView);
 
     /// The bytes that follow what a peer's after() gave; none if that is invalid.
-    [[nodiscard]] static BytesView beyond(BytesView);
+    [[nodiscard]] static BytesView remainderOf(BytesView);
 
     /// What must be written to the data directory; nullptr if nothing.
     [[nodiscard]] const FolderNews* unstored() const
@@ -67,7 +67,7 @@ private:
         std::optional<News> update{};
     };
 
-    std::vector<NodeId> learn(const std::map<NodeId, std::int64_t>& replaced);
+    std::vector<NodeId> mergeReplacements(const std::map<NodeId, std::int64_t>& replaced);
     void setListener(NodeId peer, bool listens);
     [[nodiscard]] bool knowsThisDisk(const News&) const;
 

@@ -55,7 +55,7 @@ void ReplicaCheck::afterStep(const node::Node& node)
         return;
     }
     m_perStep = std::max(m_perStep, m_applied - std::min(before, m_applied));
-    if (m_copy && !advance(node, std::min(m_applied, m_target))) {
+    if (m_copy && !advanceCopy(node, std::min(m_applied, m_target))) {
         m_copy.reset();
     }
     if (!m_copy && m_applied <= m_target && m_target - m_applied <= 2 * m_perStep && mayHash()) {
@@ -65,12 +65,12 @@ void ReplicaCheck::afterStep(const node::Node& node)
         if (m_copy) {
             beginHash(*std::exchange(m_copy, std::nullopt));
         }
-        aim();
+        updateTargetIndex();
     }
 }
 
 /// Returns false if the log has dropped or replaced entries that the copy needs.
-bool ReplicaCheck::advance(const node::Node& node, std::uint64_t index)
+bool ReplicaCheck::advanceCopy(const node::Node& node, std::uint64_t index)
 {
     auto& copy = *m_copy;
     if (index < copy.index || m_replicated->historyAt(node, copy.index) != copy.history) {
@@ -87,7 +87,7 @@ bool ReplicaCheck::advance(const node::Node& node, std::uint64_t index)
     return true;
 }
 
-void ReplicaCheck::aim()
+void ReplicaCheck::updateTargetIndex()
 {
     m_target = (m_applied / m_stride + 1) * m_stride;
 }
@@ -103,7 +103,7 @@ void ReplicaCheck::tick(const node::Node& node, Duration interval)
     const auto before = std::exchange(m_appliedAtTick, m_applied);
     if (before == m_applied) {
         m_copy.reset();
-        if (mayHash() && own(m_applied, m_replicated->historyAt(node, m_applied)) == nullptr) {
+        if (mayHash() && findOwnDigest(m_applied, m_replicated->historyAt(node, m_applied)) == nullptr) {
             beginHash(copyOf(node, replica));
         }
     }
@@ -112,7 +112,7 @@ void ReplicaCheck::tick(const node::Node& node, Duration interval)
     const auto ticks = std::max(betweenDigests, costsBetweenDigests * m_cost) / interval;
     m_stride = std::bit_ceil(m_perTick * static_cast<std::uint64_t>(ticks));
     if (!m_copy) {
-        aim();
+        updateTargetIndex();
     }
     // A leader may have removed the end of the log.
     const auto last = node::rescueOf(*m_protocol).positionOf(node, false).last;
@@ -121,7 +121,7 @@ void ReplicaCheck::tick(const node::Node& node, Duration interval)
     }
 }
 
-ReplicaCheck::Copy ReplicaCheck::copyOf(const node::Node& node, const node::Replica& replica) const
+ReplicaCheck::StoreCopy ReplicaCheck::copyOf(const node::Node& node, const node::Replica& replica) const
 {
     return {replica.applied, m_replicated->historyAt(node, replica.applied), *replica.store};
 }
@@ -133,16 +133,16 @@ bool ReplicaCheck::mayHash() const
 
 /// Copies of a store share their entries, so another thread can read one while the node goes on.
 /// If the system has no thread for it, collectHash() does the work.
-void ReplicaCheck::beginHash(Copy copy)
+void ReplicaCheck::beginHash(StoreCopy copy)
 {
     m_hashing = std::async(
         std::launch::async | std::launch::deferred,
-        [](const std::shared_ptr<Copy>& of) {
+        [](const std::shared_ptr<StoreCopy>& of) {
             const auto begin = steadyNow();
             const auto hash = hashOfEntries(std::exchange(of->store, {}).entries());
-            return Hashed{{of->index, of->history, hash}, of->took + (steadyNow() - begin)};
+            return HashResult{{of->index, of->history, hash}, of->took + (steadyNow() - begin)};
         },
-        std::make_shared<Copy>(std::move(copy)));
+        std::make_shared<StoreCopy>(std::move(copy)));
 }
 
 void ReplicaCheck::collectHash()
@@ -161,7 +161,7 @@ void ReplicaCheck::collectHash()
     newest.push_back(digest);
 }
 
-const Digest* ReplicaCheck::own(std::uint64_t index, std::uint64_t history) const
+const Digest* ReplicaCheck::findOwnDigest(std::uint64_t index, std::uint64_t history) const
 {
     const auto found = std::ranges::find_if(m_digests.newest, [&](const Digest& each) {
         return each.index == index && each.history == history;
@@ -175,12 +175,12 @@ Bytes ReplicaCheck::digests() const
 }
 
 /// Two histories have a common beginning. So equal hashes count only from the end of the log on.
-void ReplicaCheck::meet(NodeId peer, const node::Node& node)
+void ReplicaCheck::onPeerConnected(NodeId peer, const node::Node& node)
 {
     m_peers[peer] = {.from = node::rescueOf(*m_protocol).positionOf(node, false).last};
 }
 
-Result<void> ReplicaCheck::hear(const node::Member& member, BytesView digests)
+Result<void> ReplicaCheck::compareDigests(const node::Member& member, BytesView digests)
 {
     ByteReader head(digests);
     if (digests.empty() || describe::decode<std::uint32_t>(head) != m_digests.method) {
@@ -198,7 +198,7 @@ Result<void> ReplicaCheck::hear(const node::Member& member, BytesView digests)
     std::vector<Digest> differing;
     const std::span all(heard.newest);
     for (const auto& theirs : all.last(std::min(all.size(), maxDigests))) {
-        const auto* mine = own(theirs.index, theirs.history);
+        const auto* mine = findOwnDigest(theirs.index, theirs.history);
         if (mine != nullptr && mine->hash != theirs.hash) {
             differing.push_back(theirs);
         } else if (mine != nullptr && theirs.index >= peer.from) {

@@ -49,10 +49,10 @@ public:
     [[nodiscard]] Bytes digests() const;
 
     /// A peer has connected. What it told before may be of other data.
-    void meet(NodeId peer, const node::Node&);
+    void onPeerConnected(NodeId peer, const node::Node&);
 
     /// Empty bytes come from an earlier release. The error: they are no Digests.
-    Result<void> hear(const node::Member& peer, BytesView digests);
+    Result<void> compareDigests(const node::Member& peer, BytesView digests);
 
     /// Says how the store differs from the one that a majority of the voters has. Empty if no
     /// such majority is known.
@@ -64,7 +64,7 @@ public:
 private:
     /// A copy of the store that follows the log as far as `m_target`, because one step can apply
     /// many entries.
-    struct Copy
+    struct StoreCopy
     {
         std::uint64_t index = 0;
         std::uint64_t history = 0;
@@ -72,7 +72,7 @@ private:
         Duration took{};
     };
 
-    struct Hashed
+    struct HashResult
     {
         Digest digest{};
         Duration took{};
@@ -86,13 +86,13 @@ private:
         std::vector<Digest> differing{}; ///< the peer's, oldest first
     };
 
-    [[nodiscard]] Copy copyOf(const node::Node&, const node::Replica&) const;
+    [[nodiscard]] StoreCopy copyOf(const node::Node&, const node::Replica&) const;
     [[nodiscard]] bool mayHash() const;
-    [[nodiscard]] const Digest* own(std::uint64_t index, std::uint64_t history) const;
-    bool advance(const node::Node&, std::uint64_t index);
-    void beginHash(Copy);
+    [[nodiscard]] const Digest* findOwnDigest(std::uint64_t index, std::uint64_t history) const;
+    bool advanceCopy(const node::Node&, std::uint64_t index);
+    void beginHash(StoreCopy);
     void collectHash();
-    void aim();
+    void updateTargetIndex();
 
     const node::Protocol* m_protocol;
     const node::Replicated* m_replicated;
@@ -103,8 +103,8 @@ private:
     std::uint64_t m_perStep = 1; ///< the most entries of a recent step
     std::uint64_t m_stride = 1; ///< a power of two
     std::uint64_t m_target = 1; ///< the next multiple of it
-    std::optional<Copy> m_copy;
-    std::future<Hashed> m_hashing;
+    std::optional<StoreCopy> m_copy;
+    std::future<HashResult> m_hashing;
     Duration m_cost{}; ///< of the last digest
     Instant m_restsUntil{};
     Digests m_digests;

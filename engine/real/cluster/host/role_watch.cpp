@@ -14,9 +14,9 @@ describe::Value fieldWith(const node::Card& card, const node::Node& node, descri
     return index ? node.field(card.state->fields[*index].name) : describe::Value();
 }
 
-RoleWatch::Cause RoleWatch::causeOf(const Input& input)
+RoleChangeLogger::StepCause RoleChangeLogger::causeOf(const Input& input)
 {
-    Cause cause;
+    StepCause cause;
     if (const auto* message = deliveryIn(input)) {
         cause.sender = message->message.from;
     } else if (const auto* timer = std::get_if<TimerFired>(&input)) {
@@ -25,7 +25,7 @@ RoleWatch::Cause RoleWatch::causeOf(const Input& input)
     return cause;
 }
 
-RoleWatch::RoleWatch(const node::Card& card, Log log)
+RoleChangeLogger::RoleChangeLogger(const node::Card& card, Log log)
     : m_card(&card)
     , m_log(std::move(log))
     , m_applies(card.state->fieldWith(describe::Facet::Committed)
@@ -34,22 +34,22 @@ RoleWatch::RoleWatch(const node::Card& card, Log log)
 {
 }
 
-void RoleWatch::begin(const node::Node& node)
+void RoleChangeLogger::begin(const node::Node& node)
 {
-    m_position = positionOf(node);
+    m_roleState = roleStateOf(node);
     m_since = steadyNow();
 }
 
-bool RoleWatch::leads(const node::Node& node) const
+bool RoleChangeLogger::leads(const node::Node& node) const
 {
     const auto role = fieldWith(*m_card, node, describe::Facet::Role);
     return m_applies && role.kind() == describe::ShapeKind::Enum
         && role.shape()->enumerators[role.asUInt()].tone == describe::Tone::Strong;
 }
 
-RoleWatch::Position RoleWatch::positionOf(const node::Node& node) const
+RoleChangeLogger::RoleState RoleChangeLogger::roleStateOf(const node::Node& node) const
 {
-    Position position{fieldWith(*m_card, node, describe::Facet::Role),
+    RoleState position{fieldWith(*m_card, node, describe::Facet::Role),
                       fieldWith(*m_card, node, describe::Facet::Epoch),
                       {}};
     const auto leader = node.field("leader");
@@ -59,28 +59,28 @@ RoleWatch::Position RoleWatch::positionOf(const node::Node& node) const
     return position;
 }
 
-void RoleWatch::afterStep(const node::Node& node, const node::Setup& setup, const Cause& cause,
+void RoleChangeLogger::afterStep(const node::Node& node, const node::Setup& setup, const StepCause& cause,
                           const node::Effects& effects)
 {
     const auto isNote = [](const auto& each) { return std::holds_alternative<node::Note>(each); };
     if (!m_applies || std::ranges::none_of(effects, isNote)) {
         return;
     }
-    const auto before = std::exchange(m_position, positionOf(node));
-    if (before == m_position) {
+    const auto before = std::exchange(m_roleState, roleStateOf(node));
+    if (before == m_roleState) {
         return;
     }
-    const bool newRole = before.role != m_position.role;
+    const bool newRole = before.role != m_roleState.role;
     if (newRole) {
         m_since = steadyNow();
     }
-    const auto* leader = setup.member(m_position.leader);
+    const auto* leader = setup.member(m_roleState.leader);
     const bool newLeader = leader != nullptr ? before.leader != leader->id : newRole && leads(node);
     m_leaderChanges += newLeader ? 1 : 0;
     m_log(LogLevel::Info, newLeader ? "leader changed" : "election",
-          {{"role", describe::toText(m_position.role)},
+          {{"role", describe::toText(m_roleState.role)},
            {m_card->state->fields[*m_card->state->fieldWith(describe::Facet::Epoch)].name,
-            describe::brief(m_position.epoch)},
+            describe::brief(m_roleState.epoch)},
            {"leader",
             leader != nullptr ? leader->name
                 : newLeader   ? "this node"
@@ -88,7 +88,7 @@ void RoleWatch::afterStep(const node::Node& node, const node::Setup& setup, cons
            {"why", reason(setup, cause, effects)}});
 }
 
-std::string RoleWatch::reason(const node::Setup& setup, const Cause& cause,
+std::string RoleChangeLogger::reason(const node::Setup& setup, const StepCause& cause,
                               const node::Effects& effects) const
 {
     std::string why = "a request arrived";

@@ -56,7 +56,7 @@ Result<node::SetupPtr> withOneMoreSpare(const node::Protocol& protocol,
     return protocol.setup(describe::Value::list(shape, std::move(values)));
 }
 
-bool changesMembers(const node::Card& card)
+bool supportsMembershipChanges(const node::Card& card)
 {
     return std::ranges::count(card.requests, "addServer", &node::RequestCard::name) != 0
         && std::ranges::count(card.requests, "removeServer", &node::RequestCard::name) != 0
@@ -65,9 +65,9 @@ bool changesMembers(const node::Card& card)
            });
 }
 
-Result<Membership> merged(const node::Protocol& protocol, Membership all, const Roster& roster)
+Result<Membership> mergeRoster(const node::Protocol& protocol, Membership all, const Roster& roster)
 {
-    if (roster != Roster{} && !changesMembers(protocol.card())) {
+    if (roster != Roster{} && !supportsMembershipChanges(protocol.card())) {
         return fail("a cluster of " + protocol.card().id + " cannot change its members");
     }
     for (const auto& member : roster.added) {

@@ -11,7 +11,7 @@ namespace lightcone::real::cluster {
 
 /// Whether members can join and leave a running cluster. The protocol needs the requests
 /// `addServer` and `removeServer`, and the parameter `spares`.
-bool changesMembers(const node::Card&);
+bool supportsMembershipChanges(const node::Card&);
 
 /// For a protocol that changesMembers().
 Result<node::SetupPtr> withOneMoreSpare(const node::Protocol&, const describe::Value& parameters);
@@ -25,7 +25,7 @@ struct Membership
 };
 
 /// Merges a roster into a membership. To the protocol, an added member is one more spare.
-Result<Membership> merged(const node::Protocol&, Membership, const Roster&);
+Result<Membership> mergeRoster(const node::Protocol&, Membership, const Roster&);
 
 /// The roster in a data directory; an empty one if there is none.
 Result<Roster> loadRoster(Filesystem&, const std::string& directory);

@@ -18,7 +18,7 @@ std::int64_t numberIn(const describe::Value& value)
     return first.exists() && first.isNumber() ? static_cast<std::int64_t>(first.asReal()) : -1;
 }
 
-void describeProtocol(const node::Card& card, const node::Setup& setup, const node::Node& node,
+void addProtocolStatus(const node::Card& card, const node::Setup& setup, const node::Node& node,
                       NodeStatus& status)
 {
     using describe::Facet;
@@ -33,7 +33,7 @@ void describeProtocol(const node::Card& card, const node::Setup& setup, const no
         status.termNumber = numberIn(term);
     }
     const auto configurations = node.field("configurations");
-    if (!changesMembers(card) || !configurations.exists() || configurations.children().empty()) {
+    if (!supportsMembershipChanges(card) || !configurations.exists() || configurations.children().empty()) {
         return;
     }
     if (const auto* voters = configurations.children().back().findPath("configuration.voters")) {
@@ -44,7 +44,7 @@ void describeProtocol(const node::Card& card, const node::Setup& setup, const no
     }
 }
 
-void describeDistance(const node::Card& card, const node::Setup& setup, NodeId self,
+void addRoundTripStatus(const node::Card& card, const node::Setup& setup, NodeId self,
                       const std::string& farthest, Duration roundTrip, NodeStatus& status)
 {
     status.roundTripMicroseconds = std::chrono::ceil<std::chrono::microseconds>(roundTrip).count();
@@ -58,7 +58,7 @@ void describeDistance(const node::Card& card, const node::Setup& setup, NodeId s
     }
 }
 
-void describeHost(const Host& host, NodeStatus& status)
+void addHostStatus(const Host& host, NodeStatus& status)
 {
     status.diskFull = !host.alarm().empty();
     if (status.diskFull) {
@@ -83,9 +83,9 @@ void describeHost(const Host& host, NodeStatus& status)
     status.commits = counters.commits;
 }
 
-void describeDisk(Filesystem& files, const std::string& directory, NodeStatus& status)
+void addDiskStatus(Filesystem& files, const std::string& directory, NodeStatus& status)
 {
-    if (const auto free = files.available(directory)) {
+    if (const auto free = files.availableBytes(directory)) {
         status.freeBytes = static_cast<std::int64_t>(*free);
     }
     if (const auto names = files.list(directory)) {

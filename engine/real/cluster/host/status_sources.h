@@ -14,14 +14,14 @@ namespace lightcone::real::cluster {
 std::int64_t numberIn(const describe::Value&);
 
 /// Fills in the status from the facets of the protocol's state.
-void describeProtocol(const node::Card&, const node::Setup&, const node::Node&, NodeStatus&);
+void addProtocolStatus(const node::Card&, const node::Setup&, const node::Node&, NodeStatus&);
 
-void describeDistance(const node::Card&, const node::Setup&, NodeId self,
+void addRoundTripStatus(const node::Card&, const node::Setup&, NodeId self,
                       const std::string& farthest, Duration roundTrip, NodeStatus&);
 
 class Host;
-void describeHost(const Host&, NodeStatus&);
+void addHostStatus(const Host&, NodeStatus&);
 
-void describeDisk(Filesystem&, const std::string& directory, NodeStatus&);
+void addDiskStatus(Filesystem&, const std::string& directory, NodeStatus&);
 
 } // namespace lightcone::real::cluster

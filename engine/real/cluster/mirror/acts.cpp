@@ -22,14 +22,14 @@ constexpr Duration sameAct = std::chrono::seconds(10);
 } // namespace
 
 /// The immediate consequences of an act on the network, clocks or disks.
-struct World::ActConsequences
+struct ClusterMirror::ActConsequences
 {
-    World& world;
+    ClusterMirror& world;
     EventId act;
     trace::Sink* sink;
 
     template <class T>
-    void tell(Kind kind, const T& payload, NodeId node, NodeId peer, std::uint8_t detail) const
+    void recordEvent(Kind kind, const T& payload, NodeId node, NodeId peer, std::uint8_t detail) const
     {
         world.record(sink, [&] {
             Event event{act, world.m_now, node, peer, kind};
@@ -52,7 +52,7 @@ struct World::ActConsequences
         if (auto* member = world.find(set.node)) {
             member->clock.offset = set.offset.value_or(member->clock.offset);
             member->clock.rate = set.rate.value_or(member->clock.rate);
-            tell(Kind::Clock, member->clock, set.node, {}, 0);
+            recordEvent(Kind::Clock, member->clock, set.node, {}, 0);
         }
     }
 
@@ -60,7 +60,7 @@ struct World::ActConsequences
     {
         if (auto* member = world.find(set.node)) {
             member->diskCondition = set.condition;
-            tell(Kind::Disk, set.condition, set.node, {}, 0);
+            recordEvent(Kind::Disk, set.condition, set.node, {}, 0);
         }
     }
 
@@ -71,7 +71,7 @@ struct World::ActConsequences
     }
 };
 
-EventId World::recordAct(const std::string& line, bool isOwn, trace::Sink* sink)
+EventId ClusterMirror::recordAct(const std::string& line, bool isOwn, trace::Sink* sink)
 {
     return record(sink, [&] {
         Event event{{}, m_now, {}, {}, Kind::Act};
@@ -81,7 +81,7 @@ EventId World::recordAct(const std::string& line, bool isOwn, trace::Sink* sink)
     });
 }
 
-EventId World::actOf(const std::string& line, NodeId reporter, trace::Sink* sink)
+EventId ClusterMirror::findOrRecordAct(const std::string& line, NodeId reporter, trace::Sink* sink)
 {
     bool isOwn = !reporter;
     if (auto* member = find(reporter)) {
@@ -91,8 +91,8 @@ EventId World::actOf(const std::string& line, NodeId reporter, trace::Sink* sink
             isOwn = true;
         }
     }
-    std::erase_if(m_acts, [&](const Recent& each) { return m_now - each.at > sameAct; });
-    const auto known = std::ranges::find_if(m_acts, [&](const Recent& each) {
+    std::erase_if(m_acts, [&](const RecentAct& each) { return m_now - each.at > sameAct; });
+    const auto known = std::ranges::find_if(m_acts, [&](const RecentAct& each) {
         return each.line == line && std::ranges::count(each.reporters, reporter) == 0;
     });
     if (known != m_acts.end()) {
@@ -101,11 +101,11 @@ EventId World::actOf(const std::string& line, NodeId reporter, trace::Sink* sink
     }
     const auto act = recordAct(line, isOwn, sink);
     m_acts.push_back({line, act, m_now, {reporter}});
-    consequences(line, act, sink);
+    recordActConsequences(line, act, sink);
     return act;
 }
 
-void World::consequences(const std::string& line, EventId act, trace::Sink* sink)
+void ClusterMirror::recordActConsequences(const std::string& line, EventId act, trace::Sink* sink)
 {
     const auto planned = readAct(*m_plan, line);
     if (!planned) {
@@ -122,7 +122,7 @@ void World::consequences(const std::string& line, EventId act, trace::Sink* sink
     }
 }
 
-void World::take(const UserActed& acted, trace::Sink* sink)
+void ClusterMirror::applyInput(const UserActed& acted, trace::Sink* sink)
 {
     if (acted.request && acted.node) {
         if (const auto open = m_operations.find(acted.request); open != m_operations.end()) {
@@ -136,13 +136,13 @@ void World::take(const UserActed& acted, trace::Sink* sink)
         m_operations[acted.request].act = act;
         return;
     }
-    const auto act = actOf(acted.line, {}, sink);
+    const auto act = findOrRecordAct(acted.line, {}, sink);
     if (auto* member = find(acted.node)) {
         member->act = act;
     }
 }
 
-void World::take(const RequestTimedOut& gaveUp, trace::Sink* sink)
+void ClusterMirror::applyInput(const RequestTimedOut& gaveUp, trace::Sink* sink)
 {
     const auto operation = m_operations.find(gaveUp.request);
     if (operation == m_operations.end()) {
@@ -157,7 +157,7 @@ void World::take(const RequestTimedOut& gaveUp, trace::Sink* sink)
             return event;
         });
     } else {
-        note({}, operation->second.act, "no node could be asked", sink);
+        recordNote({}, operation->second.act, "no node could be asked", sink);
     }
     m_operations.erase(operation);
     auto& newest = m_finished[gaveUp.request.client];

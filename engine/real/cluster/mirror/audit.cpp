@@ -32,30 +32,30 @@ bool makesStep(const cluster::Input& what)
 
 } // namespace
 
-void Audit::take(const Input& input, MirroredRun& mirrored)
+void ReplayAudit::applyInput(const Input& input, MirroredRun& mirrored)
 {
     const auto& world = mirrored.world();
     const auto inputs = mirrored.inputs();
     const auto* recorded = std::get_if<InputRecorded>(&input.what);
-    const bool isNext = recorded != nullptr && world.follows(input.node)
+    const bool isNext = recorded != nullptr && world.isFollowing(input.node)
         && recorded->entry.number == world.entry(input.node) + 1;
-    mirrored.take(input);
+    mirrored.applyInput(input);
     if (!isNext || world.isRemoved(input.node)) {
         return;
     }
     const auto& entry = recorded->entry;
     if (const auto* delivered = cluster::deliveryIn(entry.what)) {
-        arrived(delivered->message, hashOfMessage(input.node, delivered->body));
+        checkArrival(delivered->message, hashOfMessage(input.node, delivered->body));
     }
-    if (!world.follows(input.node)) {
-        differs(inputs); // for example, the node has synced a write that this build did not make
+    if (!world.isFollowing(input.node)) {
+        recordDivergence(inputs); // for example, the node has synced a write that this build did not make
     } else if (makesStep(entry.what)) {
-        stepped({input.node, world.incarnation(input.node), entry.number, 0}, inputs,
+        recordStep({input.node, world.incarnation(input.node), entry.number, 0}, inputs,
                 world.effects());
     }
 }
 
-void Audit::stepped(const cluster::MessageName& first, std::uint64_t inputs,
+void ReplayAudit::recordStep(const cluster::MessageName& first, std::uint64_t inputs,
                     const node::Effects& effects)
 {
     auto& step = m_steps[first] = Step{inputs};
@@ -69,22 +69,22 @@ void Audit::stepped(const cluster::MessageName& first, std::uint64_t inputs,
     for (auto early = m_early.lower_bound(first);
          early != m_early.end() && firstOfItsStep(early->first) == first;
          early = m_early.erase(early)) {
-        arrived(early->first, early->second);
+        checkArrival(early->first, early->second);
     }
 }
 
-void Audit::arrived(const cluster::MessageName& name, std::uint64_t hash)
+void ReplayAudit::checkArrival(const cluster::MessageName& name, std::uint64_t hash)
 {
     const auto step = m_steps.find(firstOfItsStep(name));
     if (step == m_steps.end()) {
         m_early.emplace(name, hash);
     } else if (const auto& sent = step->second.sent;
                name.index >= sent.size() || sent[name.index] != hash) {
-        differs(step->second.inputs);
+        recordDivergence(step->second.inputs);
     }
 }
 
-void Audit::differs(std::uint64_t inputs)
+void ReplayAudit::recordDivergence(std::uint64_t inputs)
 {
     m_difference = std::min(inputs, m_difference.value_or(inputs));
 }

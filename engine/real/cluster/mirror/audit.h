@@ -12,14 +12,14 @@ namespace lightcone::real::cluster::mirror {
 /// Repeats inputs that another build may have recorded, and finds the first step that this build
 /// takes differently. Inputs show the messages that arrived and the number of writes that were
 /// synced. They do not show replies and notes.
-class Audit
+class ReplayAudit
 {
 public:
     /// Gives the input to the run.
-    void take(const Input&, MirroredRun&);
+    void applyInput(const Input&, MirroredRun&);
 
     /// The number of inputs before the step that differs.
-    [[nodiscard]] std::optional<std::uint64_t> difference() const { return m_difference; }
+    [[nodiscard]] std::optional<std::uint64_t> firstDivergence() const { return m_difference; }
 
 private:
     struct Step
@@ -28,9 +28,9 @@ private:
         std::vector<std::uint64_t> sent{}; ///< the hashes of receiver and body
     };
 
-    void stepped(const cluster::MessageName& first, std::uint64_t inputs, const node::Effects&);
-    void arrived(const cluster::MessageName&, std::uint64_t hash);
-    void differs(std::uint64_t inputs);
+    void recordStep(const cluster::MessageName& first, std::uint64_t inputs, const node::Effects&);
+    void checkArrival(const cluster::MessageName&, std::uint64_t hash);
+    void recordDivergence(std::uint64_t inputs);
 
     std::map<cluster::MessageName, Step> m_steps; ///< by the name of their first message
     std::map<cluster::MessageName, std::uint64_t> m_early; ///< arrived before their step was known

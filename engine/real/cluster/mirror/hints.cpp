@@ -16,42 +16,42 @@ constexpr std::array<std::string_view, 5> hintKindNames{
 
 } // namespace
 
-Remarked Hint::stored() const
+Remarked NodeHint::toRemark() const
 {
     return {std::string(hintKindNames.at(static_cast<std::size_t>(kind))) + text};
 }
 
-std::optional<Hint> Hint::in(const Input& input)
+std::optional<NodeHint> NodeHint::fromInput(const Input& input)
 {
     const auto* remark = input.node ? std::get_if<Remarked>(&input.what) : nullptr;
     for (std::size_t i = 0; remark != nullptr && i < hintKindNames.size(); ++i) {
         if (remark->text.starts_with(hintKindNames[i])) {
-            return Hint{static_cast<Kind>(i), remark->text.substr(hintKindNames[i].size())};
+            return NodeHint{static_cast<Kind>(i), remark->text.substr(hintKindNames[i].size())};
         }
     }
     return std::nullopt;
 }
 
-void World::take(Member& member, const Hint& hint, trace::Sink* sink)
+void ClusterMirror::applyInput(Member& member, const NodeHint& hint, trace::Sink* sink)
 {
     switch (hint.kind) {
-    case Hint::Kind::Settings:
-        if (const auto done = seat(member, hint.text); !done) {
-            lose(member, "its settings cannot be used: " + done.error().message, sink);
+    case NodeHint::Kind::Settings:
+        if (const auto done = applySettings(member, hint.text); !done) {
+            recordGap(member, "its settings cannot be used: " + done.error().message, sink);
         }
         return;
-    case Hint::Kind::NewProcess:
+    case NodeHint::Kind::NewProcess:
         member.isNewProcess = true;
         return;
-    case Hint::Kind::Removed:
+    case NodeHint::Kind::Removed:
         return remove(member, sink);
-    case Hint::Kind::OwnAct:
+    case NodeHint::Kind::OwnAct:
         member.ownActs.push_back(hint.text);
         return;
-    case Hint::Kind::EarlierAct:
-        note({}, {}, "the next act was done earlier, while the node was not watched", sink);
+    case NodeHint::Kind::EarlierAct:
+        recordNote({}, {}, "the next act was done earlier, while the node was not watched", sink);
         const auto act = recordAct(hint.text, false, sink);
-        consequences(hint.text, act, sink);
+        recordActConsequences(hint.text, act, sink);
         if (member.life == trace::Life::Paused
             && hint.text
                 == faults::actions::lineOf(faults::actions::Verb::Pause,
@@ -64,7 +64,7 @@ void World::take(Member& member, const Hint& hint, trace::Sink* sink)
     }
 }
 
-Result<void> World::seat(Member& member, const std::string& settings)
+Result<void> ClusterMirror::applySettings(Member& member, const std::string& settings)
 {
     const auto& protocol = *m_plan->protocol;
     const auto parameters = describe::parseFields(m_plan->setup->parameters, settings);
@@ -85,7 +85,7 @@ Result<void> World::seat(Member& member, const std::string& settings)
     return {};
 }
 
-bool World::isNewFault(const std::string& line) const
+bool ClusterMirror::isNewFault(const std::string& line) const
 {
     return std::ranges::count(m_faults, line) == 0;
 }

@@ -9,7 +9,7 @@ namespace lightcone::real::cluster::mirror {
 
 /// What the explorer knows of a node beyond its input log. A flight recording stores it as a remark
 /// with a node, because another kind of input would make older recordings unreadable.
-struct Hint
+struct NodeHint
 {
     enum class Kind : std::uint8_t {
         Settings, ///< `text`: those with which its steps are repeated, where they are not the run's
@@ -21,8 +21,8 @@ struct Hint
     Kind kind = Kind::Settings;
     std::string text{};
 
-    [[nodiscard]] Remarked stored() const;
-    [[nodiscard]] static std::optional<Hint> in(const Input&);
+    [[nodiscard]] Remarked toRemark() const;
+    [[nodiscard]] static std::optional<NodeHint> fromInput(const Input&);
 };
 
 } // namespace lightcone::real::cluster::mirror

@@ -37,16 +37,16 @@ void InputMerge::push(NodeLog& log, const cluster::HybridTime& time, Duration no
 {
     log.known = std::max(log.known, time);
     log.lastHeard = now;
-    log.items.push_back({time, now, !log.live, std::move(what), NodeClock::Reading(time)});
+    log.items.push_back({time, now, !log.live, std::move(what), NodeClock::EntryTime(time)});
 }
 
 /// What the explorer says of a node stands at the end of the node's record.
-void InputMerge::remark(NodeLog& log, Duration now, decltype(Input::what) what)
+void InputMerge::appendObserverInput(NodeLog& log, Duration now, decltype(Input::what) what)
 {
     log.items.push_back({log.known, now, !log.live, std::move(what), log.reached});
 }
 
-void InputMerge::joined(NodeId node, cluster::Checkpoint checkpoint, Duration now)
+void InputMerge::addCheckpoint(NodeId node, cluster::Checkpoint checkpoint, Duration now)
 {
     if (auto* log = find(node)) {
         const auto time = checkpoint.time;
@@ -57,7 +57,7 @@ void InputMerge::joined(NodeId node, cluster::Checkpoint checkpoint, Duration no
         log->hasEnded = false;
         log->hasGap = true;
         if (time.physical != 0) {
-            resume(*log, time, NodeClock::Reading(time), now);
+            resume(*log, time, NodeClock::EntryTime(time), now);
         }
         push(*log, time, now, NodeJoined{std::move(checkpoint)});
     }
@@ -70,7 +70,7 @@ void InputMerge::addEntries(NodeId node, std::vector<cluster::Entry> entries, Du
             const auto time = entry.time;
             log->newest = log->clock.read(entry);
             // A busy explorer or a slow network must not look like a pause of the nodes.
-            const auto way = now - Duration(believable(entry.now.time_since_epoch().count()));
+            const auto way = now - Duration(clampTimestamp(entry.now.time_since_epoch().count()));
             const auto drift = (now - std::exchange(log->entriesReceivedAt, now)) / 1000; // of two clocks
             log->quickest = std::min(log->quickest, way - drift) + drift;
             const auto delay = way - log->quickest;
@@ -84,22 +84,22 @@ void InputMerge::addEntries(NodeId node, std::vector<cluster::Entry> entries, Du
     }
 }
 
-void InputMerge::hint(NodeId node, const Hint& hint, Duration now)
+void InputMerge::addHint(NodeId node, const NodeHint& hint, Duration now)
 {
     if (auto* log = find(node)) {
-        remark(*log, now, hint.stored());
+        appendObserverInput(*log, now, hint.toRemark());
     }
 }
 
-void InputMerge::missed(NodeId node, std::string why, Duration now)
+void InputMerge::addGap(NodeId node, std::string why, Duration now)
 {
     if (auto* log = find(node)) {
         log->hasGap = true;
-        remark(*log, now, InputsLost{std::move(why)});
+        appendObserverInput(*log, now, InputsLost{std::move(why)});
     }
 }
 
-void InputMerge::watermark(NodeId node, const cluster::Watermark& mark, Duration now,
+void InputMerge::addWatermark(NodeId node, const cluster::Watermark& mark, Duration now,
                            std::optional<Duration> offset)
 {
     auto* log = find(node);
@@ -111,18 +111,18 @@ void InputMerge::watermark(NodeId node, const cluster::Watermark& mark, Duration
     log->offset = offset ? offset : log->offset;
     log->awaited = std::max(log->awaited, log->incarnation);
     log->ahead = offset.value_or(log->ahead);
-    const auto time = std::max(believable(mark.time.physical), log->newest.corrected());
-    log->hybridAhead = log->ahead + Duration(time - believable(mark.wall));
+    const auto time = std::max(clampTimestamp(mark.time.physical), log->newest.corrected());
+    log->hybridAhead = log->ahead + Duration(time - clampTimestamp(mark.wall));
     m_fastest = *log->hybridAhead;
     for (const auto& each : m_logs) {
         m_fastest = std::max(m_fastest, each.hybridAhead.value_or(m_fastest));
     }
     // A node that no message has reached knows nothing of faster clocks.
     const auto slowness = m_fastest - *log->hybridAhead;
-    const auto corrected = slowness < minClockError ? time : time + believable(slowness.count());
-    resume(*log, mark.time, NodeClock::Reading({corrected, 0}), now);
+    const auto corrected = slowness < minClockError ? time : time + clampTimestamp(slowness.count());
+    resume(*log, mark.time, NodeClock::EntryTime({corrected, 0}), now);
     log->known = std::max(log->known, mark.time);
-    endFilling(*log, now);
+    finishBackfill(*log, now);
     if (now < log->lagsUntil) {
         return;
     }
@@ -133,7 +133,7 @@ void InputMerge::watermark(NodeId node, const cluster::Watermark& mark, Duration
     }
 }
 
-void InputMerge::touch(NodeId node, Duration now)
+void InputMerge::recordActivity(NodeId node, Duration now)
 {
     m_created = now;
     if (auto* log = find(node)) {
@@ -141,7 +141,7 @@ void InputMerge::touch(NodeId node, Duration now)
     }
 }
 
-void InputMerge::excuse(NodeId node)
+void InputMerge::stopWaitingFor(NodeId node)
 {
     if (auto* log = find(node)) {
         log->expected = false;
@@ -158,7 +158,7 @@ void InputMerge::add(RequestTimedOut gaveUp)
     m_own.emplace_back(gaveUp);
 }
 
-std::size_t InputMerge::waiting() const
+std::size_t InputMerge::pendingCount() const
 {
     std::size_t count = 0;
     for (const auto& log : m_logs) {
@@ -167,7 +167,7 @@ std::size_t InputMerge::waiting() const
     return count;
 }
 
-bool InputMerge::hasReturns() const
+bool InputMerge::hasReturningNodes() const
 {
     return std::ranges::any_of(m_logs, [](const auto& log) { return log.returnedAt.has_value(); });
 }
@@ -180,7 +180,7 @@ bool InputMerge::hasCaughtUp() const
            });
 }
 
-Duration InputMerge::behind(Duration now) const
+Duration InputMerge::backlogAge(Duration now) const
 {
     Duration maximum{};
     for (const auto& log : m_logs) {
@@ -196,7 +196,7 @@ Duration InputMerge::behind(Duration now) const
     return maximum;
 }
 
-Instant InputMerge::quietUntil(const World& world, Duration now) const
+Instant InputMerge::quietUntil(const ClusterMirror& world, Duration now) const
 {
     for (const auto& log : m_logs) {
         if (!log.items.empty() || log.returnedAt || (log.isHeard() && !log.live)) {
@@ -209,7 +209,7 @@ Instant InputMerge::quietUntil(const World& world, Duration now) const
 
 /// Whether no node that it waits for can still report something earlier. Where the clocks disagree,
 /// only the times of arrival show that.
-bool InputMerge::isDue(const Item& item, Duration now) const
+bool InputMerge::isDue(const PendingInput& item, Duration now) const
 {
     const auto sent = item.came - item.delay;
     const bool isRecent = !item.past && std::holds_alternative<InputRecorded>(item.what);
@@ -224,11 +224,11 @@ bool InputMerge::isDue(const Item& item, Duration now) const
 }
 
 /// Whether the item is the arrival of a message whose sending is not yet known.
-bool InputMerge::waits(const Item& item, const World& world, Duration now) const
+bool InputMerge::awaitsSend(const PendingInput& item, const ClusterMirror& world, Duration now) const
 {
     const auto* message = messageOf(item);
     if (message == nullptr || now - std::max(item.came, m_heldUntil) > m_settings.hold
-        || world.needNotWait(*message)) {
+        || world.isDeliverable(*message)) {
         return false;
     }
     const auto sender = std::ranges::find(m_logs, message->from, &NodeLog::node);
@@ -239,7 +239,7 @@ bool InputMerge::waits(const Item& item, const World& world, Duration now) const
     return !sender->items.front().placed || message->incarnation > world.incarnation(message->from);
 }
 
-const cluster::MessageName* InputMerge::messageOf(const Item& item)
+const cluster::MessageName* InputMerge::messageOf(const PendingInput& item)
 {
     const auto* happened = std::get_if<InputRecorded>(&item.what);
     const auto* delivered =
@@ -291,7 +291,7 @@ void InputMerge::assignAbsenceTime(NodeLog& log)
     }
     const auto lost = losses.lower_bound(seen);
     absence.time = lost != losses.end() ? *lost : seen.physical != 0 ? present : seen;
-    absence.reading = NodeClock::Reading(absence.time);
+    absence.reading = NodeClock::EntryTime(absence.time);
 }
 
 /// The checkpoint before a boot has no time, so it stands at the beginning of the run. If the
@@ -305,7 +305,7 @@ void InputMerge::assignBootTime(NodeLog& log)
         return;
     }
     const auto boot = std::find_if(log.items.begin() + 1, log.items.end(), isArrival);
-    const auto isEarlier = [&](const Item& item) {
+    const auto isEarlier = [&](const PendingInput& item) {
         const auto* message = messageOf(item);
         return message != nullptr && message->from == log.node && item.time < boot->time;
     };
@@ -318,11 +318,11 @@ void InputMerge::assignBootTime(NodeLog& log)
     first.reading = boot->reading;
     first.placed = true;
     log.items.push_front(
-        {first.time, first.came, first.past, Hint{Hint::Kind::NewProcess}.stored(), first.reading});
+        {first.time, first.came, first.past, NodeHint{NodeHint::Kind::NewProcess}.toRemark(), first.reading});
 }
 
 /// Peers can find a restarted node before the explorer does. Its messages then wait for its boot.
-bool InputMerge::awaitsRestart(const Item& item, Duration now)
+bool InputMerge::awaitsRestart(const PendingInput& item, Duration now)
 {
     const auto* message = messageOf(item);
     auto* sender = message != nullptr ? find(message->from) : nullptr;
@@ -335,18 +335,18 @@ bool InputMerge::awaitsRestart(const Item& item, Duration now)
     return message->incarnation > sender->awaited;
 }
 
-Duration InputMerge::slownessOf(const NodeLog& log, const Item& item) const
+Duration InputMerge::clockLagOf(const NodeLog& log, const PendingInput& item) const
 {
     return item.past && log.hybridAhead ? m_fastest - log.ahead : Duration{};
 }
 
-Instant InputMerge::instantOf(const NodeLog& log, const Item& item)
+Instant InputMerge::instantOf(const NodeLog& log, const PendingInput& item)
 {
     if (item.at) {
         return *item.at;
     }
     const auto time = &item == &log.items.front() ? timeOfNext(log)
-                                                  : item.reading.corrected(slownessOf(log, item));
+                                                  : item.reading.corrected(clockLagOf(log, item));
     // Only the arrival of an entry says something about its time.
     const bool isEntry = std::holds_alternative<InputRecorded>(item.what);
     return m_clock.at({time, 0}, item.came, item.past,
@@ -361,7 +361,7 @@ Instant InputMerge::instantReached(const NodeLog& log)
 std::int64_t InputMerge::timeOfNext(const NodeLog& log) const
 {
     const auto& item = log.items.front();
-    const auto behind = slownessOf(log, item);
+    const auto behind = clockLagOf(log, item);
     // A checkpoint has no monotonic time, so the entry after it stands in.
     if (std::holds_alternative<NodeJoined>(item.what) && item.time.physical != 0
         && log.items.size() > 1) {
@@ -376,7 +376,7 @@ std::int64_t InputMerge::timeOfNext(const NodeLog& log) const
 
 /// Before its first contact, a node with a slow clock has the earliest hybrid times, even if it
 /// started last. Inputs of other nodes go first if they are earlier and do not depend on it.
-InputMerge::NodeLog& InputMerge::earliestByClock(NodeLog& byHybridTime, const World& world)
+InputMerge::NodeLog& InputMerge::earliestByClock(NodeLog& byHybridTime, const ClusterMirror& world)
 {
     auto* best = &byHybridTime;
     auto earliest = timeOfNext(byHybridTime) - clearlyEarlier.count();
@@ -389,7 +389,7 @@ InputMerge::NodeLog& InputMerge::earliestByClock(NodeLog& byHybridTime, const Wo
         }
         const auto* message = messageOf(log.items.front());
         const bool free =
-            message == nullptr || (world.follows(message->from) && world.needNotWait(*message));
+            message == nullptr || (world.isFollowing(message->from) && world.isDeliverable(*message));
         if (const auto time = timeOfNext(log); free && time < earliest) {
             earliest = time;
             best = &log;
@@ -400,18 +400,18 @@ InputMerge::NodeLog& InputMerge::earliestByClock(NodeLog& byHybridTime, const Wo
 }
 
 /// Whether the item brings a state that was not repeated here.
-bool InputMerge::isArrival(const Item& item)
+bool InputMerge::isArrival(const PendingInput& item)
 {
     const auto* happened = std::get_if<InputRecorded>(&item.what);
     return std::holds_alternative<NodeJoined>(item.what)
         || (happened != nullptr && std::holds_alternative<cluster::Booted>(happened->entry.what));
 }
 
-std::vector<NodeId> InputMerge::untoldAt(const cluster::HybridTime& time, const World& world) const
+std::vector<NodeId> InputMerge::incompleteNodesAt(const cluster::HybridTime& time, const ClusterMirror& world) const
 {
     std::vector<NodeId> untold;
     for (const auto& log : m_logs) {
-        if (log.known < time || !world.hears(log.node)
+        if (log.known < time || !world.isReachable(log.node)
             || (!log.items.empty() && log.items.front().time < time)) {
             untold.push_back(log.node);
         }
@@ -419,9 +419,9 @@ std::vector<NodeId> InputMerge::untoldAt(const cluster::HybridTime& time, const 
     return untold;
 }
 
-std::optional<Input> InputMerge::next(const World& world, Duration now)
+std::optional<Input> InputMerge::next(const ClusterMirror& world, Duration now)
 {
-    auto input = choose(world, now);
+    auto input = selectNext(world, now);
     if (input) {
         // The clocks' error can put an effect a little before its cause.
         input->at = std::max(input->at, world.inputTime());
@@ -445,7 +445,7 @@ Input InputMerge::popOwn(Duration now)
     return input;
 }
 
-std::optional<Input> InputMerge::choose(const World& world, Duration now)
+std::optional<Input> InputMerge::selectNext(const ClusterMirror& world, Duration now)
 {
     if (!m_own.empty() && !isRebuilding()) {
         return popOwn(now);
@@ -453,14 +453,14 @@ std::optional<Input> InputMerge::choose(const World& world, Duration now)
     for (auto& log : m_logs) {
         log.live = log.live && now - log.lastHeard <= m_settings.silence;
     }
-    if (!mayBegin(now) || hasReturns() || (now < m_awaitsUpdateUntil && !isRebuilding())
+    if (!mayBegin(now) || hasReturningNodes() || (now < m_awaitsUpdateUntil && !isRebuilding())
         || !std::ranges::all_of(m_logs, [&](NodeLog& log) { return assignEndTime(log, world, now); })) {
         m_heldUntil = now;
         return std::nullopt;
     }
     if (isRebuilding()) {
-        auto input = chooseAgain(world);
-        return input ? std::move(input) : choose(world, now);
+        auto input = selectNextInRebuild(world);
+        return input ? std::move(input) : selectNext(world, now);
     }
     NodeLog* best = nullptr;
     for (auto& log : m_logs) {
@@ -477,7 +477,7 @@ std::optional<Input> InputMerge::choose(const World& world, Duration now)
             return std::nullopt;
         }
         const bool earlier = best == nullptr || item.time < best->items.front().time;
-        if (earlier && isDue(item, now) && !waits(item, world, now)) {
+        if (earlier && isDue(item, now) && !awaitsSend(item, world, now)) {
             best = &log;
         }
     }
@@ -487,7 +487,7 @@ std::optional<Input> InputMerge::choose(const World& world, Duration now)
     return pop(earliestByClock(*best, world), world);
 }
 
-Input InputMerge::pop(NodeLog& log, const World& world)
+Input InputMerge::pop(NodeLog& log, const ClusterMirror& world)
 {
     const auto time = timeOfNext(log);
     Input input{log.node, instantOf(log, log.items.front())};
@@ -501,7 +501,7 @@ Input InputMerge::pop(NodeLog& log, const World& world)
         m_repeatsJoin = item.at.has_value();
     }
     if (time != 0 && !std::exchange(m_dated, true)) {
-        m_began = believable(
+        m_began = clampTimestamp(
             time - (std::chrono::abs(m_fastest) < minClockError ? 0 : m_fastest.count()));
     }
     if (m_dated) {
@@ -518,7 +518,7 @@ Input InputMerge::pop(NodeLog& log, const World& world)
     m_latest = std::max(m_latest, item.time);
     input.past = item.past;
     if (isArrival(item)) {
-        input.untold = untoldAt(item.time, world);
+        input.untold = incompleteNodesAt(item.time, world);
         std::erase(input.untold, log.node);
     }
     input.what = std::move(item.what);

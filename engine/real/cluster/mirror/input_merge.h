@@ -49,27 +49,27 @@ public:
     void addMember(NodeId, Duration now);
 
     // Input of a node
-    void joined(NodeId, cluster::Checkpoint, Duration now);
+    void addCheckpoint(NodeId, cluster::Checkpoint, Duration now);
     void addEntries(NodeId, std::vector<cluster::Entry>, Duration now);
-    void hint(NodeId, const Hint&, Duration now);
-    void missed(NodeId, std::string why, Duration now);
+    void addHint(NodeId, const NodeHint&, Duration now);
+    void addGap(NodeId, std::string why, Duration now);
 
     /// offset: how far the machine's clock is ahead of the explorer's, if that has changed.
-    void watermark(NodeId, const cluster::Watermark&, Duration now, std::optional<Duration> offset);
+    void addWatermark(NodeId, const cluster::Watermark&, Duration now, std::optional<Duration> offset);
 
     /// Part of a longer message has arrived.
-    void touch(NodeId, Duration now);
+    void recordActivity(NodeId, Duration now);
 
     // The state of its connection
-    void opened(NodeId, Duration now, bool recordsStandstills = false);
-    void closed(NodeId, std::string why, Duration now);
-    void excuse(NodeId); ///< the others do not wait for its first connection
+    void onConnected(NodeId, Duration now, bool recordsStandstills = false);
+    void onDisconnected(NodeId, std::string why, Duration now);
+    void stopWaitingFor(NodeId); ///< the others do not wait for its first connection
 
     /// Whether nothing arrives from the node, although its connection has not failed.
     void setSilent(NodeId, bool isSilent, Duration now);
 
     /// The node's process has ended.
-    void gone(NodeId, std::string why, Duration now);
+    void onProcessEnded(NodeId, std::string why, Duration now);
 
     /// Acts of the explorer come before all waiting inputs.
     void add(UserActed);
@@ -78,8 +78,8 @@ public:
     /// Call this before next(). If inputs have come late, it returns their earliest time. The
     /// caller must then rewind the run to before that time, and pass the undone inputs to
     /// takeBack().
-    [[nodiscard]] std::optional<Instant> lateSince(const World&, Duration now);
-    void takeBack(std::deque<Input> undone, const World& rewound, Duration now);
+    [[nodiscard]] std::optional<Instant> lateSince(const ClusterMirror&, Duration now);
+    void requeue(std::deque<Input> undone, const ClusterMirror& rewound, Duration now);
 
     /// Whether the run has not reached again the time from which it was rewound.
     [[nodiscard]] bool isRebuilding() const { return m_rebuildsUntil.has_value(); }
@@ -88,27 +88,27 @@ public:
     [[nodiscard]] bool repeatsJoin() const { return m_repeatsJoin; }
 
     /// The next input, never earlier than the world; nothing while it is not yet certain.
-    [[nodiscard]] std::optional<Input> next(const World&, Duration now);
+    [[nodiscard]] std::optional<Input> next(const ClusterMirror&, Duration now);
 
     /// The time before which no more inputs are expected. It goes on while the nodes are idle.
-    [[nodiscard]] Instant quietUntil(const World&, Duration now) const;
+    [[nodiscard]] Instant quietUntil(const ClusterMirror&, Duration now) const;
 
-    [[nodiscard]] std::size_t waiting() const;
+    [[nodiscard]] std::size_t pendingCount() const;
 
     /// Whether all inputs from before the connections have been taken.
     [[nodiscard]] bool hasCaughtUp() const;
 
     /// About how long ago the oldest waiting input happened.
-    [[nodiscard]] Duration behind(Duration now) const;
+    [[nodiscard]] Duration backlogAge(Duration now) const;
 
 private:
-    struct Item
+    struct PendingInput
     {
         cluster::HybridTime time{};
         Duration came{};
         bool past = false;
         decltype(Input::what) what{};
-        NodeClock::Reading reading{};
+        NodeClock::EntryTime reading{};
         bool placed = false; ///< for the boot, end or absence of a process: its time is final
         Duration delay{}; ///< how much longer it was under way than the quickest entry
         std::optional<Instant> at{}; ///< in the run's time, once that is fixed
@@ -126,7 +126,7 @@ private:
         bool live = false; ///< all inputs from before the connection have arrived
         cluster::HybridTime known{}; ///< all inputs up to this time have arrived
         Duration lastHeard{};
-        std::deque<Item> items{};
+        std::deque<PendingInput> items{};
         std::optional<Duration> offset{}; ///< not yet passed on
         Duration ahead{}; ///< its machine's clock minus the explorer's
         std::optional<Duration> hybridAhead{}; ///< the same for its hybrid time
@@ -136,11 +136,11 @@ private:
         Duration lagsUntil = Duration::min(); ///< its watermarks are late, as its entries were
         Duration lag{}; ///< the delay of its newest entry
         bool yielded = false; ///< inputs with later hybrid times went before its next one
-        NodeClock::Reading newest{};
+        NodeClock::EntryTime newest{};
         std::uint64_t incarnation = 0; ///< of its newest checkpoint
         std::uint64_t awaited = 0; ///< the newest incarnation that nothing waits for any more
 
-        NodeClock::Reading reached{}; ///< `known` on the cluster's clock
+        NodeClock::EntryTime reached{}; ///< `known` on the cluster's clock
         bool recordsStandstills = false;
         bool hasEnded = false;
         bool hasGap = false; ///< its next entry does not continue those before the absence
@@ -162,37 +162,37 @@ private:
 
     NodeLog* find(NodeId);
     void push(NodeLog&, const cluster::HybridTime&, Duration now, decltype(Input::what));
-    void remark(NodeLog&, Duration now, decltype(Input::what));
-    [[nodiscard]] bool isDue(const Item&, Duration now) const;
-    [[nodiscard]] static bool isArrival(const Item&);
-    [[nodiscard]] std::vector<NodeId> untoldAt(const cluster::HybridTime&, const World&) const;
-    [[nodiscard]] bool waits(const Item&, const World&, Duration now) const;
+    void appendObserverInput(NodeLog&, Duration now, decltype(Input::what));
+    [[nodiscard]] bool isDue(const PendingInput&, Duration now) const;
+    [[nodiscard]] static bool isArrival(const PendingInput&);
+    [[nodiscard]] std::vector<NodeId> incompleteNodesAt(const cluster::HybridTime&, const ClusterMirror&) const;
+    [[nodiscard]] bool awaitsSend(const PendingInput&, const ClusterMirror&, Duration now) const;
     [[nodiscard]] bool mayBegin(Duration now);
     void assignAbsenceTime(NodeLog&);
     void assignBootTime(NodeLog&);
-    [[nodiscard]] bool awaitsRestart(const Item&, Duration now);
-    [[nodiscard]] NodeLog& earliestByClock(NodeLog& byHybridTime, const World&);
+    [[nodiscard]] bool awaitsRestart(const PendingInput&, Duration now);
+    [[nodiscard]] NodeLog& earliestByClock(NodeLog& byHybridTime, const ClusterMirror&);
     [[nodiscard]] std::int64_t timeOfNext(const NodeLog&) const;
-    [[nodiscard]] Duration slownessOf(const NodeLog&, const Item&) const;
-    [[nodiscard]] Instant instantOf(const NodeLog&, const Item&);
+    [[nodiscard]] Duration clockLagOf(const NodeLog&, const PendingInput&) const;
+    [[nodiscard]] Instant instantOf(const NodeLog&, const PendingInput&);
     [[nodiscard]] Instant instantReached(const NodeLog&);
-    [[nodiscard]] std::optional<Input> choose(const World&, Duration now);
+    [[nodiscard]] std::optional<Input> selectNext(const ClusterMirror&, Duration now);
     [[nodiscard]] Input popOwn(Duration now);
-    [[nodiscard]] Input pop(NodeLog&, const World&);
-    [[nodiscard]] static const cluster::MessageName* messageOf(const Item&);
-    [[nodiscard]] bool hasReturns() const;
+    [[nodiscard]] Input pop(NodeLog&, const ClusterMirror&);
+    [[nodiscard]] static const cluster::MessageName* messageOf(const PendingInput&);
+    [[nodiscard]] bool hasReturningNodes() const;
 
     // Absences and what comes after them: late_inputs.cpp
-    void lose(NodeLog&, std::string why, Duration now);
+    void markUnreachable(NodeLog&, std::string why, Duration now);
     void expectReturn(NodeLog&, Duration now);
-    void resume(NodeLog&, const cluster::HybridTime&, const NodeClock::Reading&, Duration now);
-    void endFilling(NodeLog&, Duration now);
-    [[nodiscard]] bool isReady(const NodeLog&, const World&, Duration now);
-    [[nodiscard]] std::optional<Instant> lateSince(const NodeLog&, const World&);
+    void resume(NodeLog&, const cluster::HybridTime&, const NodeClock::EntryTime&, Duration now);
+    void finishBackfill(NodeLog&, Duration now);
+    [[nodiscard]] bool isReady(const NodeLog&, const ClusterMirror&, Duration now);
+    [[nodiscard]] std::optional<Instant> lateSince(const NodeLog&, const ClusterMirror&);
     void dropFilledAbsences(NodeLog&);
-    [[nodiscard]] bool assignEndTime(NodeLog&, const World&, Duration now);
-    void moveBehindSignsOfLife(const NodeLog&, Item& end, const World&);
-    [[nodiscard]] std::optional<Input> chooseAgain(const World&);
+    [[nodiscard]] bool assignEndTime(NodeLog&, const ClusterMirror&, Duration now);
+    void moveBehindSignsOfLife(const NodeLog&, PendingInput& end, const ClusterMirror&);
+    [[nodiscard]] std::optional<Input> selectNextInRebuild(const ClusterMirror&);
 
     MergeSettings m_settings;
     std::vector<NodeLog> m_logs;

@@ -40,7 +40,7 @@ bool isUndated(const InputContent& what)
 
 } // namespace
 
-void InputMerge::opened(NodeId node, Duration now, bool recordsStandstills)
+void InputMerge::onConnected(NodeId node, Duration now, bool recordsStandstills)
 {
     if (auto* log = find(node)) {
         log->expected = false;
@@ -53,7 +53,7 @@ void InputMerge::opened(NodeId node, Duration now, bool recordsStandstills)
     }
 }
 
-void InputMerge::closed(NodeId node, std::string why, Duration now)
+void InputMerge::onDisconnected(NodeId node, std::string why, Duration now)
 {
     if (auto* log = find(node)) {
         if (log->isHeard() && !log->whyAbsent) {
@@ -64,7 +64,7 @@ void InputMerge::closed(NodeId node, std::string why, Duration now)
         log->hybridAhead.reset();
         log->open = false;
         if (!std::exchange(log->lost, true)) {
-            lose(*log, std::move(why), now);
+            markUnreachable(*log, std::move(why), now);
         }
     }
 }
@@ -78,27 +78,27 @@ void InputMerge::setSilent(NodeId node, bool isSilent, Duration now)
     if (isSilent) {
         // The nodes behind one tunnel fall silent together.
         m_awaitsUpdateUntil = std::max(m_awaitsUpdateUntil, now + m_settings.lastMessages);
-        lose(*log, std::string(trace::sendsNothing), now);
+        markUnreachable(*log, std::string(trace::sendsNothing), now);
     } else {
         expectReturn(*log, now);
     }
 }
 
-void InputMerge::gone(NodeId node, std::string why, Duration now)
+void InputMerge::onProcessEnded(NodeId node, std::string why, Duration now)
 {
     if (auto* log = find(node); log != nullptr && !std::exchange(log->hasEnded, true)) {
         log->hasGap = true;
         log->returnedAt = m_dated ? std::optional(log->returnedAt.value_or(now)) : std::nullopt;
         m_awaitsUpdateUntil = std::min(m_awaitsUpdateUntil, now);
-        remark(*log, now, ProcessEnded{std::move(why)});
+        appendObserverInput(*log, now, ProcessEnded{std::move(why)});
     }
 }
 
-void InputMerge::lose(NodeLog& log, std::string why, Duration now)
+void InputMerge::markUnreachable(NodeLog& log, std::string why, Duration now)
 {
     log.whyAbsent = why;
     log.fillsUntil.reset();
-    remark(log, now, ReachabilityChanged{false, std::move(why)});
+    appendObserverInput(log, now, ReachabilityChanged{false, std::move(why)});
 }
 
 void InputMerge::expectReturn(NodeLog& log, Duration now)
@@ -110,53 +110,53 @@ void InputMerge::expectReturn(NodeLog& log, Duration now)
 
 /// The node's record has reached this time. After an absence, that tells how much stays unknown.
 void InputMerge::resume(NodeLog& log, const cluster::HybridTime& time,
-                        const NodeClock::Reading& reading, Duration now)
+                        const NodeClock::EntryTime& entryTime, Duration now)
 {
     const bool hasGap = std::exchange(log.hasGap, false);
     const bool mayHaveStopped = !log.recordsStandstills
-        && Duration(reading.corrected() - log.reached.corrected()) >= trace::silentAfter;
+        && Duration(entryTime.corrected() - log.reached.corrected()) >= trace::silentAfter;
     if (!std::exchange(log.resumes, false)) {
         if (log.fillsUntil && mayHaveStopped) {
             const std::string why(trace::sendsNothing);
-            remark(log, now, ReachabilityChanged{false, why});
+            appendObserverInput(log, now, ReachabilityChanged{false, why});
             for (const auto& text : {why, std::string(trace::heardLatePrefix) + why}) {
                 log.items.push_back(
-                    {time, now, !log.live, ReachabilityChanged{true, text}, reading});
+                    {time, now, !log.live, ReachabilityChanged{true, text}, entryTime});
             }
         }
-        log.reached = reading;
+        log.reached = entryTime;
         return;
     }
     const auto why = std::exchange(log.whyAbsent, std::nullopt);
     if (why && !hasGap && !mayHaveStopped) {
-        remark(log, now, ReachabilityChanged{true, std::string(trace::heardLatePrefix) + *why});
+        appendObserverInput(log, now, ReachabilityChanged{true, std::string(trace::heardLatePrefix) + *why});
         log.fillsUntil = now;
     } else {
         auto first = log.items.end();
         while (first != log.items.begin() && isUndated(std::prev(first)->what)) {
             --first;
-            *first = {time, now, !log.live, std::move(first->what), reading};
+            *first = {time, now, !log.live, std::move(first->what), entryTime};
         }
         if (why) {
             const ReachabilityChanged heard{true, why == trace::sendsNothing ? *why : ""};
-            log.items.insert(first, {time, now, !log.live, heard, reading});
+            log.items.insert(first, {time, now, !log.live, heard, entryTime});
         }
     }
-    log.reached = reading;
+    log.reached = entryTime;
 }
 
-void InputMerge::endFilling(NodeLog& log, Duration now)
+void InputMerge::finishBackfill(NodeLog& log, Duration now)
 {
     if (log.fillsUntil && m_dated
         && (instantReached(log) >= m_clock.now(*log.fillsUntil)
             || log.heardUntil() > *log.fillsUntil + m_settings.hold)) {
         log.fillsUntil.reset();
-        remark(log, now, ReachabilityChanged{true, std::string(trace::sendsNothing)});
+        appendObserverInput(log, now, ReachabilityChanged{true, std::string(trace::sendsNothing)});
     }
 }
 
 /// Whether a node that returns has brought all that the run has gone past.
-bool InputMerge::isReady(const NodeLog& log, const World& world, Duration now)
+bool InputMerge::isReady(const NodeLog& log, const ClusterMirror& world, Duration now)
 {
     if (!log.returnedAt || !log.isHeard()) {
         return true;
@@ -176,7 +176,7 @@ bool InputMerge::isReady(const NodeLog& log, const World& world, Duration now)
         || (log.live && waited > (now < log.lagsUntil ? m_settings.catchUp : m_settings.hold));
 }
 
-std::optional<Instant> InputMerge::lateSince(const NodeLog& log, const World& world)
+std::optional<Instant> InputMerge::lateSince(const NodeLog& log, const ClusterMirror& world)
 {
     for (const auto& item : log.items) {
         if (log.absentAt
@@ -191,9 +191,9 @@ std::optional<Instant> InputMerge::lateSince(const NodeLog& log, const World& wo
     return std::nullopt;
 }
 
-std::optional<Instant> InputMerge::lateSince(const World& world, Duration now)
+std::optional<Instant> InputMerge::lateSince(const ClusterMirror& world, Duration now)
 {
-    if (!hasReturns() || !std::ranges::all_of(m_logs, [&](const NodeLog& log) {
+    if (!hasReturningNodes() || !std::ranges::all_of(m_logs, [&](const NodeLog& log) {
             return isReady(log, world, now);
         })) {
         return std::nullopt;
@@ -214,26 +214,26 @@ std::optional<Instant> InputMerge::lateSince(const World& world, Duration now)
     return m_lateSince;
 }
 
-void InputMerge::takeBack(std::deque<Input> undone, const World& rewound, Duration now)
+void InputMerge::requeue(std::deque<Input> undone, const ClusterMirror& rewound, Duration now)
 {
     // The record of a node that is reached late can be the oldest one.
     const auto shift = rewound.last() ? Duration{} : std::max(Instant{} - m_lateSince, Duration{});
-    std::map<NodeId, std::deque<Item>> items;
+    std::map<NodeId, std::deque<PendingInput>> items;
     std::deque<Input> own;
     for (; !undone.empty(); undone.pop_front()) {
         auto& input = undone.front();
         m_began = input.began ? input.began : m_began;
         auto& queue = items[input.node];
         const auto before = queue.empty() ? m_lateSince : queue.back().at.value_or(m_lateSince);
-        const auto hint = Hint::in(input);
-        if (hint && hint->kind == Hint::Kind::OwnAct) {
+        const auto hint = NodeHint::fromInput(input);
+        if (hint && hint->kind == NodeHint::Kind::OwnAct) {
             input.at = before; // it must not hold up late entries
         }
-        if (!input.node || (hint && hint->kind >= Hint::Kind::EarlierAct && input.at != before)) {
+        if (!input.node || (hint && hint->kind >= NodeHint::Kind::EarlierAct && input.at != before)) {
             own.push_back(std::move(input));
             continue;
         }
-        Item item{.time = queue.empty() ? cluster::HybridTime{} : queue.back().time,
+        PendingInput item{.time = queue.empty() ? cluster::HybridTime{} : queue.back().time,
                   .came = now - m_settings.lastMessages,
                   .past = input.past,
                   .what = std::move(input.what),
@@ -247,7 +247,7 @@ void InputMerge::takeBack(std::deque<Input> undone, const World& rewound, Durati
         } else if (const auto* ended = std::get_if<ProcessEnded>(&item.what)) {
             item.latest = input.at + trace::crashIntervalIn(ended->why).value_or(Duration{});
         }
-        item.reading = NodeClock::Reading(item.time);
+        item.reading = NodeClock::EntryTime(item.time);
         queue.push_back(std::move(item));
     }
     std::move(own.rbegin(), own.rend(), std::front_inserter(m_ownAgain));
@@ -265,7 +265,7 @@ void InputMerge::takeBack(std::deque<Input> undone, const World& rewound, Durati
             postpone(item.at);
             postpone(item.latest);
         }
-        log.absentAt = rewound.hears(log.node) ? std::nullopt : log.absentAt;
+        log.absentAt = rewound.isReachable(log.node) ? std::nullopt : log.absentAt;
         log.takenAt = std::min(log.takenAt, rewound.inputTime());
         log.offset = log.hybridAhead ? log.ahead : log.offset;
         dropFilledAbsences(log);
@@ -291,9 +291,9 @@ void InputMerge::dropFilledAbsences(NodeLog& log)
 
 /// Nobody sees a process end. That stands at its last sign of life, and says how much later it may
 /// have been. Returns false while more signs may be reported.
-bool InputMerge::assignEndTime(NodeLog& log, const World& world, Duration now)
+bool InputMerge::assignEndTime(NodeLog& log, const ClusterMirror& world, Duration now)
 {
-    const auto end = std::ranges::find_if_not(log.items, isAsideFromRecord, &Item::what);
+    const auto end = std::ranges::find_if_not(log.items, isAsideFromRecord, &PendingInput::what);
     auto* ended = end != log.items.end() ? std::get_if<ProcessEnded>(&end->what) : nullptr;
     if (ended == nullptr || end->placed || !m_dated) {
         return true;
@@ -319,7 +319,7 @@ bool InputMerge::assignEndTime(NodeLog& log, const World& world, Duration now)
     if (latest - earliest >= minClockError || trace::crashIntervalIn(ended->why)) {
         ended->why = trace::crashIntervalNote(std::max(latest - earliest, Duration{}));
     }
-    const auto isAbsence = [](const Item& item) { return beginsAbsence(item.what); };
+    const auto isAbsence = [](const PendingInput& item) { return beginsAbsence(item.what); };
     log.items.erase(std::remove_if(log.items.begin(), end, isAbsence), end);
     if (earliest - recordEnds >= trace::silentAfter) {
         log.items.push_front(std::move(absence));
@@ -328,7 +328,7 @@ bool InputMerge::assignEndTime(NodeLog& log, const World& world, Duration now)
 }
 
 /// Only their receivers know of the last messages of a killed process.
-void InputMerge::moveBehindSignsOfLife(const NodeLog& log, Item& end, const World& world)
+void InputMerge::moveBehindSignsOfLife(const NodeLog& log, PendingInput& end, const ClusterMirror& world)
 {
     auto at = instantOf(log, end);
     const auto latest = end.latest.value_or(at) + m_settings.lastMessages;
@@ -337,7 +337,7 @@ void InputMerge::moveBehindSignsOfLife(const NodeLog& log, Item& end, const Worl
             const auto* message = messageOf(item);
             if (&other != &log && message != nullptr && message->from == log.node
                 && message->incarnation == world.incarnation(log.node)
-                && !world.needNotWait(*message) && instantOf(other, item) <= latest) {
+                && !world.isDeliverable(*message) && instantOf(other, item) <= latest) {
                 end.time = std::max(end.time, {item.time.physical, item.time.logical + 1});
                 at = std::max(at, instantOf(other, item));
             }
@@ -351,7 +351,7 @@ void InputMerge::moveBehindSignsOfLife(const NodeLog& log, Item& end, const Worl
 }
 
 /// All inputs of this time are here, so the earliest one is next, unless its message has not left.
-std::optional<Input> InputMerge::chooseAgain(const World& world)
+std::optional<Input> InputMerge::selectNextInRebuild(const ClusterMirror& world)
 {
     const auto keyOf = [this](const NodeLog& log) {
         return std::pair(instantOf(log, log.items.front()), log.items.front().time);
@@ -376,7 +376,7 @@ std::optional<Input> InputMerge::chooseAgain(const World& world)
     // Hybrid times fall along this chain, so it ends.
     while (const auto* message = messageOf(best->items.front())) {
         auto* sender = find(message->from);
-        if (sender == nullptr || sender->items.empty() || world.needNotWait(*message)
+        if (sender == nullptr || sender->items.empty() || world.isDeliverable(*message)
             || sender->items.front().time >= best->items.front().time
             || keyOf(*sender).first > at + minClockError) {
             break;

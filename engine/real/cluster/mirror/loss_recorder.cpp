@@ -4,21 +4,21 @@
 
 namespace lightcone::real::cluster::mirror {
 
-LossRecorder::LossRecorder(const World& first)
+LossRecorder::LossRecorder(const ClusterMirror& first)
 {
     for (const auto& loss : first.losses()) {
         m_ofEarlierParts.emplace(loss.at, loss.text);
     }
 }
 
-void LossRecorder::update(const World& world, trace::Trace& trace)
+void LossRecorder::update(const ClusterMirror& world, trace::Trace& trace)
 {
     auto losses = world.losses();
     std::erase_if(losses, [this](const node::Loss& loss) {
         return m_ofEarlierParts.contains({loss.at, loss.text});
     });
     findAnswers(losses, world, trace);
-    const auto wasDone = [&](RequestId request) { return m_wasDone.at(world.shown(request)); };
+    const auto wasDone = [&](RequestId request) { return m_wasDone.at(world.displayedRequestId(request)); };
     std::vector<trace::Loss> acknowledged;
     for (const auto& loss : losses) {
         session::addIfAcknowledged(loss, wasDone, acknowledged);
@@ -27,13 +27,13 @@ void LossRecorder::update(const World& world, trace::Trace& trace)
 }
 
 /// Searches backwards, because most lost writes are recent. Only a new one needs old events.
-void LossRecorder::findAnswers(const std::vector<node::Loss>& losses, const World& world,
+void LossRecorder::findAnswers(const std::vector<node::Loss>& losses, const ClusterMirror& world,
                                const trace::Trace& trace)
 {
     std::set<RequestId> sought;
     for (const auto& loss : losses) {
         for (const auto& write : loss.writes) {
-            const auto [known, isNew] = m_wasDone.try_emplace(world.shown(write.request), false);
+            const auto [known, isNew] = m_wasDone.try_emplace(world.displayedRequestId(write.request), false);
             m_searched = isNew ? EventId{} : m_searched;
             if (!known->second) {
                 sought.insert(known->first);

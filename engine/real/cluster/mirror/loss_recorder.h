@@ -17,12 +17,12 @@ class LossRecorder
 {
 public:
     /// The world before the trace's first event.
-    explicit LossRecorder(const World& first);
+    explicit LossRecorder(const ClusterMirror& first);
 
-    void update(const World&, trace::Trace&);
+    void update(const ClusterMirror&, trace::Trace&);
 
 private:
-    void findAnswers(const std::vector<node::Loss>&, const World&, const trace::Trace&);
+    void findAnswers(const std::vector<node::Loss>&, const ClusterMirror&, const trace::Trace&);
 
     std::set<std::pair<EventId, std::string>> m_ofEarlierParts;
     std::map<RequestId, bool> m_wasDone; ///< for the lost writes, as events name them

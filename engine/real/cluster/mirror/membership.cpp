@@ -7,7 +7,7 @@
 /// Which members are seen, not seen or removed, and what invariants are shown of them.
 namespace lightcone::real::cluster::mirror {
 
-World::Visibility World::visibilityOf(const Member& member) const
+ClusterMirror::Visibility ClusterMirror::visibilityOf(const Member& member) const
 {
     if (member.known) {
         return isBehind(member) ? Visibility::NotSeen : Visibility::Seen;
@@ -18,42 +18,42 @@ World::Visibility World::visibilityOf(const Member& member) const
         : Visibility::NotSeen;
 }
 
-bool World::seesAll() const
+bool ClusterMirror::isConsistentCut() const
 {
     return std::ranges::none_of(m_members, [this](const Member& member) {
         return visibilityOf(member) == Visibility::NotSeen;
     });
 }
 
-bool World::isRemoved(NodeId id) const
+bool ClusterMirror::isRemoved(NodeId id) const
 {
     const auto* member = find(id);
     return member != nullptr && member->isRemoved;
 }
 
-void World::remove(Member& member, trace::Sink* sink)
+void ClusterMirror::remove(Member& member, trace::Sink* sink)
 {
     if (visibilityOf(member) == Visibility::NotSeen) {
         restartInvariants();
     }
     if (visibilityOf(member) != Visibility::Seen || !member.stopping) {
-        suspend(member, "was removed, and its last inputs may be missing", sink);
+        suspendInvariants(member, "was removed, and its last inputs may be missing", sink);
     }
     Member gone;
     gone.id = member.id;
     gone.setup = m_plan->setup;
     gone.disk = sim::Shared<node::Disk>(m_plan->protocol->makeDisk());
     gone.isRemoved = true;
-    gone.anchor = note(member.id, {}, std::string(trace::removalNote), sink);
+    gone.anchor = recordNote(member.id, {}, std::string(trace::removalNote), sink);
     member = std::move(gone);
     m_sights[slotOf(member.id)] = {member.id, false, nullptr, member.disk.get()};
     forgetFlights(member.id, Instant::max(), trace::unknownDelivery, sink);
 }
 
 /// A disk that is not seen may hold anything, like one that was replaced.
-std::vector<std::size_t> World::observe(node::Observation observation)
+std::vector<std::size_t> ClusterMirror::observe(node::Observation observation)
 {
-    const bool isWhole = seesAll();
+    const bool isWhole = isConsistentCut();
     std::vector<NodeId> unknown;
     for (const auto& member : m_members) {
         if (isWhole ? !member.known : member.id != observation.node) {

@@ -32,7 +32,7 @@ constexpr std::size_t memoryPerEncodedByte = 8;
 class WorldFields final : public trace::MemberFields
 {
 public:
-    explicit WorldFields(const World& world)
+    explicit WorldFields(const ClusterMirror& world)
         : m_world(&world)
     {
         for (const auto& sight : world.sights()) {
@@ -51,7 +51,7 @@ public:
     }
 
 private:
-    const World* m_world;
+    const ClusterMirror* m_world;
     std::vector<NodeId> m_members;
 };
 
@@ -73,7 +73,7 @@ std::shared_ptr<const Keyframe> nearestBefore(const MirroredView& view, EventId 
 }
 
 /// Marks the lanes at the events that the input has made after `before`.
-void markLanes(trace::LaneRecorder& lanes, const trace::Trace& trace, const World& world,
+void markLanes(trace::LaneRecorder& lanes, const trace::Trace& trace, const ClusterMirror& world,
                const Input& input, EventId before)
 {
     for (auto number = before.value + 1; number <= world.last().value; ++number) {
@@ -92,7 +92,7 @@ void markLanes(trace::LaneRecorder& lanes, const trace::Trace& trace, const Worl
     }
 }
 
-void tellMember(trace::StateRecorder& recorder, const World& world, NodeId node, EventId event)
+void tellMember(trace::StateRecorder& recorder, const ClusterMirror& world, NodeId node, EventId event)
 {
     const auto sights = world.sights();
     const auto sight = std::ranges::find(sights, node, &node::Sight::id);
@@ -105,7 +105,7 @@ void tellMember(trace::StateRecorder& recorder, const World& world, NodeId node,
 }
 
 /// Reports what the input has changed with the events from `next` to `end`.
-void tellChanges(trace::StateRecorder& recorder, const trace::Trace& trace, const World& world,
+void tellChanges(trace::StateRecorder& recorder, const trace::Trace& trace, const ClusterMirror& world,
                  const Input& input, EventId next, EventId end)
 {
     bool network = std::holds_alternative<PartBegan>(input.what);
@@ -125,7 +125,7 @@ void tellChanges(trace::StateRecorder& recorder, const trace::Trace& trace, cons
         tellMember(recorder, world, node, next);
     }
     if (network) {
-        const auto state = world.state(World::Detail::None);
+        const auto state = world.state(ClusterMirror::Detail::None);
         recorder.links(next, state.links);
         recorder.rules(next, state.rules);
     }
@@ -148,14 +148,14 @@ bool MirroredView::advance(Keyframe& frame, EventId event, const std::function<b
     bool stopped = false;
     log->forEach(frame.inputs, [&](const Input& input) {
         stopped = ++frame.inputs % 64 == 0 && stop();
-        frame.world.take(input, nullptr);
+        frame.world.applyInput(input, nullptr);
         return !stopped && frame.world.last() < event;
     });
     return !stopped;
 }
 
-trace::ClusterState MirroredView::stateOf(EventId event, const World& world,
-                                          World::Detail detail) const
+trace::ClusterState MirroredView::stateOf(EventId event, const ClusterMirror& world,
+                                          ClusterMirror::Detail detail) const
 {
     auto state = world.state(detail);
     state.event = event;
@@ -184,18 +184,18 @@ trace::ClusterState MirroredView::stateOf(EventId event, const World& world,
 }
 
 MirroredRun::MirroredRun(const scenario::parser::PlanPtr& plan)
-    : MirroredRun(std::make_shared<const Keyframe>(Keyframe{World(plan), 0}))
+    : MirroredRun(std::make_shared<const Keyframe>(Keyframe{ClusterMirror(plan), 0}))
 {
 }
 
-MirroredRun::MirroredRun(const World& before)
+MirroredRun::MirroredRun(const ClusterMirror& before)
     : MirroredRun(std::make_shared<const Keyframe>(
         Keyframe{before.last() ? before.withoutPast() : before, 0}))
 {
     if (before.last()) {
-        take(before.partBegins());
-        for (const auto& input : before.silences()) {
-            take(input);
+        applyInput(before.partStartInput());
+        for (const auto& input : before.carriedOverInputs()) {
+            applyInput(input);
         }
     }
 }
@@ -233,7 +233,7 @@ std::unique_ptr<MirroredRun> MirroredRun::rewound(Instant time, std::deque<Input
     const auto end = view().frameAt(trace::eventAt(*m_trace, Instant(last - origin())));
     m_log->forEach(end->inputs, [&](const Input& input) {
         if (input.at <= last) {
-            end->world.take(input, nullptr);
+            end->world.applyInput(input, nullptr);
             ++end->inputs;
         } else {
             undone.push_back(input);
@@ -243,20 +243,20 @@ std::unique_ptr<MirroredRun> MirroredRun::rewound(Instant time, std::deque<Input
     return std::unique_ptr<MirroredRun>(new MirroredRun(*this, *end));
 }
 
-std::unique_ptr<MirroredRun> MirroredRun::repeatedWith(const scenario::parser::PlanPtr& plan) const
+std::unique_ptr<MirroredRun> MirroredRun::replayedWith(const scenario::parser::PlanPtr& plan) const
 {
     auto run = std::make_unique<MirroredRun>(plan);
     m_log->forEach(0, [&](const Input& input) {
         const auto* part = std::get_if<PartBegan>(&input.what);
         if (part == nullptr || !part->members.empty()) {
-            run->take(input);
+            run->applyInput(input);
             return true;
         }
         // The new world does not have the states with which this part began.
         auto whole = input;
         std::get<PartBegan>(whole.what).members =
-            std::get<PartBegan>(view().frameAt({})->world.image().what).members;
-        run->take(whole);
+            std::get<PartBegan>(view().frameAt({})->world.partStartWithStates().what).members;
+        run->applyInput(whole);
         return true;
     });
     if (!m_laterPart) {
@@ -271,12 +271,12 @@ MirroredView MirroredRun::view() const
     return {m_trace, m_frames, m_log, m_world.last().value, m_recent, m_joins};
 }
 
-void MirroredRun::take(const Input& input)
+void MirroredRun::applyInput(const Input& input)
 {
     const auto before = m_world.last();
     m_laterPart = m_laterPart || std::holds_alternative<PartBegan>(input.what);
     m_log->append(input);
-    m_world.take(input, m_trace.get());
+    m_world.applyInput(input, m_trace.get());
     markLanes(m_lanes, *m_trace, m_world, input, before);
     if (m_world.last() != before) {
         keepFrames();
@@ -311,13 +311,13 @@ Transcript::Transcript(const scenario::parser::PlanPtr& plan)
 {
 }
 
-void Transcript::take(const Input& input, trace::StateRecorder& states, const World* lender)
+void Transcript::applyInput(const Input& input, trace::StateRecorder& states, const ClusterMirror* lender)
 {
     const auto before = m_world.last();
     if (!before) {
         states.cluster(m_world.state());
     }
-    m_world.take(input, &m_trace, lender);
+    m_world.applyInput(input, &m_trace, lender);
     markLanes(m_lanes, m_trace, m_world, input, before);
     if (m_world.last() != before) {
         tellChanges(states, m_trace, m_world, input, EventId(before.value + 1), m_world.last());
@@ -340,7 +340,7 @@ void MirroredStates::visit(
     std::span<const EventId> events,
     const std::function<bool(EventId, const trace::ClusterState&)>& see) const
 {
-    visitWorlds(events, [&](EventId event, const World& world) {
+    visitWorlds(events, [&](EventId event, const ClusterMirror& world) {
         return see(event, m_view.stateOf(std::min(event, EventId(m_view.events)), world));
     });
 }
@@ -350,11 +350,11 @@ void MirroredStates::visitFields(
     const std::function<bool(EventId, const trace::MemberFields&)>& see) const
 {
     visitWorlds(events,
-                [&](EventId event, const World& world) { return see(event, WorldFields(world)); });
+                [&](EventId event, const ClusterMirror& world) { return see(event, WorldFields(world)); });
 }
 
 void MirroredStates::visitWorlds(std::span<const EventId> events,
-                                 const std::function<bool(EventId, const World&)>& see) const
+                                 const std::function<bool(EventId, const ClusterMirror&)>& see) const
 {
     std::unique_ptr<Keyframe> frame;
     for (const auto event : events) {
@@ -380,7 +380,7 @@ void MirroredStates::tell(EventId first, EventId last, trace::StateRecorder& rec
     for (const auto& sight : world.sights()) {
         tellMember(recorder, world, sight.id, before);
     }
-    auto rest = m_view.stateOf(before, world, World::Detail::None);
+    auto rest = m_view.stateOf(before, world, ClusterMirror::Detail::None);
     std::erase_if(rest.nodes, [](const auto& each) { return !isClient(each.id); });
     recorder.cluster(rest);
     m_view.log->forEach(frame->inputs, [&](const Input& input) {
@@ -390,7 +390,7 @@ void MirroredStates::tell(EventId first, EventId last, trace::StateRecorder& rec
             join != m_view.joins.end() && join->second->inputs == frame->inputs) {
             world = join->second->world;
         } else {
-            world.take(input, nullptr);
+            world.applyInput(input, nullptr);
         }
         if (world.last() < next) {
             return true;

@@ -26,7 +26,7 @@ namespace lightcone::real::cluster::mirror {
 /// The state of a live run after a number of inputs.
 struct Keyframe
 {
-    World world;
+    ClusterMirror world;
     std::uint64_t inputs = 0;
 };
 
@@ -52,8 +52,8 @@ struct MirroredView
     bool advance(Keyframe&, EventId, const std::function<bool()>& stop) const;
 
     /// The state right after this event. The world must come from frameAt() for the same event.
-    [[nodiscard]] trace::ClusterState stateOf(EventId, const World&,
-                                              World::Detail = World::Detail::Whole) const;
+    [[nodiscard]] trace::ClusterState stateOf(EventId, const ClusterMirror&,
+                                              ClusterMirror::Detail = ClusterMirror::Detail::Whole) const;
 };
 
 /// A live run as it is recorded: its world, its trace and its keyframes. For one thread; the result
@@ -64,11 +64,11 @@ public:
     explicit MirroredRun(const scenario::parser::PlanPtr&);
 
     /// The next part of a run, which begins where this world stands.
-    explicit MirroredRun(const World& before);
+    explicit MirroredRun(const ClusterMirror& before);
 
     /// The same run for a plan that has more spares: it takes all inputs again. The events keep
     /// their numbers and notes, unless this is a later part.
-    [[nodiscard]] std::unique_ptr<MirroredRun> repeatedWith(const scenario::parser::PlanPtr&) const;
+    [[nodiscard]] std::unique_ptr<MirroredRun> replayedWith(const scenario::parser::PlanPtr&) const;
 
     /// The run before that time of inputs, with a new trace; a later part keeps its first instant.
     /// The other inputs are appended to `undone`.
@@ -80,9 +80,9 @@ public:
     /// Whether the run began before its first event.
     [[nodiscard]] bool isLaterPart() const { return m_laterPart; }
 
-    void take(const Input&);
+    void applyInput(const Input&);
 
-    [[nodiscard]] const World& world() const { return m_world; }
+    [[nodiscard]] const ClusterMirror& world() const { return m_world; }
     [[nodiscard]] const std::shared_ptr<trace::Trace>& trace() const { return m_trace; }
     [[nodiscard]] std::uint64_t inputs() const { return m_log->size(); }
     [[nodiscard]] MirroredView view() const;
@@ -101,7 +101,7 @@ private:
     std::shared_ptr<trace::MappedArena> m_arena;
     std::shared_ptr<trace::Trace> m_trace;
     trace::LaneRecorder m_lanes;
-    World m_world;
+    ClusterMirror m_world;
     mutable LossRecorder m_losses; ///< works in view(), so that an input does not pay for it
     std::shared_ptr<InputLog> m_log;
     std::shared_ptr<session::Keyframes<Keyframe>> m_frames;
@@ -118,18 +118,18 @@ public:
 
     /// Appends the input's events to the trace and reports the states that it changes. For the
     /// lender see World::take().
-    void take(const Input&, trace::StateRecorder&, const World* lender);
+    void applyInput(const Input&, trace::StateRecorder&, const ClusterMirror* lender);
 
     /// Adds the lost writes, which a file has at its end.
     void finish() { m_losses.update(m_world, m_trace); }
 
-    [[nodiscard]] const World& world() const { return m_world; }
+    [[nodiscard]] const ClusterMirror& world() const { return m_world; }
     [[nodiscard]] const trace::Trace& trace() const { return m_trace; }
 
 private:
     trace::Trace m_trace;
     trace::LaneRecorder m_lanes;
-    World m_world;
+    ClusterMirror m_world;
     LossRecorder m_losses{m_world};
 };
 
@@ -148,7 +148,7 @@ public:
 
 private:
     void visitWorlds(std::span<const EventId>,
-                     const std::function<bool(EventId, const World&)>& see) const;
+                     const std::function<bool(EventId, const ClusterMirror&)>& see) const;
 
     MirroredView m_view;
 };

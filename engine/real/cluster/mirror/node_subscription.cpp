@@ -7,12 +7,12 @@
 
 namespace lightcone::real::cluster::mirror {
 
-cluster::Watch NodeSubscription::begin(Duration now, const cluster::Welcome& welcome)
+cluster::Watch NodeSubscription::onConnected(Duration now, const cluster::Welcome& welcome)
 {
     m_boot = welcome.belongs.boot;
-    m_pieces.clear();
+    m_checkpointBytes.clear();
     m_offset = {};
-    m_merge->opened(m_node, now, welcome.version >= cluster::deadlineWire);
+    m_merge->onConnected(m_node, now, welcome.version >= cluster::deadlineWire);
     if (!m_position) {
         return {m_first, 0, 0};
     }
@@ -21,54 +21,54 @@ cluster::Watch NodeSubscription::begin(Duration now, const cluster::Welcome& wel
     return {cluster::WatchFrom::After, isTwin ? 0 : m_position->incarnation, m_position->entry};
 }
 
-void NodeSubscription::end(const std::string& why, Duration now)
+void NodeSubscription::onDisconnected(const std::string& why, Duration now)
 {
-    m_pieces.clear();
-    m_merge->closed(m_node, why, now);
+    m_checkpointBytes.clear();
+    m_merge->onDisconnected(m_node, why, now);
 }
 
-Result<bool> NodeSubscription::hear(cluster::NodeMessage& word, Duration now, std::int64_t ours)
+Result<bool> NodeSubscription::handleMessage(cluster::NodeMessage& word, Duration now, std::int64_t ours)
 {
     if (const auto* piece = std::get_if<cluster::CheckpointPart>(&word)) {
-        return piece->id == 0 ? hear(*piece, now) : Result<bool>(false);
+        return piece->id == 0 ? handleMessage(*piece, now) : Result<bool>(false);
     }
     if (const auto* reported = std::get_if<cluster::InputBatch>(&word)) {
-        return hear(*reported, now);
+        return handleMessage(*reported, now);
     }
     if (const auto* missing = std::get_if<cluster::InputsMissing>(&word)) {
-        return hear(*missing, now);
+        return handleMessage(*missing, now);
     }
     if (const auto* watermark = std::get_if<cluster::Watermark>(&word)) {
-        m_merge->watermark(m_node, *watermark, now,
-                           m_offset.watermark(believable(watermark->wall), ours));
+        m_merge->addWatermark(m_node, *watermark, now,
+                           m_offset.watermark(clampTimestamp(watermark->wall), ours));
         return true;
     }
     return false;
 }
 
-Result<bool> NodeSubscription::hear(const cluster::CheckpointPart& piece, Duration now)
+Result<bool> NodeSubscription::handleMessage(const cluster::CheckpointPart& piece, Duration now)
 {
-    m_merge->touch(m_node, now);
-    if (m_pieces.size() + piece.bytes.size() > cluster::maxCheckpointBytes) {
+    m_merge->recordActivity(m_node, now);
+    if (m_checkpointBytes.size() + piece.bytes.size() > cluster::maxCheckpointBytes) {
         return fail(fmt::format("its state is larger than {} bytes", cluster::maxCheckpointBytes));
     }
-    m_pieces += piece.bytes;
+    m_checkpointBytes += piece.bytes;
     if (!piece.last) {
         return true;
     }
-    auto checkpoint = describe::fromBytes<cluster::Checkpoint>(std::exchange(m_pieces, {}));
+    auto checkpoint = describe::fromBytes<cluster::Checkpoint>(std::exchange(m_checkpointBytes, {}));
     if (!checkpoint) {
         return checkpoint.error();
     }
     if (std::exchange(m_followed, m_boot).value_or(m_boot) != m_boot) {
-        m_merge->hint(m_node, {Hint::Kind::NewProcess}, now);
+        m_merge->addHint(m_node, {NodeHint::Kind::NewProcess}, now);
     }
     m_position = {checkpoint->incarnation, checkpoint->entry};
-    m_merge->joined(m_node, std::move(*checkpoint), now);
+    m_merge->addCheckpoint(m_node, std::move(*checkpoint), now);
     return true;
 }
 
-Result<bool> NodeSubscription::hear(const cluster::InputBatch& reported, Duration now)
+Result<bool> NodeSubscription::handleMessage(const cluster::InputBatch& reported, Duration now)
 {
     auto entries = cluster::entriesOf(reported.stretch);
     if (!entries) {
@@ -83,13 +83,13 @@ Result<bool> NodeSubscription::hear(const cluster::InputBatch& reported, Duratio
     return true;
 }
 
-Result<bool> NodeSubscription::hear(const cluster::InputsMissing& missing, Duration now)
+Result<bool> NodeSubscription::handleMessage(const cluster::InputsMissing& missing, Duration now)
 {
     // If the node has restarted, its checkpoint says so, and its previous incarnation ends here.
     if (missing.bornAgain) {
-        m_merge->gone(m_node, {}, now);
+        m_merge->onProcessEnded(m_node, {}, now);
     }
-    m_merge->missed(m_node, missing.why, now);
+    m_merge->addGap(m_node, missing.why, now);
     return true;
 }
 

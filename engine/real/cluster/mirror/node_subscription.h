@@ -28,18 +28,18 @@ public:
     [[nodiscard]] NodeId node() const { return m_node; }
 
     /// A connection has opened. Returns the subscription to send.
-    [[nodiscard]] cluster::Watch begin(Duration now, const cluster::Welcome& = {});
+    [[nodiscard]] cluster::Watch onConnected(Duration now, const cluster::Welcome& = {});
 
     /// The connection has closed.
-    void end(const std::string& why, Duration now);
+    void onDisconnected(const std::string& why, Duration now);
 
     /// The node's process has ended.
-    void gone(const std::string& why, Duration now) { m_merge->gone(m_node, why, now); }
+    void onProcessEnded(const std::string& why, Duration now) { m_merge->onProcessEnded(m_node, why, now); }
 
     /// ours: the explorer's clock, nanoseconds since the Unix epoch. Returns true if the message
     /// belongs to the input log, false if it answers something else. After an error the connection
     /// must be closed.
-    Result<bool> hear(cluster::NodeMessage&, Duration now, std::int64_t ours);
+    Result<bool> handleMessage(cluster::NodeMessage&, Duration now, std::int64_t ours);
 
     /// The inputs were inconsistent: the next connection starts with the node's current state.
     void startOver() { m_position.reset(); }
@@ -53,9 +53,9 @@ private:
         std::uint64_t entry = 0;
     };
 
-    Result<bool> hear(const cluster::CheckpointPart&, Duration now);
-    Result<bool> hear(const cluster::InputBatch&, Duration now);
-    Result<bool> hear(const cluster::InputsMissing&, Duration now);
+    Result<bool> handleMessage(const cluster::CheckpointPart&, Duration now);
+    Result<bool> handleMessage(const cluster::InputBatch&, Duration now);
+    Result<bool> handleMessage(const cluster::InputsMissing&, Duration now);
 
     NodeId m_node;
     InputMerge* m_merge;
@@ -63,7 +63,7 @@ private:
     std::optional<Position> m_position;
     std::uint64_t m_boot = 0; ///< of the connection
     std::optional<std::uint64_t> m_followed; ///< the boot of the last checkpoint
-    Bytes m_pieces;
+    Bytes m_checkpointBytes;
     ClockOffset m_offset;
 };
 

@@ -11,7 +11,7 @@ using trace::Event;
 using trace::Kind;
 using trace::Life;
 
-World World::withoutPast() const
+ClusterMirror ClusterMirror::withoutPast() const
 {
     auto world = *this;
     const auto passed = m_now.time_since_epoch();
@@ -26,20 +26,20 @@ World World::withoutPast() const
     world.m_symptoms.clear();
     world.m_operations.clear();
     world.m_firstIds.clear();
-    world.m_network = World(m_plan).m_network;
+    world.m_network = ClusterMirror(m_plan).m_network;
     for (auto& member : world.m_members) {
         member.anchor = member.lastStep = member.act = {};
         member.reportedOffset = {};
         member.whyUnreachable.reset();
         member.ownActs.clear();
-        for (auto& alarm : member.alarms) {
+        for (auto& alarm : member.timers) {
             alarm = {alarm.id, {}, alarm.armed - passed, alarm.due - passed};
         }
     }
     return world;
 }
 
-Input World::partBegins() const
+Input ClusterMirror::partStartInput() const
 {
     PartBegan part;
     part.faults = m_faults;
@@ -53,9 +53,9 @@ Input World::partBegins() const
     return {.at = inputTime(), .what = std::move(part), .began = m_began};
 }
 
-Input World::image() const
+Input ClusterMirror::partStartWithStates() const
 {
-    auto input = partBegins();
+    auto input = partStartInput();
     for (const auto& member : m_members) {
         std::get<PartBegan>(input.what)
             .members.push_back({member.id, member.life,
@@ -66,12 +66,12 @@ Input World::image() const
     return input;
 }
 
-std::optional<Input> World::withoutStates(const Input& input) const
+std::optional<Input> ClusterMirror::withoutStates(const Input& input) const
 {
     const auto* joined = std::get_if<NodeJoined>(&input.what);
     const auto* part = std::get_if<PartBegan>(&input.what);
     if (part == nullptr
-        && (joined == nullptr || joined->checkpoint.state.empty() || !follows(input.node))) {
+        && (joined == nullptr || joined->checkpoint.state.empty() || !isFollowing(input.node))) {
         return std::nullopt;
     }
     const auto lighten = [](cluster::Checkpoint& checkpoint) {
@@ -92,26 +92,26 @@ std::optional<Input> World::withoutStates(const Input& input) const
     return Input{.at = input.at, .what = std::move(light), .began = input.began};
 }
 
-void World::take(const Input& input, trace::Sink* sink, const World* lender)
+void ClusterMirror::applyInput(const Input& input, trace::Sink* sink, const ClusterMirror* lender)
 {
     m_lender = lender;
-    take(input, sink);
+    applyInput(input, sink);
     m_lender = nullptr;
 }
 
-std::vector<Input> World::silences() const
+std::vector<Input> ClusterMirror::carriedOverInputs() const
 {
     std::vector<Input> inputs;
     for (const auto& member : m_members) {
         if (member.isRemoved) {
             inputs.push_back(
-                {.node = member.id, .at = inputTime(), .what = Hint{Hint::Kind::Removed}.stored()});
+                {.node = member.id, .at = inputTime(), .what = NodeHint{NodeHint::Kind::Removed}.toRemark()});
         }
         if (!member.settings.empty()) {
             auto& input = inputs.emplace_back();
             input.node = member.id;
             input.at = inputTime();
-            input.what = Hint{Hint::Kind::Settings, member.settings}.stored();
+            input.what = NodeHint{NodeHint::Kind::Settings, member.settings}.toRemark();
         }
         if (member.whyUnreachable && member.life != Life::Crashed) {
             auto& input = inputs.emplace_back();
@@ -126,7 +126,7 @@ std::vector<Input> World::silences() const
     return inputs;
 }
 
-cluster::Checkpoint World::checkpointOf(const Member& member) const
+cluster::Checkpoint ClusterMirror::checkpointOf(const Member& member) const
 {
     cluster::Checkpoint checkpoint;
     checkpoint.incarnation = member.incarnation;
@@ -148,10 +148,10 @@ cluster::Checkpoint World::checkpointOf(const Member& member) const
     return checkpoint;
 }
 
-void World::take(const PartBegan& part, trace::Sink* sink)
+void ClusterMirror::applyInput(const PartBegan& part, trace::Sink* sink)
 {
     const auto first =
-        note({}, {},
+        recordNote({}, {},
              fmt::format("this is a later part of a run: its first {} are not included",
                          toText(m_origin)),
              sink);
@@ -160,10 +160,10 @@ void World::take(const PartBegan& part, trace::Sink* sink)
         restore(image, sink);
     }
     for (auto& member : m_members) {
-        introduce(member, sink);
+        recordInitialState(member, sink);
     }
     for (const auto& line : part.faults) {
-        consequences(line, note({}, first, "before this part: " + line, sink), sink);
+        recordActConsequences(line, recordNote({}, first, "before this part: " + line, sink), sink);
     }
     for (auto& each : m_flights) {
         auto& flight = each.second;
@@ -194,7 +194,7 @@ void World::take(const PartBegan& part, trace::Sink* sink)
 }
 
 /// An invariant that was broken, or is not judged, stays so.
-void World::repeatVerdicts(EventId cause, trace::Sink* sink)
+void ClusterMirror::repeatVerdicts(EventId cause, trace::Sink* sink)
 {
     for (std::size_t place = 0; place < m_monitor.invariants().size(); ++place) {
         auto verdict = m_monitor.checkAt(place).verdict;
@@ -212,16 +212,16 @@ void World::repeatVerdicts(EventId cause, trace::Sink* sink)
     }
 }
 
-void World::restore(const MemberImage& image, trace::Sink* sink)
+void ClusterMirror::restore(const MemberImage& image, trace::Sink* sink)
 {
     auto* member = find(image.node);
     if (member == nullptr) {
         return;
     }
-    suspend(*member, "ran before this part of the run", sink);
+    suspendInvariants(*member, "ran before this part of the run", sink);
     if (image.checkpoint) {
         if (const auto done = restore(*member, *image.checkpoint); !done) {
-            lose(*member, done.error().message, sink);
+            recordGap(*member, done.error().message, sink);
         }
     }
     member->life = image.life;
@@ -234,18 +234,18 @@ void World::restore(const MemberImage& image, trace::Sink* sink)
 }
 
 /// Records the event that stands for the node's past.
-void World::introduce(Member& member, trace::Sink* sink)
+void ClusterMirror::recordInitialState(Member& member, trace::Sink* sink)
 {
     if (member.isRemoved) {
-        member.anchor = note(member.id, {}, std::string(trace::removalNote), sink);
+        member.anchor = recordNote(member.id, {}, std::string(trace::removalNote), sink);
     }
     if (member.life == Life::NotStarted) {
         return;
     }
-    tellClock(member, sink);
-    const auto anchor = note(member.id, {}, "ran before this part of the run", sink);
+    recordClockOffset(member, sink);
+    const auto anchor = recordNote(member.id, {}, "ran before this part of the run", sink);
     member.anchor = member.lastStep = anchor;
-    for (auto& alarm : member.alarms) {
+    for (auto& alarm : member.timers) {
         alarm.cause = anchor;
     }
     for (auto& writing : member.writing) {

@@ -29,24 +29,24 @@ constexpr Duration betweenReadings = milliseconds(100);
 
 } // namespace
 
-std::int64_t believable(std::int64_t nanoseconds)
+std::int64_t clampTimestamp(std::int64_t nanoseconds)
 {
     constexpr std::int64_t maximum = Duration(std::chrono::years(130)).count();
     return std::clamp<std::int64_t>(nanoseconds, 0, maximum);
 }
 
-std::int64_t NodeClock::Reading::corrected(Duration behind) const
+std::int64_t NodeClock::EntryTime::corrected(Duration behind) const
 {
-    const Duration error(m_zero ? believable(*m_zero + m_monotonic) - m_hybrid : 0);
+    const Duration error(m_zero ? clampTimestamp(*m_zero + m_monotonic) - m_hybrid : 0);
     if (m_own && behind >= minClockError && error < behind / 2) {
-        return believable(m_hybrid + believable(behind.count()));
+        return clampTimestamp(m_hybrid + clampTimestamp(behind.count()));
     }
     return error > betweenReadings ? m_hybrid + error.count() : m_hybrid;
 }
 
-NodeClock::Reading NodeClock::read(const cluster::Entry& entry)
+NodeClock::EntryTime NodeClock::read(const cluster::Entry& entry)
 {
-    Reading reading(entry.time);
+    EntryTime time(entry.time);
     const auto* fault = std::get_if<cluster::FaultInjected>(&entry.what);
     const auto* card = fault != nullptr
         ? faults::actions::findVerb(faults::actions::splitVerb(fault->line).word)
@@ -54,12 +54,12 @@ NodeClock::Reading NodeClock::read(const cluster::Entry& entry)
     if ((card != nullptr && card->verb == faults::actions::Verb::SetClock)
         || entry.now < Instant{}) {
         *this = {}; // an operator has set the monotonic clock
-        return reading;
+        return time;
     }
-    reading.m_monotonic = believable(entry.now.time_since_epoch().count());
-    reading.m_own = entry.time.logical == 0;
-    const auto zero = reading.m_hybrid - reading.m_monotonic;
-    if (reading.m_own) {
+    time.m_monotonic = clampTimestamp(entry.now.time_since_epoch().count());
+    time.m_own = entry.time.logical == 0;
+    const auto zero = time.m_hybrid - time.m_monotonic;
+    if (time.m_own) {
         const Duration moved(zero - m_ownZero.value_or(zero));
         const bool changed = std::chrono::abs(moved) > betweenReadings;
         if (changed && moved < clocksApart) {
@@ -73,8 +73,8 @@ NodeClock::Reading NodeClock::read(const cluster::Entry& entry)
         m_zero = std::make_shared<std::int64_t>(zero);
     }
     *m_zero = std::max(*m_zero, zero);
-    reading.m_zero = m_zero;
-    return reading;
+    time.m_zero = m_zero;
+    return time;
 }
 
 Instant RunClock::byHybrid(const cluster::HybridTime& time) const
@@ -114,7 +114,7 @@ void RunClock::watermark(NodeId node, const cluster::HybridTime& time, Duration 
         m_anchor = hybrid.time_since_epoch() - came;
     }
     m_ahead[node] = hybrid - now(came);
-    agree(came);
+    adjustToNodeClocks(came);
 }
 
 void RunClock::forget(NodeId node)
@@ -128,7 +128,7 @@ void RunClock::beginEarlier(Duration by)
     m_anchor += by;
 }
 
-void RunClock::agree(Duration came)
+void RunClock::adjustToNodeClocks(Duration came)
 {
     auto minimum = Duration::max();
     auto maximum = Duration::min();

@@ -16,7 +16,7 @@ namespace lightcone::real::cluster::mirror {
 using trace::minClockError;
 
 /// A time of another machine, limited so that sums of a few such times cannot overflow.
-std::int64_t believable(std::int64_t nanoseconds);
+std::int64_t clampTimestamp(std::int64_t nanoseconds);
 
 /// Corrects the hybrid times of one node. On a machine whose clock is behind, they stand far too
 /// early until the first message arrives, and stand still between messages. Each entry also has the
@@ -25,12 +25,12 @@ class NodeClock
 {
 public:
     /// The time of an entry. Later entries can improve it.
-    class Reading
+    class EntryTime
     {
     public:
-        Reading() = default;
-        explicit Reading(const cluster::HybridTime& time)
-            : m_hybrid(believable(time.physical))
+        EntryTime() = default;
+        explicit EntryTime(const cluster::HybridTime& time)
+            : m_hybrid(clampTimestamp(time.physical))
         {
         }
 
@@ -46,7 +46,7 @@ public:
         std::shared_ptr<const std::int64_t> m_zero;
     };
 
-    Reading read(const cluster::Entry&);
+    EntryTime read(const cluster::Entry&);
 
 private:
     std::shared_ptr<std::int64_t> m_zero; ///< the hybrid time at which the monotonic time was 0
@@ -78,7 +78,7 @@ public:
 
 private:
     [[nodiscard]] Instant byHybrid(const cluster::HybridTime& time) const;
-    void agree(Duration came);
+    void adjustToNodeClocks(Duration came);
 
     std::optional<std::int64_t> m_shift; ///< the hybrid time at the start of the run
     bool m_anchored = false;

@@ -19,19 +19,19 @@ using trace::ClusterState;
 using trace::Life;
 using trace::NodeState;
 
-bool World::hears(NodeId id) const
+bool ClusterMirror::isReachable(NodeId id) const
 {
     const auto* member = find(id);
     return member != nullptr && !member->whyUnreachable && member->life != Life::Crashed;
 }
 
-sim::DiskCondition World::diskConditionOf(NodeId id) const
+sim::DiskCondition ClusterMirror::diskConditionOf(NodeId id) const
 {
     const auto* member = find(id);
     return member != nullptr ? member->diskCondition : sim::DiskCondition{};
 }
 
-NodeState World::conditionOf(NodeId id) const
+NodeState ClusterMirror::conditionOf(NodeId id) const
 {
     NodeState state{id};
     const auto* member = find(id);
@@ -41,7 +41,7 @@ NodeState World::conditionOf(NodeId id) const
     }
     state.life = member->life;
     const auto& names = m_plan->protocol->card().timers;
-    for (const auto& armed : member->alarms) {
+    for (const auto& armed : member->timers) {
         const auto kind = armed.id.kind;
         auto name = kind < names.size() ? names[kind] : std::to_string(kind);
         state.timers.push_back(
@@ -64,7 +64,7 @@ NodeState World::conditionOf(NodeId id) const
     return state;
 }
 
-std::size_t World::largestState() const
+std::size_t ClusterMirror::largestState() const
 {
     std::size_t largest = 0;
     for (const auto& member : m_members) {
@@ -74,7 +74,7 @@ std::size_t World::largestState() const
     return largest;
 }
 
-ClusterState World::state(Detail detail) const
+ClusterState ClusterMirror::state(Detail detail) const
 {
     const bool abridges =
         detail == Detail::AbridgedIfLarge && largestState() > cluster::largeStateBytes;

@@ -34,7 +34,7 @@ constexpr std::size_t maxFinishedClients = 1 << 20;
 } // namespace
 
 template <class Handler>
-void World::makeStep(Member& member, EventId event, bool boots, trace::Sink* sink, Handler handler)
+void ClusterMirror::makeStep(Member& member, EventId event, bool boots, trace::Sink* sink, Handler handler)
 {
     auto& node = member.node.own();
     m_sights[slotOf(member.id)].node = &node;
@@ -47,7 +47,7 @@ void World::makeStep(Member& member, EventId event, bool boots, trace::Sink* sin
     checkInvariants(member, event, boots, sink);
 }
 
-Result<void> World::happen(Member& member, const cluster::Booted& booted, trace::Sink* sink)
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::Booted& booted, trace::Sink* sink)
 {
     auto disk = booted.disk.empty()
         ? Result<std::unique_ptr<node::Disk>>(m_plan->protocol->makeDisk())
@@ -77,7 +77,7 @@ Result<void> World::happen(Member& member, const cluster::Booted& booted, trace:
 }
 
 /// The Send event of the message; records one if there is none yet.
-EventId World::arrived(NodeId from, const cluster::MessageName& name, NodeId to,
+EventId ClusterMirror::findOrRecordSend(NodeId from, const cluster::MessageName& name, NodeId to,
                        const node::PayloadPtr& payload, trace::Sink* sink)
 {
     const bool copies = std::ranges::any_of(m_network.rules(), [](const auto& each) {
@@ -100,7 +100,7 @@ EventId World::arrived(NodeId from, const cluster::MessageName& name, NodeId to,
     }
     auto* sender = find(from);
     if (sender != nullptr) {
-        isAhead(*sender, name);
+        markAheadOfLog(*sender, name);
     }
     if (sender != nullptr && sender->known
         && std::pair(name.incarnation, name.step) > std::pair(sender->incarnation, sender->entry)
@@ -116,7 +116,7 @@ EventId World::arrived(NodeId from, const cluster::MessageName& name, NodeId to,
     });
 }
 
-Result<void> World::happen(Member& member, const cluster::MessageDelivered& delivered,
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::MessageDelivered& delivered,
                            trace::Sink* sink)
 {
     if (!member.node) {
@@ -126,9 +126,9 @@ Result<void> World::happen(Member& member, const cluster::MessageDelivered& deli
     if (find(name.from) == nullptr) {
         return fail("a message came from an unknown member");
     }
-    if (auto* sender = find(name.from); !needNotWait(name)) {
-        isAhead(*sender, name);
-        letLeave(name, sink);
+    if (auto* sender = find(name.from); !isDeliverable(name)) {
+        markAheadOfLog(*sender, name);
+        forceSend(name, sink);
     }
     const auto flight = m_flights.find(name);
     node::PayloadPtr payload;
@@ -142,7 +142,7 @@ Result<void> World::happen(Member& member, const cluster::MessageDelivered& deli
         }
         payload = std::move(*read);
     }
-    const auto send = arrived(name.from, name, member.id, payload, sink);
+    const auto send = findOrRecordSend(name.from, name, member.id, payload, sink);
     const auto event = record(sink, [&] {
         Event made{send, m_now, member.id, name.from, Kind::Deliver};
         made.detail = static_cast<std::uint8_t>(Channel::Message);
@@ -172,7 +172,7 @@ Result<void> World::happen(Member& member, const cluster::MessageDelivered& deli
     return {};
 }
 
-Result<void> World::happen(Member& member, const cluster::TimerFired& fired, trace::Sink* sink)
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::TimerFired& fired, trace::Sink* sink)
 {
     const auto kinds = m_plan->protocol->card().timers.size();
     if (!member.node || fired.kind >= kinds) {
@@ -181,11 +181,11 @@ Result<void> World::happen(Member& member, const cluster::TimerFired& fired, tra
                         : std::string("a timer ran out before it booted"));
     }
     const node::TimerId id{fired.kind, fired.about};
-    const auto found = std::ranges::find(member.alarms, id, &Armed::id);
+    const auto found = std::ranges::find(member.timers, id, &TimerState::id);
     auto cause = member.anchor;
-    if (found != member.alarms.end()) {
+    if (found != member.timers.end()) {
         cause = found->cause;
-        member.alarms.erase(found);
+        member.timers.erase(found);
     }
     const auto event = record(sink, [&] {
         Event made{cause, m_now, member.id, {}, Kind::Timer};
@@ -199,7 +199,7 @@ Result<void> World::happen(Member& member, const cluster::TimerFired& fired, tra
     return {};
 }
 
-RequestId World::shown(RequestId request) const
+RequestId ClusterMirror::displayedRequestId(RequestId request) const
 {
     const auto first = m_firstIds.find(request.client);
     return first == m_firstIds.end() ? request : RequestId{first->second, request.sequence};
@@ -207,7 +207,7 @@ RequestId World::shown(RequestId request) const
 
 /// A client is not observed, so its Request stands where a node first receives it, and a note tells
 /// of an earlier beginning. Returns the event of the message that carried it.
-EventId World::operationOf(NodeId at, RequestId id, const node::PayloadPtr& body, Duration age,
+EventId ClusterMirror::findOrRecordRequest(NodeId at, RequestId id, const node::PayloadPtr& body, Duration age,
                            trace::Sink* sink)
 {
     age = std::chrono::floor<std::chrono::milliseconds>(std::max(age, Duration::zero()));
@@ -255,7 +255,7 @@ EventId World::operationOf(NodeId at, RequestId id, const node::PayloadPtr& body
     });
 }
 
-Result<void> World::happen(Member& member, const cluster::RequestReceived& asked, trace::Sink* sink,
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::RequestReceived& asked, trace::Sink* sink,
                            Duration age)
 {
     if (!member.node) {
@@ -268,11 +268,11 @@ Result<void> World::happen(Member& member, const cluster::RequestReceived& asked
     if (!body) {
         return body.error();
     }
-    if (!seesAll()) {
-        suspend(member, "received a request while some nodes were unreachable", sink);
+    if (!isConsistentCut()) {
+        suspendInvariants(member, "received a request while some nodes were unreachable", sink);
     }
-    const auto request = shown(asked.request);
-    const auto send = operationOf(member.id, request, *body, age, sink);
+    const auto request = displayedRequestId(asked.request);
+    const auto send = findOrRecordRequest(member.id, request, *body, age, sink);
     const auto event = record(sink, [&] {
         Event made{send, m_now, member.id, request.client, Kind::Deliver};
         made.detail = static_cast<std::uint8_t>(Channel::Request);
@@ -287,7 +287,7 @@ Result<void> World::happen(Member& member, const cluster::RequestReceived& asked
     return {};
 }
 
-Result<void> World::happen(Member& member, const cluster::WritesSynced& synced, trace::Sink* sink)
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::WritesSynced& synced, trace::Sink* sink)
 {
     if (synced.writes > member.written) {
         return fail(fmt::format("write {} is reported as durable, but only {} were written",
@@ -302,22 +302,22 @@ Result<void> World::happen(Member& member, const cluster::WritesSynced& synced, 
     }
     m_sights[slotOf(member.id)].disk = member.disk.get();
     record(sink, [&] { return Event{cause, m_now, member.id, {}, Kind::Sync}; });
-    release(member, sink);
+    flushOutbox(member, sink);
     return {};
 }
 
-void World::release(Member& member, trace::Sink* sink)
+void ClusterMirror::flushOutbox(Member& member, trace::Sink* sink)
 {
     while (!member.outbox.empty() && member.outbox.front().barrier <= member.synced) {
         const auto outgoing = std::move(member.outbox.front());
         member.outbox.pop_front();
-        leave(member, outgoing, sink);
+        recordSend(member, outgoing, sink);
     }
 }
 
-Result<void> World::happen(Member&, const cluster::MessageDropped& dropped, trace::Sink* sink)
+Result<void> ClusterMirror::applyEntry(Member&, const cluster::MessageDropped& dropped, trace::Sink* sink)
 {
-    letLeave(dropped.message, sink);
+    forceSend(dropped.message, sink);
     auto flight = m_flights.extract(dropped.message);
     if (!flight) {
         return {}; // it was sent before this run began
@@ -333,7 +333,7 @@ Result<void> World::happen(Member&, const cluster::MessageDropped& dropped, trac
     return {};
 }
 
-Result<void> World::happen(Member& member, const cluster::ContactChanged& contact,
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::ContactChanged& contact,
                            trace::Sink* sink)
 {
     const auto& about = m_plan->about;
@@ -342,15 +342,15 @@ Result<void> World::happen(Member& member, const cluster::ContactChanged& contac
     if (!contact.why.empty()) {
         text += ": " + contact.why;
     }
-    note(member.id, {}, std::move(text), sink);
+    recordNote(member.id, {}, std::move(text), sink);
     return {};
 }
 
-Result<void> World::happen(Member& member, const cluster::FaultInjected& disturbed,
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::FaultInjected& disturbed,
                            trace::Sink* sink)
 {
     // A cut or a rule is not why the process ends later.
-    const auto act = actOf(disturbed.line, member.id, sink);
+    const auto act = findOrRecordAct(disturbed.line, member.id, sink);
     Event line{.kind = Kind::Act, .payload = node::makePayload(node::Text{disturbed.line})};
     const auto verb = faults::actions::actOf(m_plan->about, line).verb;
     if (verb == faults::actions::Verb::Crash || verb == faults::actions::Verb::Pause
@@ -360,7 +360,7 @@ Result<void> World::happen(Member& member, const cluster::FaultInjected& disturb
     return {};
 }
 
-Result<void> World::happen(Member& member, const cluster::LifeChanged& turned, trace::Sink* sink)
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::LifeChanged& turned, trace::Sink* sink)
 {
     if (turned.pulse == cluster::LifeChange::Stopping) {
         member.stopping = true;
@@ -368,7 +368,7 @@ Result<void> World::happen(Member& member, const cluster::LifeChanged& turned, t
             remove(member, sink);
             return {};
         }
-        note(member.id, std::exchange(member.act, {}),
+        recordNote(member.id, std::exchange(member.act, {}),
              turned.why.empty() ? "is about to stop"
                                 : std::string(trace::stoppingPrefix) + turned.why,
              sink);
@@ -386,7 +386,7 @@ Result<void> World::happen(Member& member, const cluster::LifeChanged& turned, t
     return {};
 }
 
-void World::performEffects(Member& member, EventId step, trace::Sink* sink)
+void ClusterMirror::performEffects(Member& member, EventId step, trace::Sink* sink)
 {
     // The durability rule: a message waits for all forced writes up to and including this step's,
     // even for those that the step makes after it.
@@ -401,13 +401,13 @@ void World::performEffects(Member& member, EventId step, trace::Sink* sink)
     for (const auto& effect : m_effects) {
         if (const auto* send = std::get_if<node::Send>(&effect)) {
             const cluster::MessageName name{member.id, member.incarnation, member.entry, sends++};
-            post(member, {member.forced, name, send->to, send->message, {}, {}, step}, send->leaves,
+            sendWhenDurable(member, {member.forced, name, send->to, send->message, {}, {}, step}, send->leaves,
                  sink);
         } else if (const auto* set = std::get_if<node::Arm>(&effect)) {
-            arm(member, set->timer, set->after, step);
+            armTimer(member, set->timer, set->after, step);
         } else if (const auto* unset = std::get_if<node::Disarm>(&effect)) {
-            std::erase_if(member.alarms,
-                          [&](const Armed& each) { return each.id == unset->timer; });
+            std::erase_if(member.timers,
+                          [&](const TimerState& each) { return each.id == unset->timer; });
         } else if (const auto* write = std::get_if<node::Write>(&effect)) {
             const auto event = record(sink, [&] {
                 Event made{step, m_now, member.id, {}, Kind::Write};
@@ -419,12 +419,12 @@ void World::performEffects(Member& member, EventId step, trace::Sink* sink)
             ++member.written;
             member.writing.push_back({write->record, event});
         } else if (const auto* reply = std::get_if<node::Reply>(&effect)) {
-            Outgoing outgoing{
+            OutgoingMessage outgoing{
                 member.forced,  {},  reply->request.client, reply->body, reply->answer,
                 reply->request, step};
-            post(member, std::move(outgoing), reply->leaves, sink);
+            sendWhenDurable(member, std::move(outgoing), reply->leaves, sink);
         } else if (const auto* note = std::get_if<node::Note>(&effect)) {
-            this->note(member.id, step, note->text, sink);
+            this->recordNote(member.id, step, note->text, sink);
         } else if (const auto* reason = std::get_if<node::Reason>(&effect);
                    reason != nullptr && sink != nullptr) {
             sink->explain(step, *reason);
@@ -432,24 +432,24 @@ void World::performEffects(Member& member, EventId step, trace::Sink* sink)
     }
 }
 
-void World::post(Member& member, Outgoing outgoing, node::Leaves leaves, trace::Sink* sink)
+void ClusterMirror::sendWhenDurable(Member& member, OutgoingMessage outgoing, node::Leaves leaves, trace::Sink* sink)
 {
     const bool isFree = member.outbox.empty() && outgoing.barrier <= member.synced;
     if (isFree || leaves == node::Leaves::AtOnce) {
-        leave(member, outgoing, sink);
+        recordSend(member, outgoing, sink);
     } else {
         member.outbox.push_back(std::move(outgoing));
     }
 }
 
-void World::leave(Member& member, const Outgoing& outgoing, trace::Sink* sink)
+void ClusterMirror::recordSend(Member& member, const OutgoingMessage& outgoing, trace::Sink* sink)
 {
     const bool replies = !outgoing.name.from;
     if (!replies && m_early.erase(outgoing.name) != 0) {
         return; // recorded when it arrived
     }
     const auto channel = replies ? Channel::Reply : Channel::Message;
-    const auto request = shown(outgoing.request);
+    const auto request = displayedRequestId(outgoing.request);
     const auto to = replies ? request.client : outgoing.to;
     const auto make = [&](EventId cause, NodeId node, NodeId peer, Kind kind) {
         return record(sink, [&] {
@@ -464,7 +464,7 @@ void World::leave(Member& member, const Outgoing& outgoing, trace::Sink* sink)
     const auto send = make(outgoing.cause, member.id, to, Kind::Send);
     if (replies) {
         make(send, to, member.id, Kind::Deliver);
-        answered(outgoing, member.id, sink);
+        finishOperation(outgoing, member.id, sink);
     } else {
         m_flights[outgoing.name] = {send, outgoing.to, outgoing.payload, m_now};
     }
@@ -473,9 +473,9 @@ void World::leave(Member& member, const Outgoing& outgoing, trace::Sink* sink)
 /// An operation ends when its answer leaves the node. After a redirect the client continues. A lost
 /// session leaves the outcome unknown, unless the explorer repeats its own request under a new id.
 /// It has said so by then, because its client gets the answer before the node's entry is sent.
-void World::answered(const Outgoing& outgoing, NodeId by, trace::Sink* sink)
+void ClusterMirror::finishOperation(const OutgoingMessage& outgoing, NodeId by, trace::Sink* sink)
 {
-    const auto request = shown(outgoing.request);
+    const auto request = displayedRequestId(outgoing.request);
     const auto operation = m_operations.find(request);
     if (outgoing.answer == node::Answer::Redirected || operation == m_operations.end()) {
         return;
@@ -503,11 +503,11 @@ void World::answered(const Outgoing& outgoing, NodeId by, trace::Sink* sink)
     newest = std::max(newest, request.sequence);
 }
 
-void World::arm(Member& member, node::TimerId id, Duration after, EventId cause)
+void ClusterMirror::armTimer(Member& member, node::TimerId id, Duration after, EventId cause)
 {
-    auto found = std::ranges::lower_bound(member.alarms, id, {}, &Armed::id);
-    if (found == member.alarms.end() || found->id != id) {
-        found = member.alarms.insert(found, {id, {}, {}, {}});
+    auto found = std::ranges::lower_bound(member.timers, id, {}, &TimerState::id);
+    if (found == member.timers.end() || found->id != id) {
+        found = member.timers.insert(found, {id, {}, {}, {}});
     }
     const auto own = static_cast<double>(std::max(after, Duration::zero()).count());
     const auto rate = member.clock.rate;
@@ -518,7 +518,7 @@ void World::arm(Member& member, node::TimerId id, Duration after, EventId cause)
     found->due = m_now + Duration(static_cast<std::int64_t>(std::min(real, maximum)));
 }
 
-void World::checkInvariants(Member& member, EventId event, bool boots, trace::Sink* sink)
+void ClusterMirror::checkInvariants(Member& member, EventId event, bool boots, trace::Sink* sink)
 {
     const node::Observation observation{event,      inputTime(), member.id, boots,
                                         &m_effects, m_sights,    {},        m_timer};

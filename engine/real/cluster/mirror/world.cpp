@@ -23,7 +23,7 @@ using trace::Event;
 using trace::Kind;
 using trace::Life;
 
-World::World(scenario::parser::PlanPtr plan)
+ClusterMirror::ClusterMirror(scenario::parser::PlanPtr plan)
     : m_plan(std::move(plan))
     , m_monitor(*m_plan->protocol, m_plan->setup)
     , m_network(m_plan->setup->ids(), m_plan->settings.link(), Dice(m_plan->settings.seed))
@@ -38,26 +38,26 @@ World::World(scenario::parser::PlanPtr plan)
     }
 }
 
-World::Member* World::find(NodeId id)
+ClusterMirror::Member* ClusterMirror::find(NodeId id)
 {
     const auto found = std::ranges::find(m_members, id, &Member::id);
     return found == m_members.end() ? nullptr : &*found;
 }
 
-const World::Member* World::find(NodeId id) const
+const ClusterMirror::Member* ClusterMirror::find(NodeId id) const
 {
     const auto found = std::ranges::find(m_members, id, &Member::id);
     return found == m_members.end() ? nullptr : &*found;
 }
 
-sim::Slot World::slotOf(NodeId id) const
+sim::Slot ClusterMirror::slotOf(NodeId id) const
 {
     const auto* member = find(id);
     check(member != nullptr, "a member of the cluster");
     return static_cast<sim::Slot>(member - m_members.data());
 }
 
-void World::take(const Input& input, trace::Sink* sink)
+void ClusterMirror::applyInput(const Input& input, trace::Sink* sink)
 {
     const auto* part = std::get_if<PartBegan>(&input.what);
     if (part != nullptr) {
@@ -68,32 +68,32 @@ void World::take(const Input& input, trace::Sink* sink)
     }
     if (input.began && !m_began) {
         m_began = input.began;
-        note({}, {}, trace::beginningNote(trace::TimeOfDay(Duration(*m_began) + m_origin)), sink);
+        recordNote({}, {}, trace::beginningNote(trace::TimeOfDay(Duration(*m_began) + m_origin)), sink);
     }
     if (part != nullptr) {
-        take(*part, sink);
+        applyInput(*part, sink);
         return;
     }
     check(input.at >= inputTime(), "inputs in the order of their times");
     m_now = input.at - m_origin;
     m_past = input.past;
-    m_untold = input.untold;
+    m_incompleteNodes = input.untold;
     if (isRemoved(input.node)) {
         return;
     }
-    if (const auto hint = Hint::in(input)) {
+    if (const auto hint = NodeHint::fromInput(input)) {
         if (auto* member = find(input.node)) {
             member->offset = input.offset.value_or(member->offset);
-            take(*member, *hint, sink);
+            applyInput(*member, *hint, sink);
         }
         return;
     }
     if (const auto* acted = std::get_if<UserActed>(&input.what)) {
-        take(*acted, sink);
+        applyInput(*acted, sink);
         return;
     }
     if (const auto* gaveUp = std::get_if<RequestTimedOut>(&input.what)) {
-        take(*gaveUp, sink);
+        applyInput(*gaveUp, sink);
         return;
     }
     if (const auto* remark = std::get_if<Remarked>(&input.what)) {
@@ -104,7 +104,7 @@ void World::take(const Input& input, trace::Sink* sink)
                 return; // a part repeats it, and this world has seen the part before
             }
         }
-        note({}, {}, remark->text, sink);
+        recordNote({}, {}, remark->text, sink);
         return;
     }
     auto* member = find(input.node);
@@ -112,19 +112,19 @@ void World::take(const Input& input, trace::Sink* sink)
         return; // an input log of an unknown node: the session never asks for one
     }
     member->offset = input.offset.value_or(member->offset);
-    tellClock(*member, sink);
+    recordClockOffset(*member, sink);
     std::visit(
         [&](const auto& what) {
             using What = std::decay_t<decltype(what)>;
             using OfNoNode = boost::mp11::mp_list<UserActed, RequestTimedOut, Remarked, PartBegan>;
             if constexpr (!boost::mp11::mp_contains<OfNoNode, What>::value) {
-                take(*member, what, sink);
+                applyInput(*member, what, sink);
             }
         },
         input.what);
 }
 
-void World::tellClock(Member& member, trace::Sink* sink)
+void ClusterMirror::recordClockOffset(Member& member, trace::Sink* sink)
 {
     const auto offset = member.offset;
     if (std::chrono::abs(offset - member.reportedOffset) < minClockError) {
@@ -132,7 +132,7 @@ void World::tellClock(Member& member, trace::Sink* sink)
     }
     member.reportedOffset = offset;
     const auto size = std::chrono::abs(offset);
-    note(member.id, {},
+    recordNote(member.id, {},
          size < minClockError
              ? std::string("its clock agrees with the explorer's")
              : fmt::format("its clock is {} {} the explorer's, and its times are corrected",
@@ -140,7 +140,7 @@ void World::tellClock(Member& member, trace::Sink* sink)
          sink);
 }
 
-EventId World::note(NodeId node, EventId cause, std::string text, trace::Sink* sink)
+EventId ClusterMirror::recordNote(NodeId node, EventId cause, std::string text, trace::Sink* sink)
 {
     return record(sink, [&] {
         Event event{cause, m_now, node, {}, Kind::Note};
@@ -149,13 +149,13 @@ EventId World::note(NodeId node, EventId cause, std::string text, trace::Sink* s
     });
 }
 
-void World::take(Member& member, const NodeJoined& joined, trace::Sink* sink)
+void ClusterMirror::applyInput(Member& member, const NodeJoined& joined, trace::Sink* sink)
 {
     const bool seenBefore = bool(member.anchor);
     if (isBehind(member) || (seenBefore && !member.known)) {
         restartInvariants();
         if (seenBefore) {
-            suspend(member, "was unreachable for a while", sink);
+            suspendInvariants(member, "was unreachable for a while", sink);
         }
     }
     if (!seenBefore && (member.isNewProcess || m_latest <= joined.checkpoint.time)) {
@@ -170,9 +170,9 @@ void World::take(Member& member, const NodeJoined& joined, trace::Sink* sink)
         member.disk->encode(known);
         member.reveals = known != joined.checkpoint.disk;
         if (auto done = restore(member, joined.checkpoint); !done) {
-            lose(member, done.error().message, sink);
+            recordGap(member, done.error().message, sink);
         } else if (!seenBefore && (member.isNewProcess || isUsed(*member.disk))) {
-            suspend(member, "has run before, and that part of its run is unknown", sink);
+            suspendInvariants(member, "has run before, and that part of its run is unknown", sink);
         }
         if (seenBefore) {
             // Until its next boot the state is that of the previous incarnation, while the disk is
@@ -181,7 +181,7 @@ void World::take(Member& member, const NodeJoined& joined, trace::Sink* sink)
         }
         return; // its first entry is the boot
     }
-    suspend(member,
+    suspendInvariants(member,
             seenBefore ? "is reachable again in the middle of its run"
                        : "was already running, and its run so far is unknown",
             sink);
@@ -194,7 +194,7 @@ void World::take(Member& member, const NodeJoined& joined, trace::Sink* sink)
         return event;
     });
     if (auto done = restore(member, joined.checkpoint); !done) {
-        lose(member, done.error().message, sink);
+        recordGap(member, done.error().message, sink);
         return;
     }
     const auto is = joined.checkpoint.paused ? Life::Paused : Life::Up;
@@ -210,16 +210,16 @@ void World::take(Member& member, const NodeJoined& joined, trace::Sink* sink)
         tell(is == Life::Paused ? Kind::Pause : Kind::Resume);
     }
     member.life = is;
-    reveal(joined.checkpoint.time);
+    markStatesUncertain(joined.checkpoint.time);
     auto& sight = m_sights[slotOf(member.id)];
     sight.up = true;
     member.lastStep = member.anchor;
-    for (auto& alarm : member.alarms) {
+    for (auto& alarm : member.timers) {
         alarm.cause = member.anchor;
     }
 }
 
-Result<void> World::restore(Member& member, const cluster::Checkpoint& checkpoint)
+Result<void> ClusterMirror::restore(Member& member, const cluster::Checkpoint& checkpoint)
 {
     const auto& protocol = *m_plan->protocol;
     const auto wrong = [&](const Error& error) {
@@ -268,9 +268,9 @@ Result<void> World::restore(Member& member, const cluster::Checkpoint& checkpoin
     }
     member.dice = *dice;
     member.outbox.clear();
-    member.alarms.clear();
+    member.timers.clear();
     for (const auto& alarm : checkpoint.alarms) {
-        arm(member, {alarm.kind, alarm.about}, alarm.left, member.anchor);
+        armTimer(member, {alarm.kind, alarm.about}, alarm.left, member.anchor);
     }
     member.incarnation = checkpoint.incarnation;
     member.entry = checkpoint.entry;
@@ -283,14 +283,14 @@ Result<void> World::restore(Member& member, const cluster::Checkpoint& checkpoin
     return {};
 }
 
-void World::take(Member& member, const InputRecorded& happened, trace::Sink* sink)
+void ClusterMirror::applyInput(Member& member, const InputRecorded& happened, trace::Sink* sink)
 {
     const auto& entry = happened.entry;
     if (!member.known) {
         return; // its input log cannot be followed until the next checkpoint
     }
     if (entry.number != member.entry + 1) {
-        lose(member,
+        recordGap(member,
              fmt::format("expected entry {} of its input log, received {}", member.entry + 1,
                          entry.number),
              sink);
@@ -309,31 +309,31 @@ void World::take(Member& member, const InputRecorded& happened, trace::Sink* sin
     }
     m_latest = std::max(m_latest, entry.time);
     if (std::exchange(member.reveals, false)) {
-        reveal(entry.time);
+        markStatesUncertain(entry.time);
     }
-    caughtUp(member, wasBehind, sink);
+    handleCatchUp(member, wasBehind, sink);
     wasBehind = isBehind(member);
     const auto done = std::visit(
         [&](const auto& what) {
             if constexpr (requires { what.age; }) {
-                return happen(member, what.input, sink, what.age);
+                return applyEntry(member, what.input, sink, what.age);
             } else if constexpr (requires { what.timeLeft; }) {
-                return happen(member, what.input, sink);
+                return applyEntry(member, what.input, sink);
             } else {
-                return happen(member, what, sink);
+                return applyEntry(member, what, sink);
             }
         },
         entry.what);
     if (!done) {
-        lose(member,
+        recordGap(member,
              fmt::format("entry {} of its input log cannot be repeated: {}", entry.number,
                          done.error().message),
              sink);
     }
-    caughtUp(member, wasBehind, sink);
+    handleCatchUp(member, wasBehind, sink);
 }
 
-bool World::isBehind(const Member& member)
+bool ClusterMirror::isBehind(const Member& member)
 {
     return std::pair(member.incarnation, member.entry) < member.ahead
         || member.synced < member.aheadSynced || member.doubted != cluster::HybridTime{};
@@ -341,13 +341,13 @@ bool World::isBehind(const Member& member)
 
 /// A message arrived before its send appeared in the sender's input log. So the sender is ahead of
 /// the known part of that log.
-void World::isAhead(Member& member, const cluster::MessageName& name)
+void ClusterMirror::markAheadOfLog(Member& member, const cluster::MessageName& name)
 {
     if (name.incarnation < member.incarnation) {
         return;
     }
     member.ahead = std::max(member.ahead, {name.incarnation, name.step});
-    const auto held = std::ranges::find(member.outbox, name, &Outgoing::name);
+    const auto held = std::ranges::find(member.outbox, name, &OutgoingMessage::name);
     if (held != member.outbox.end()) {
         member.aheadSynced = std::max(member.aheadSynced, held->barrier);
     }
@@ -358,9 +358,9 @@ void World::isAhead(Member& member, const cluster::MessageName& name)
 
 /// A node has data that its known inputs do not explain. The sender of that data may also be ahead
 /// of its input log. The sender's state stays uncertain until it reports a later time.
-void World::reveal(const cluster::HybridTime& at)
+void ClusterMirror::markStatesUncertain(const cluster::HybridTime& at)
 {
-    for (const auto id : m_untold) {
+    for (const auto id : m_incompleteNodes) {
         auto* member = find(id);
         if (member != nullptr && !(member->life == Life::Crashed && member->stopped)) {
             member->doubted = std::max(member->doubted, at);
@@ -369,13 +369,13 @@ void World::reveal(const cluster::HybridTime& at)
 }
 
 /// Whether the disk was ever written to.
-bool World::isUsed(const node::Disk& disk) const
+bool ClusterMirror::isUsed(const node::Disk& disk) const
 {
     return disk.describe() != m_plan->protocol->makeDisk()->describe();
 }
 
 /// Part of the node's run is unknown: invariants that need the whole run are no longer judged.
-void World::suspend(const Member& member, std::string_view why, trace::Sink* sink)
+void ClusterMirror::suspendInvariants(const Member& member, std::string_view why, trace::Sink* sink)
 {
     const auto& members = m_plan->setup->members;
     const auto found = std::ranges::find(members, member.id, &node::Member::id);
@@ -391,7 +391,7 @@ void World::suspend(const Member& member, std::string_view why, trace::Sink* sin
     }
 }
 
-std::vector<node::Loss> World::losses() const
+std::vector<node::Loss> ClusterMirror::losses() const
 {
     auto all = m_lossesBeforeGap;
     for (const auto& invariant : m_monitor.invariants()) {
@@ -402,7 +402,7 @@ std::vector<node::Loss> World::losses() const
     return all;
 }
 
-void World::restartInvariants()
+void ClusterMirror::restartInvariants()
 {
     for (const auto& invariant : m_monitor.invariants()) {
         const auto* witness = dynamic_cast<const node::LossWitness*>(invariant.get());
@@ -413,26 +413,26 @@ void World::restartInvariants()
     m_monitor.resumeAfterGap(*m_plan->protocol, m_plan->setup);
 }
 
-void World::caughtUp(const Member& member, bool wasBehind, trace::Sink* sink)
+void ClusterMirror::handleCatchUp(const Member& member, bool wasBehind, trace::Sink* sink)
 {
     if (wasBehind && !isBehind(member)) {
         restartInvariants();
-        suspend(member, "ran for a while without reporting", sink);
+        suspendInvariants(member, "ran for a while without reporting", sink);
     }
 }
 
-void World::take(Member& member, const InputsLost& missed, trace::Sink* sink)
+void ClusterMirror::applyInput(Member& member, const InputsLost& missed, trace::Sink* sink)
 {
-    lose(member, missed.why, sink);
+    recordGap(member, missed.why, sink);
 }
 
-void World::lose(Member& member, const std::string& why, trace::Sink* sink)
+void ClusterMirror::recordGap(Member& member, const std::string& why, trace::Sink* sink)
 {
     member.known = false;
     member.ownActs.clear();
     member.outbox.clear();
     member.writing.clear();
-    member.alarms.clear();
+    member.timers.clear();
     member.anchor = record(sink, [&] {
         Event event{member.lastStep, m_now, member.id, {}, Kind::Gap};
         event.payload = node::makePayload(node::Text{why});
@@ -440,7 +440,7 @@ void World::lose(Member& member, const std::string& why, trace::Sink* sink)
     });
 }
 
-void World::take(Member& member, const ProcessEnded& gone, trace::Sink* sink)
+void ClusterMirror::applyInput(Member& member, const ProcessEnded& gone, trace::Sink* sink)
 {
     if (member.life == Life::Crashed || member.life == Life::NotStarted) {
         return;
@@ -449,12 +449,12 @@ void World::take(Member& member, const ProcessEnded& gone, trace::Sink* sink)
         forgetFlights(member.id, m_now, trace::unknownDelivery, sink); // their record died with it
     }
     if (!gone.why.empty() && !member.act) {
-        note(member.id, member.lastStep, gone.why, sink);
+        recordNote(member.id, member.lastStep, gone.why, sink);
     }
     crash(member, sink);
 }
 
-void World::crash(Member& member, trace::Sink* sink)
+void ClusterMirror::crash(Member& member, trace::Sink* sink)
 {
     const auto reason =
         member.stopping && !member.act ? trace::CrashReason::Stopped : trace::CrashReason::Hand;
@@ -467,12 +467,12 @@ void World::crash(Member& member, trace::Sink* sink)
     member.stopped = reason == trace::CrashReason::Stopped;
     member.outbox.clear();
     member.writing.clear();
-    member.alarms.clear();
+    member.timers.clear();
     member.ownActs.clear();
     member.stopping = false;
     member.anchor = event;
     if (reason != trace::CrashReason::Stopped) {
-        suspend(member, "was killed, and its last inputs may be missing", sink);
+        suspendInvariants(member, "was killed, and its last inputs may be missing", sink);
     }
     m_sights[slotOf(member.id)].up = false;
     forgetFlights(member.id, Instant::max(), static_cast<std::uint8_t>(trace::DropReason::Down),
@@ -480,18 +480,18 @@ void World::crash(Member& member, trace::Sink* sink)
 }
 
 /// No input tells what became of the messages to a node before its input log begins.
-void World::endUnseenFlights(NodeId to, trace::Sink* sink)
+void ClusterMirror::endUnseenFlights(NodeId to, trace::Sink* sink)
 {
     const auto until = m_now - std::chrono::milliseconds(100); // later ones may be under way
     if (std::ranges::any_of(m_flights, [&](const auto& each) {
             return each.second.to == to && each.second.sent <= until;
         })) {
-        note(to, {}, std::string(trace::lateRecordNote), sink);
+        recordNote(to, {}, std::string(trace::lateRecordNote), sink);
         forgetFlights(to, until, trace::unknownDelivery, sink);
     }
 }
 
-void World::forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail, trace::Sink* sink)
+void ClusterMirror::forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail, trace::Sink* sink)
 {
     std::vector<std::pair<EventId, cluster::MessageName>> lost;
     for (const auto& [name, flight] : m_flights) {
@@ -513,40 +513,40 @@ void World::forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail, tra
     }
 }
 
-void World::take(Member& member, const ReachabilityChanged& heard, trace::Sink* sink)
+void ClusterMirror::applyInput(Member& member, const ReachabilityChanged& heard, trace::Sink* sink)
 {
     if (!heard.heard && member.whyUnreachable == heard.why) {
         return; // a part repeats it, and this world has seen the part before
     }
     member.whyUnreachable = heard.heard ? std::nullopt : std::optional(heard.why);
-    note(member.id, {}, trace::contactNoteText(heard.heard, heard.why), sink);
+    recordNote(member.id, {}, trace::contactNoteText(heard.heard, heard.why), sink);
 }
 
-bool World::follows(NodeId id) const
+bool ClusterMirror::isFollowing(NodeId id) const
 {
     const auto* member = find(id);
     return member != nullptr && member->known;
 }
 
-std::uint64_t World::incarnation(NodeId id) const
+std::uint64_t ClusterMirror::incarnation(NodeId id) const
 {
     const auto* member = find(id);
     return member == nullptr ? 0 : member->incarnation;
 }
 
-std::uint64_t World::entry(NodeId id) const
+std::uint64_t ClusterMirror::entry(NodeId id) const
 {
     const auto* member = find(id);
     return member == nullptr ? 0 : member->entry;
 }
 
-Life World::life(NodeId id) const
+Life ClusterMirror::life(NodeId id) const
 {
     const auto* member = find(id);
     return member == nullptr ? Life::NotStarted : member->life;
 }
 
-bool World::needNotWait(const cluster::MessageName& name) const
+bool ClusterMirror::isDeliverable(const cluster::MessageName& name) const
 {
     const auto* from = find(name.from);
     if (from == nullptr || !from->known || name.incarnation != from->incarnation) {
@@ -558,36 +558,36 @@ bool World::needNotWait(const cluster::MessageName& name) const
         return false;
     }
     return std::ranges::none_of(from->outbox,
-                                [&](const Outgoing& each) { return each.name == name; });
+                                [&](const OutgoingMessage& each) { return each.name == name; });
 }
 
-void World::letLeave(const cluster::MessageName& name, trace::Sink* sink)
+void ClusterMirror::forceSend(const cluster::MessageName& name, trace::Sink* sink)
 {
     auto* from = find(name.from);
     if (from == nullptr) {
         return;
     }
-    const auto found = std::ranges::find(from->outbox, name, &Outgoing::name);
+    const auto found = std::ranges::find(from->outbox, name, &OutgoingMessage::name);
     if (found != from->outbox.end()) {
         const auto outgoing = *found;
         from->outbox.erase(found);
-        leave(*from, outgoing, sink);
+        recordSend(*from, outgoing, sink);
     }
 }
 
-const node::Node* World::nodeOf(NodeId id) const
+const node::Node* ClusterMirror::nodeOf(NodeId id) const
 {
     const auto* member = find(id);
     return member != nullptr && member->known ? member->node.get() : nullptr;
 }
 
-const node::Disk* World::diskOf(NodeId id) const
+const node::Disk* ClusterMirror::diskOf(NodeId id) const
 {
     const auto* member = find(id);
     return member != nullptr && member->known ? member->disk.get() : nullptr;
 }
 
-std::vector<node::PayloadPtr> World::unwritten(NodeId id) const
+std::vector<node::PayloadPtr> ClusterMirror::unsyncedWrites(NodeId id) const
 {
     std::vector<node::PayloadPtr> records;
     if (const auto* member = find(id)) {
@@ -598,18 +598,18 @@ std::vector<node::PayloadPtr> World::unwritten(NodeId id) const
     return records;
 }
 
-std::vector<std::pair<node::TimerId, Duration>> World::timersOf(NodeId id) const
+std::vector<std::pair<node::TimerId, Duration>> ClusterMirror::timersOf(NodeId id) const
 {
     std::vector<std::pair<node::TimerId, Duration>> timers;
     if (const auto* member = find(id)) {
-        for (const auto& armed : member->alarms) {
+        for (const auto& armed : member->timers) {
             timers.emplace_back(armed.id, std::max(armed.due - m_now, Duration::zero()));
         }
     }
     return timers;
 }
 
-std::uint64_t World::fingerprint(NodeId id) const
+std::uint64_t ClusterMirror::fingerprint(NodeId id) const
 {
     Hasher hasher;
     Bytes bytes;

@@ -38,21 +38,21 @@ namespace lightcone::real::cluster::mirror {
 /// A live cluster, repeated in the explorer: every node's state machine makes the steps of its
 /// input log again, and the effects become the run's events. A copy serves as a keyframe. The same
 /// inputs give the same events, whether they are recorded or not.
-class World
+class ClusterMirror
 {
 public:
-    explicit World(scenario::parser::PlanPtr);
+    explicit ClusterMirror(scenario::parser::PlanPtr);
 
     /// Applies the next input, which is not before inputTime(). What cannot be repeated becomes a
     /// Gap event.
-    void take(const Input&, trace::Sink*);
+    void applyInput(const Input&, trace::Sink*);
 
     /// The input with placeholders for the states and disks that it brings, which this world has at
     /// present. Nothing if the world has not been able to take them.
     [[nodiscard]] std::optional<Input> withoutStates(const Input&) const;
 
     /// Applies a result of the lender's withoutStates(). Both worlds then share those states.
-    void take(const Input&, trace::Sink*, const World* lender);
+    void applyInput(const Input&, trace::Sink*, const ClusterMirror* lender);
 
     [[nodiscard]] const scenario::parser::Plan& plan() const { return *m_plan; }
     [[nodiscard]] const scenario::parser::PlanPtr& sharedPlan() const { return m_plan; }
@@ -67,28 +67,28 @@ public:
     [[nodiscard]] std::vector<node::Loss> losses() const;
 
     /// The request as events name it: the explorer stays one client when it renews its session.
-    [[nodiscard]] RequestId shown(RequestId) const;
+    [[nodiscard]] RequestId displayedRequestId(RequestId) const;
 
     /// What the newest step did.
     [[nodiscard]] const node::Effects& effects() const { return m_effects; }
 
     /// Whether the known states of all nodes existed at one moment. If a node's input log is behind
     /// its messages, only gap-tolerant invariants are judged.
-    [[nodiscard]] bool seesAll() const;
+    [[nodiscard]] bool isConsistentCut() const;
 
     /// Whether an operator has removed the member. Its later inputs are ignored.
     [[nodiscard]] bool isRemoved(NodeId) const;
 
     /// Whether the node's input log can be followed from the last entry on.
-    [[nodiscard]] bool follows(NodeId) const;
+    [[nodiscard]] bool isFollowing(NodeId) const;
     [[nodiscard]] std::uint64_t incarnation(NodeId) const;
     [[nodiscard]] std::uint64_t entry(NodeId) const; ///< the last applied entry
     [[nodiscard]] trace::Life life(NodeId) const;
-    [[nodiscard]] bool hears(NodeId) const; ///< it is neither silent nor down
+    [[nodiscard]] bool isReachable(NodeId) const; ///< it is neither silent nor down
 
     /// Whether this message can be delivered now: its Send is already in the run, or will never
     /// appear.
-    [[nodiscard]] bool needNotWait(const cluster::MessageName&) const;
+    [[nodiscard]] bool isDeliverable(const cluster::MessageName&) const;
 
     /// How much of a node's state is described.
     enum class Detail : std::uint8_t { Whole, AbridgedIfLarge, None };
@@ -107,7 +107,7 @@ public:
     [[nodiscard]] const node::Disk* diskOf(NodeId) const;
 
     /// Writes that were handed to the disk and are not yet durable, in order.
-    [[nodiscard]] std::vector<node::PayloadPtr> unwritten(NodeId) const;
+    [[nodiscard]] std::vector<node::PayloadPtr> unsyncedWrites(NodeId) const;
 
     /// Its timers and their remaining times on its own clock.
     [[nodiscard]] std::vector<std::pair<node::TimerId, Duration>> timersOf(NodeId) const;
@@ -123,17 +123,17 @@ public:
 
     /// A copy without events, for a part that begins now. Its first input must be partBegins(). The
     /// invariants keep their memory.
-    [[nodiscard]] World withoutPast() const;
-    [[nodiscard]] Input partBegins() const;
+    [[nodiscard]] ClusterMirror withoutPast() const;
+    [[nodiscard]] Input partStartInput() const;
 
     /// The same input with the nodes' states, for a new world.
-    [[nodiscard]] Input image() const;
+    [[nodiscard]] Input partStartWithStates() const;
 
     /// The inputs that follow either of them, for silent nodes and lasting symptoms.
-    [[nodiscard]] std::vector<Input> silences() const;
+    [[nodiscard]] std::vector<Input> carriedOverInputs() const;
 
 private:
-    struct Armed
+    struct TimerState
     {
         node::TimerId id{};
         EventId cause{};
@@ -141,14 +141,14 @@ private:
         Instant due{};
     };
 
-    struct Writing
+    struct UnsyncedWrite
     {
         node::PayloadPtr record{};
         EventId event{};
     };
 
     /// A message or reply that waits for the disk.
-    struct Outgoing
+    struct OutgoingMessage
     {
         std::uint64_t barrier = 0;
         cluster::MessageName name{}; ///< for a reply, `from` is none
@@ -178,12 +178,12 @@ private:
         EventId anchor{}; ///< the cause of effects from before its input log began
         EventId lastStep{};
         EventId act{}; ///< the last act on this node
-        std::vector<Armed> alarms{}; ///< sorted
-        std::deque<Writing> writing{}; ///< not yet durable
+        std::vector<TimerState> timers{}; ///< sorted
+        std::deque<UnsyncedWrite> writing{}; ///< not yet durable
         std::uint64_t written = 0;
         std::uint64_t forced = 0; ///< the newest forced write, which messages wait for
         std::uint64_t synced = 0;
-        std::deque<Outgoing> outbox{};
+        std::deque<OutgoingMessage> outbox{};
         bool stopping = false;
         bool stopped = false; ///< it stopped cleanly: its input log is complete
         Duration offset{}; ///< of its machine's clock
@@ -197,7 +197,7 @@ private:
         std::vector<std::string> ownActs{}; ///< sent by the explorer, and not reported yet
     };
 
-    struct Flight
+    struct InFlightMessage
     {
         EventId send{};
         NodeId to{};
@@ -216,7 +216,7 @@ private:
         Instant begun{}; ///< as far as the events tell
     };
 
-    struct Recent
+    struct RecentAct
     {
         std::string line;
         EventId act{};
@@ -235,21 +235,21 @@ private:
     }
 
     // Inputs: world.cpp
-    void take(Member&, const NodeJoined&, trace::Sink*);
-    void take(Member&, const InputRecorded&, trace::Sink*);
-    void take(Member&, const InputsLost&, trace::Sink*);
-    void take(Member&, const ProcessEnded&, trace::Sink*);
-    void take(Member&, const ReachabilityChanged&, trace::Sink*);
+    void applyInput(Member&, const NodeJoined&, trace::Sink*);
+    void applyInput(Member&, const InputRecorded&, trace::Sink*);
+    void applyInput(Member&, const InputsLost&, trace::Sink*);
+    void applyInput(Member&, const ProcessEnded&, trace::Sink*);
+    void applyInput(Member&, const ReachabilityChanged&, trace::Sink*);
     Result<void> restore(Member&, const cluster::Checkpoint&);
-    void lose(Member&, const std::string& why, trace::Sink*);
+    void recordGap(Member&, const std::string& why, trace::Sink*);
     void crash(Member&, trace::Sink*);
-    EventId note(NodeId, EventId cause, std::string text, trace::Sink*);
+    EventId recordNote(NodeId, EventId cause, std::string text, trace::Sink*);
 
-    void tellClock(Member&, trace::Sink*);
+    void recordClockOffset(Member&, trace::Sink*);
 
     // What the explorer knows besides: hints.cpp
-    void take(Member&, const Hint&, trace::Sink*);
-    Result<void> seat(Member&, const std::string& settings);
+    void applyInput(Member&, const NodeHint&, trace::Sink*);
+    Result<void> applySettings(Member&, const std::string& settings);
 
     // Members that are not seen or removed: membership.cpp
     enum class Visibility : std::uint8_t {
@@ -262,55 +262,55 @@ private:
     std::vector<std::size_t> observe(node::Observation);
 
     // Parts of a long run: parts.cpp
-    void take(const PartBegan&, trace::Sink*);
+    void applyInput(const PartBegan&, trace::Sink*);
     void restore(const MemberImage&, trace::Sink*);
-    void introduce(Member&, trace::Sink*);
+    void recordInitialState(Member&, trace::Sink*);
     void repeatVerdicts(EventId cause, trace::Sink*);
     [[nodiscard]] cluster::Checkpoint checkpointOf(const Member&) const;
 
     // Input log entries and effects of steps: steps.cpp
-    Result<void> happen(Member&, const cluster::Booted&, trace::Sink*);
-    Result<void> happen(Member&, const cluster::MessageDelivered&, trace::Sink*);
-    Result<void> happen(Member&, const cluster::TimerFired&, trace::Sink*);
-    Result<void> happen(Member&, const cluster::RequestReceived&, trace::Sink*, Duration age = {});
-    Result<void> happen(Member&, const cluster::WritesSynced&, trace::Sink*);
-    Result<void> happen(Member&, const cluster::MessageDropped&, trace::Sink*);
-    Result<void> happen(Member&, const cluster::ContactChanged&, trace::Sink*);
-    Result<void> happen(Member&, const cluster::FaultInjected&, trace::Sink*);
-    Result<void> happen(Member&, const cluster::LifeChanged&, trace::Sink*);
+    Result<void> applyEntry(Member&, const cluster::Booted&, trace::Sink*);
+    Result<void> applyEntry(Member&, const cluster::MessageDelivered&, trace::Sink*);
+    Result<void> applyEntry(Member&, const cluster::TimerFired&, trace::Sink*);
+    Result<void> applyEntry(Member&, const cluster::RequestReceived&, trace::Sink*, Duration age = {});
+    Result<void> applyEntry(Member&, const cluster::WritesSynced&, trace::Sink*);
+    Result<void> applyEntry(Member&, const cluster::MessageDropped&, trace::Sink*);
+    Result<void> applyEntry(Member&, const cluster::ContactChanged&, trace::Sink*);
+    Result<void> applyEntry(Member&, const cluster::FaultInjected&, trace::Sink*);
+    Result<void> applyEntry(Member&, const cluster::LifeChanged&, trace::Sink*);
     template <class Handler>
     void makeStep(Member&, EventId event, bool boots, trace::Sink*, Handler);
     void performEffects(Member&, EventId step, trace::Sink*);
-    void post(Member&, Outgoing, node::Leaves, trace::Sink*);
-    void leave(Member&, const Outgoing&, trace::Sink*);
-    void release(Member&, trace::Sink*);
+    void sendWhenDurable(Member&, OutgoingMessage, node::Leaves, trace::Sink*);
+    void recordSend(Member&, const OutgoingMessage&, trace::Sink*);
+    void flushOutbox(Member&, trace::Sink*);
 
     /// Lets a message leave although its node has not reported that it may.
-    void letLeave(const cluster::MessageName&, trace::Sink*);
-    void arm(Member&, node::TimerId, Duration after, EventId cause);
+    void forceSend(const cluster::MessageName&, trace::Sink*);
+    void armTimer(Member&, node::TimerId, Duration after, EventId cause);
     void checkInvariants(Member&, EventId event, bool boots, trace::Sink*);
-    EventId arrived(NodeId from, const cluster::MessageName&, NodeId to, const node::PayloadPtr&,
+    EventId findOrRecordSend(NodeId from, const cluster::MessageName&, NodeId to, const node::PayloadPtr&,
                     trace::Sink*);
     void forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail, trace::Sink*);
     void endUnseenFlights(NodeId to, trace::Sink*);
     static bool isBehind(const Member&);
-    void isAhead(Member&, const cluster::MessageName&);
-    void reveal(const cluster::HybridTime& at);
-    void caughtUp(const Member&, bool wasBehind, trace::Sink*);
+    void markAheadOfLog(Member&, const cluster::MessageName&);
+    void markStatesUncertain(const cluster::HybridTime& at);
+    void handleCatchUp(const Member&, bool wasBehind, trace::Sink*);
     [[nodiscard]] bool isUsed(const node::Disk&) const;
     void restartInvariants();
-    void suspend(const Member&, std::string_view why, trace::Sink*);
+    void suspendInvariants(const Member&, std::string_view why, trace::Sink*);
 
     // Clients: steps.cpp
-    EventId operationOf(NodeId at, RequestId, const node::PayloadPtr&, Duration age, trace::Sink*);
-    void answered(const Outgoing&, NodeId by, trace::Sink*);
+    EventId findOrRecordRequest(NodeId at, RequestId, const node::PayloadPtr&, Duration age, trace::Sink*);
+    void finishOperation(const OutgoingMessage&, NodeId by, trace::Sink*);
 
     // Acts of users: acts.cpp
-    void take(const UserActed&, trace::Sink*);
-    void take(const RequestTimedOut&, trace::Sink*);
-    EventId actOf(const std::string& line, NodeId reporter, trace::Sink*);
+    void applyInput(const UserActed&, trace::Sink*);
+    void applyInput(const RequestTimedOut&, trace::Sink*);
+    EventId findOrRecordAct(const std::string& line, NodeId reporter, trace::Sink*);
     EventId recordAct(const std::string& line, bool isOwn, trace::Sink*);
-    void consequences(const std::string& line, EventId act, trace::Sink*);
+    void recordActConsequences(const std::string& line, EventId act, trace::Sink*);
     struct ActConsequences;
 
     [[nodiscard]] Member* find(NodeId);
@@ -329,19 +329,19 @@ private:
     analysis::checkers::InvariantMonitor m_monitor;
     std::vector<node::Loss> m_lossesBeforeGap;
     faults::network::Network m_network;
-    std::map<cluster::MessageName, Flight> m_flights;
+    std::map<cluster::MessageName, InFlightMessage> m_flights;
     std::map<cluster::MessageName, EventId>
         m_copied; ///< delivered while a rule duplicates messages
     std::set<cluster::MessageName> m_early; ///< arrived before their Send was known
     std::map<RequestId, AwaitedReply> m_operations; ///< begun and not yet ended
     std::map<NodeId, std::uint32_t> m_finished; ///< by client: the newest operation that has ended
     std::map<NodeId, NodeId> m_firstIds; ///< of the explorer, by its later ones
-    std::vector<Recent> m_acts; ///< acts of the last seconds
+    std::vector<RecentAct> m_acts; ///< acts of the last seconds
     Instant m_entryNow{}; ///< from the current entry
     node::Deadline m_entryDeadline{};
     bool m_past = false; ///< from the current input
-    std::vector<NodeId> m_untold; ///< from the current input
-    const World* m_lender = nullptr; ///< of the current input
+    std::vector<NodeId> m_incompleteNodes; ///< from the current input
+    const ClusterMirror* m_lender = nullptr; ///< of the current input
     cluster::HybridTime m_latest{}; ///< over all entries
     node::Effects m_effects;
     std::optional<node::TimerId> m_timer; ///< that began the newest step

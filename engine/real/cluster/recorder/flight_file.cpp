@@ -48,7 +48,7 @@ std::uint64_t inputShape()
 
 bool hasBelievableTimes(const mirror::Input& input)
 {
-    const auto fits = [](std::int64_t time) { return time == mirror::believable(time); };
+    const auto fits = [](std::int64_t time) { return time == mirror::clampTimestamp(time); };
     const auto near = [&](Duration time) {
         return time != Duration::min() && fits(std::chrono::abs(time).count());
     };
@@ -109,7 +109,7 @@ public:
         return describe::toBytes(same) == describe::toBytes(m_head);
     }
 
-    struct Transcribed
+    struct TranscribedPart
     {
         Bytes
             file{}; ///< the events and states as a .lightcone file; empty if there are only inputs
@@ -117,9 +117,9 @@ public:
         bool hasLargeStates = false;
     };
 
-    Transcribed transcript()
+    TranscribedPart transcript()
     {
-        Transcribed found;
+        TranscribedPart found;
         m_position = m_begin;
         while (const auto block = nextBlock()) {
             const auto& header = block->header;
@@ -182,7 +182,7 @@ session::Recording repeatFlight(const LivePlan& plan, FlightReader* before, Flig
                                 const Progress& progress, std::optional<std::uint64_t> maximum = {})
 {
     mirror::MirroredRun mirrored(plan.plan);
-    mirror::Audit audit;
+    mirror::ReplayAudit audit;
     const auto take = [&](mirror::Input& input) {
         // Up to release 0.5, late inputs stood where they arrived.
         input.at = std::max(input.at, mirrored.world().inputTime());
@@ -190,11 +190,11 @@ session::Recording repeatFlight(const LivePlan& plan, FlightReader* before, Flig
             return false;
         }
         if (plan.exact || maximum) {
-            mirrored.take(input);
+            mirrored.applyInput(input);
         } else {
-            audit.take(input, mirrored);
+            audit.applyInput(input, mirrored);
         }
-        return !audit.difference();
+        return !audit.firstDivergence();
     };
     if (before != nullptr) {
         // A part that late inputs have rebuilt begins before the end of the other.
@@ -209,8 +209,8 @@ session::Recording repeatFlight(const LivePlan& plan, FlightReader* before, Flig
         }
     }
     const bool whole = part.forEachInput(progress, take);
-    if (audit.difference()) {
-        return repeatFlight(plan, before, part, progress, audit.difference());
+    if (audit.firstDivergence()) {
+        return repeatFlight(plan, before, part, progress, audit.firstDivergence());
     }
     session::Recording recording{mirrored.trace(),
                                  std::make_shared<mirror::MirroredStates>(mirrored.view())};
@@ -245,7 +245,7 @@ std::filesystem::path partBefore(const std::filesystem::path& path)
 } // namespace
 
 Result<FlightFile> FlightFile::create(Filesystem& files, const std::filesystem::path& path,
-                                      const mirror::World& world, bool continues,
+                                      const mirror::ClusterMirror& world, bool continues,
                                       std::uint64_t maxBacklog)
 {
     auto file = files.create(path.string());
@@ -262,7 +262,7 @@ Result<FlightFile> FlightFile::create(Filesystem& files, const std::filesystem::
     const auto bytes = Bytes(flightMark)
         + formats::makeBlock(formats::BlockKind::About, {}, 0, describe::toBytes(head));
     if (world.last()) {
-        made.append(world.image(), world);
+        made.append(world.partStartWithStates(), world);
         made.m_waitsWithStates = true;
     }
     auto written = made.write(bytes);
@@ -274,7 +274,7 @@ Result<FlightFile> FlightFile::create(Filesystem& files, const std::filesystem::
     return made;
 }
 
-void FlightFile::append(const mirror::Input& input, const mirror::World& world)
+void FlightFile::append(const mirror::Input& input, const mirror::ClusterMirror& world)
 {
     m_transcriber->add(input, world);
     const auto before = m_waiting.size();
@@ -338,7 +338,7 @@ Result<session::Recording> openFlight(const std::filesystem::path& path, const P
     const bool joins = before && part->continues(*before);
     const bool exact = plan && plan->exact;
     // Repeating steps is quicker than decoding large states.
-    if (auto transcript = exact && joins ? FlightReader::Transcribed() : part->transcript();
+    if (auto transcript = exact && joins ? FlightReader::TranscribedPart() : part->transcript();
         !transcript.file.empty() && !(exact && transcript.hasLargeStates)) {
         auto opened = formats::readLightcone(std::move(transcript.file), path.string(), progress);
         if (opened && !opened->damage && transcript.lastState.value < opened->trace->size()) {

@@ -21,11 +21,11 @@ public:
     /// continues: no input is missing between the previous part and this one. For maxBacklog see
     /// Transcriber; the default is the work of some ten seconds.
     static Result<FlightFile> create(Filesystem&, const std::filesystem::path&,
-                                     const mirror::World&, bool continues,
+                                     const mirror::ClusterMirror&, bool continues,
                                      std::uint64_t maxBacklog = std::uint64_t{16} << 30);
 
     /// The world has just taken the input.
-    void append(const mirror::Input&, const mirror::World&);
+    void append(const mirror::Input&, const mirror::ClusterMirror&);
 
     /// Hands the new inputs to the system. From then on they survive the end of this process.
     Result<void> writeInputs();

@@ -21,7 +21,7 @@ FlightRecorder::~FlightRecorder()
     finishPart();
 }
 
-void FlightRecorder::prepare(const mirror::Input& input, const mirror::World& world,
+void FlightRecorder::prepare(const mirror::Input& input, const mirror::ClusterMirror& world,
                              std::uint64_t events)
 {
     if (folder().empty()) {
@@ -37,7 +37,7 @@ void FlightRecorder::prepare(const mirror::Input& input, const mirror::World& wo
     }
 }
 
-void FlightRecorder::record(const mirror::Input& input, const mirror::World& world)
+void FlightRecorder::record(const mirror::Input& input, const mirror::ClusterMirror& world)
 {
     if (m_part) {
         m_part->append(input, world);
@@ -98,7 +98,7 @@ void FlightRecorder::finishPart()
     }
 }
 
-Result<void> FlightRecorder::beginPart(const mirror::World& world)
+Result<void> FlightRecorder::beginPart(const mirror::ClusterMirror& world)
 {
     finishPart();
     m_folder.removeOldest();
@@ -115,7 +115,7 @@ Result<void> FlightRecorder::beginPart(const mirror::World& world)
     }
     ++m_parts;
     m_part = std::move(*part);
-    for (const auto& input : world.silences()) {
+    for (const auto& input : world.carriedOverInputs()) {
         m_part->append(input, world);
     }
     m_problem.clear();

@@ -19,10 +19,10 @@ public:
     ~FlightRecorder();
 
     /// Call this before the world takes the input. events: of the whole run so far.
-    void prepare(const mirror::Input&, const mirror::World&, std::uint64_t events);
+    void prepare(const mirror::Input&, const mirror::ClusterMirror&, std::uint64_t events);
 
     /// Call this after it.
-    void record(const mirror::Input&, const mirror::World&);
+    void record(const mirror::Input&, const mirror::ClusterMirror&);
 
     /// Whether the next input begins a part.
     [[nodiscard]] bool isPartDue(std::uint64_t events) const;
@@ -44,7 +44,7 @@ public:
     [[nodiscard]] const std::string& problem() const { return m_problem; }
 
 private:
-    Result<void> beginPart(const mirror::World&);
+    Result<void> beginPart(const mirror::ClusterMirror&);
     void finishPart();
     void failed(const Error&);
 

@@ -19,7 +19,7 @@ Result<void> saveSimulation(const mirror::MirroredView& view, const std::filesys
 
 } // namespace
 
-void LiveQueryView::update(const mirror::World& world)
+void LiveQueryView::update(const mirror::ClusterMirror& world)
 {
     const auto sights = world.sights();
     const auto paused = std::make_unique<bool[]>(sights.size());
@@ -40,7 +40,7 @@ LiveRecord::LiveRecord(const scenario::parser::PlanPtr& plan,
         };
     })
 {
-    arm();
+    armTriggers();
 }
 
 LiveRecord::~LiveRecord()
@@ -49,21 +49,21 @@ LiveRecord::~LiveRecord()
     m_captures.write();
 }
 
-void LiveRecord::arm()
+void LiveRecord::armTriggers()
 {
     m_captures.follow(m_mirrored->trace());
 }
 
-void LiveRecord::take(const mirror::Input& input)
+void LiveRecord::applyInput(const mirror::Input& input)
 {
     auto& run = m_rebuilt ? *m_rebuilt : *m_mirrored;
     const auto& world = run.world();
     const auto before = world.last();
     m_recorder.prepare(input, world, m_events);
-    run.take(input);
+    run.applyInput(input);
     m_recorder.record(input, world);
     if (m_next) {
-        m_next->take(input);
+        m_next->applyInput(input);
     }
     trace::forEach(*run.trace(), EventId(before.value + 1), world.last(),
                    [&](EventId id, const trace::Event& event) {
@@ -79,9 +79,9 @@ void LiveRecord::take(const mirror::Input& input)
                    });
     if (world.last() != before) {
         if (m_captures.asksStates()) {
-            m_asked.update(world);
+            m_queryView.update(world);
         }
-        m_captures.checkTrigger(&m_asked.cluster);
+        m_captures.checkTrigger(&m_queryView.cluster);
     }
 }
 
@@ -105,7 +105,7 @@ void LiveRecord::finishRebuild()
     }
 }
 
-bool LiveRecord::shorten(bool needed)
+bool LiveRecord::dropOldEvents(bool needed)
 {
     const auto quarter = m_maxEvents / 4;
     const auto maximum = needed || m_captures.waits() ? 4 * m_maxEvents : m_maxEvents;
@@ -122,39 +122,39 @@ bool LiveRecord::shorten(bool needed)
         return false;
     }
     m_captures.write();
-    keepNotes();
+    saveUserNotes();
     m_mirrored = std::move(m_next);
     ++m_shortenings;
-    arm();
+    armTriggers();
     return true;
 }
 
-bool LiveRecord::grow(const scenario::parser::PlanPtr& plan)
+bool LiveRecord::addMembers(const scenario::parser::PlanPtr& plan)
 {
     const bool renumbered = m_mirrored->isLaterPart();
     if (renumbered) {
         m_captures.write();
-        keepNotes();
+        saveUserNotes();
     }
     m_next.reset();
-    m_mirrored = m_mirrored->repeatedWith(plan);
+    m_mirrored = m_mirrored->replayedWith(plan);
     m_recorder.beginAnew(); // the head of a part has the parameters
-    arm();
+    armTriggers();
     return renumbered;
 }
 
 void LiveRecord::clear()
 {
     m_captures.write();
-    keepNotes();
+    saveUserNotes();
     m_recorder.beginAnew();
     m_next.reset();
     m_mirrored = std::make_unique<mirror::MirroredRun>(m_mirrored->world().sharedPlan());
-    arm();
+    armTriggers();
 }
 
 /// The flight recording does not have what the user wrote.
-void LiveRecord::keepNotes()
+void LiveRecord::saveUserNotes()
 {
     if (!m_mirrored->trace()->annotations().upTo(m_mirrored->world().last()).empty()) {
         m_captures.writeLater("your notes", [view = m_mirrored->view()](const auto& file) {
@@ -178,10 +178,10 @@ Result<void> LiveRecord::save(const mirror::MirroredView& view, const session::C
     mirror::MirroredRun mirrored(world);
     view.log->forEach(frame->inputs, [&](const mirror::Input& input) {
         const bool before = world.last() < interval.trigger;
-        world.take(input, nullptr);
-        mirrored.take(input);
+        world.applyInput(input, nullptr);
+        mirrored.applyInput(input);
         if (before && world.last() >= interval.trigger) {
-            mirrored.take(
+            mirrored.applyInput(
                 {.at = input.at, .what = mirror::Remarked{"kept because: " + interval.why}});
         }
         return world.last() < last;

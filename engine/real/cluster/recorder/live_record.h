@@ -14,7 +14,7 @@ namespace lightcone::real::cluster {
 struct LiveQueryView
 {
     analysis::query::RunningCluster cluster;
-    void update(const mirror::World&);
+    void update(const mirror::ClusterMirror&);
 };
 
 /// Everything that remains of a live run: its newest events for the window, the flight recording,
@@ -30,10 +30,10 @@ public:
     /// Writes the stretch that is being kept, as far as it has come.
     ~LiveRecord();
 
-    void take(const mirror::Input&);
+    void applyInput(const mirror::Input&);
 
     /// Whether take() would encode or decode whole states that may be large.
-    [[nodiscard]] bool takesLong(const mirror::Input& input) const
+    [[nodiscard]] bool isExpensive(const mirror::Input& input) const
     {
         return mirror::stateBytesIn(input) > mirror::InputLog::blockBytes
             || (m_events > 0 && m_recorder.isPartDue(m_events));
@@ -59,10 +59,10 @@ public:
 
     /// Replaces a run that is too long by one with its newest events, and returns whether it
     /// did. needed: the user needs the older events, so they stay as long as they may.
-    bool shorten(bool needed);
+    bool dropOldEvents(bool needed);
 
     /// Goes on with a plan that has more spares. Returns whether the events have new numbers.
-    bool grow(const scenario::parser::PlanPtr&);
+    bool addMembers(const scenario::parser::PlanPtr&);
 
     /// From then on, all events so far survive the end of this process.
     void writeInputs() { m_recorder.writeInputs(); }
@@ -78,8 +78,8 @@ public:
     [[nodiscard]] std::uint64_t notableEvents() const { return m_notable; }
 
 private:
-    void arm();
-    void keepNotes();
+    void armTriggers();
+    void saveUserNotes();
     static Result<void> save(const mirror::MirroredView&, const session::CaptureInterval&,
                              const std::filesystem::path&);
 
@@ -91,7 +91,7 @@ private:
     std::uint64_t m_events = 0;
     std::uint64_t m_notable = 0;
     std::uint64_t m_shortenings = 0;
-    LiveQueryView m_asked;
+    LiveQueryView m_queryView;
     session::CaptureManager m_captures;
 };
 

@@ -17,13 +17,13 @@ constexpr std::size_t maxAwaitedStateBytes = std::size_t{2} << 20;
 constexpr std::uint64_t minCostPerInput = std::uint64_t{64} << 10;
 
 /// After each step, the writer compares all of the node's state that is not in shared runs.
-std::uint64_t costPerInputOf(const mirror::World& world)
+std::uint64_t costPerInputOf(const mirror::ClusterMirror& world)
 {
     std::uint64_t compared = 0;
     for (const auto& sight : world.sights()) {
         if (sight.node != nullptr) {
             compared = std::max<std::uint64_t>(compared,
-                                               estimatedBytes(sight.node->object(), SizeOf::Copy));
+                                               estimatedBytes(sight.node->object(), SizeMeasure::Copy));
         }
     }
     return minCostPerInput + compared;
@@ -36,25 +36,25 @@ Transcriber::Transcriber(const scenario::parser::PlanPtr& plan, std::uint64_t ma
     , m_transcript(plan)
     , m_writer(m_out, m_transcript.trace())
 {
-    const auto beginning = written();
+    const auto beginning = takeOutput();
     m_out << beginning.substr(trace::formats::preambleSize);
 }
 
-void Transcriber::add(const mirror::Input& input, const mirror::World& world)
+void Transcriber::add(const mirror::Input& input, const mirror::ClusterMirror& world)
 {
     if (mirror::stateBytesIn(input) > maxAwaitedStateBytes) {
         if (const auto light = world.withoutStates(input)) {
             seal();
             append(*light, world);
             seal();
-            m_waiting.back().lender = std::make_shared<const mirror::World>(world);
+            m_waiting.back().lender = std::make_shared<const mirror::ClusterMirror>(world);
             return;
         }
     }
     append(input, world);
 }
 
-void Transcriber::append(const mirror::Input& input, const mirror::World& world)
+void Transcriber::append(const mirror::Input& input, const mirror::ClusterMirror& world)
 {
     if (m_added.inputs.empty()) {
         m_added.costPerInput = costPerInputOf(world);
@@ -92,7 +92,7 @@ Bytes Transcriber::advance()
         }
         m_work.get();
     }
-    auto blocks = written();
+    auto blocks = takeOutput();
     if (!m_waiting.empty()) {
         constexpr std::size_t minForAThread = 4096;
         m_mayLag = hasLargeState() || std::ranges::any_of(m_waiting, [](const Batch& each) {
@@ -114,7 +114,7 @@ Bytes Transcriber::finish()
     transcribe(std::exchange(m_waiting, {}));
     m_transcript.finish();
     (void)m_writer.finish(m_transcript.world().last());
-    auto bytes = written();
+    auto bytes = takeOutput();
     bytes.erase(bytes.size() - std::min(bytes.size(), trace::formats::trailerSize));
     return bytes;
 }
@@ -125,7 +125,7 @@ void Transcriber::transcribe(std::vector<Batch> batches)
     for (auto& each : batches) {
         const auto batch = std::move(each);
         for (ByteReader reader(batch.inputs); reader.ok() && !reader.atEnd();) {
-            m_transcript.take(describe::decode<mirror::Input>(reader), m_writer.states(),
+            m_transcript.applyInput(describe::decode<mirror::Input>(reader), m_writer.states(),
                               batch.lender.get());
             m_backlog -= batch.costPerInput;
         }
@@ -138,7 +138,7 @@ bool Transcriber::hasLargeState() const
     return m_transcript.world().largestState() > maxAwaitedStateBytes;
 }
 
-Bytes Transcriber::written()
+Bytes Transcriber::takeOutput()
 {
     auto bytes = std::move(m_out).str();
     m_out = {};

@@ -21,7 +21,7 @@ public:
     Transcriber(const scenario::parser::PlanPtr&, std::uint64_t maxBacklog);
 
     /// The world has the states that the input brings. Large ones are shared with it.
-    void add(const mirror::Input&, const mirror::World&);
+    void add(const mirror::Input&, const mirror::ClusterMirror&);
 
     /// Returns the blocks that are ready, and goes on with the new inputs. While the states are
     /// small, it waits for those of the last call. If it is full, it waits for room.
@@ -39,15 +39,15 @@ private:
     {
         std::uint64_t costPerInput = 0;
         Bytes inputs{};
-        std::shared_ptr<const mirror::World> lender{}; ///< then there is one input, without states
+        std::shared_ptr<const mirror::ClusterMirror> lender{}; ///< then there is one input, without states
     };
 
-    void append(const mirror::Input&, const mirror::World&);
+    void append(const mirror::Input&, const mirror::ClusterMirror&);
     void seal();
     Bytes advance();
     void transcribe(std::vector<Batch>);
     [[nodiscard]] bool hasLargeState() const;
-    Bytes written();
+    Bytes takeOutput();
 
     std::uint64_t m_maxBacklog;
     std::atomic<std::uint64_t> m_backlog = 0; ///< the cost of the inputs that have no events yet

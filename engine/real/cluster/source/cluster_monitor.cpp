@@ -18,18 +18,18 @@ namespace lightcone::real::cluster {
 namespace {
 
 /// Sends one request as a client, and returns the answer or the error as a text.
-std::string askAsClient(const Admin& admin, const std::string& words)
+std::string askAsClient(const AdminClient& admin, const std::string& words)
 {
-    if (const auto& why = admin.known().terms.whyNoRequests; !why.empty()) {
+    if (const auto& why = admin.fullestResponse().terms.whyNoRequests; !why.empty()) {
         return why;
     }
     ClientPlan plan;
     plan.addresses = admin.peerAddresses();
     plan.tls = admin.plan().tls;
-    plan.cluster = admin.known().welcome.cluster;
-    plan.clusterId = admin.known().welcome.belongs.clusterId;
+    plan.cluster = admin.fullestResponse().welcome.cluster;
+    plan.clusterId = admin.fullestResponse().welcome.belongs.clusterId;
     plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
-    plan.fitsTimeout = plan.adaptsDeadline = true;
+    plan.adaptsTimeout = plan.adaptsDeadline = true;
     boost::asio::io_context io(1);
     const auto cluster = openCluster(io, plan);
     if (!cluster) {
@@ -42,7 +42,7 @@ std::string askAsClient(const Admin& admin, const std::string& words)
     if (!request) {
         return request.error().message;
     }
-    const auto answered = askAndWait(io, **cluster, *request);
+    const auto answered = submitAndWait(io, **cluster, *request);
     if (answered.answer == node::Answer::Unknown) {
         return whyNotDone(answered) + ": the request may or may not be executed";
     }
@@ -80,7 +80,7 @@ public:
     [[nodiscard]] Report report() const override;
     void request(std::string words) override;
     [[nodiscard]] std::uint64_t round() const override { return m_round; }
-    void hurry() override;
+    void pollNow() override;
     Result<void> endFaults(const std::vector<std::string>& lines) override;
 
 private:
@@ -89,7 +89,7 @@ private:
 
     const Result<TlsPtr> m_tls;
     const AdminPlan m_plan;
-    Admin m_admin;
+    AdminClient m_admin;
     std::atomic<std::uint64_t> m_round{0};
     mutable std::mutex m_mutex;
     std::condition_variable m_wake;
@@ -120,13 +120,13 @@ ClusterMonitor::Report ThreadedMonitor::report() const
 void ThreadedMonitor::request(std::string words)
 {
     const std::lock_guard guard(m_mutex);
-    if (!std::exchange(m_report.asking, true)) {
+    if (!std::exchange(m_report.isRequestPending, true)) {
         m_request = std::move(words);
         m_wake.notify_one();
     }
 }
 
-void ThreadedMonitor::hurry()
+void ThreadedMonitor::pollNow()
 {
     const std::lock_guard guard(m_mutex);
     m_hurries = true;
@@ -135,23 +135,23 @@ void ThreadedMonitor::hurry()
 
 Result<void> ThreadedMonitor::endFaults(const std::vector<std::string>& lines)
 {
-    Admin admin(m_plan);
+    AdminClient admin(m_plan);
     const auto health = admin.health();
     auto done = health ? cluster::endFaults(admin, *health, lines) : health.error();
-    hurry();
+    pollNow();
     return done;
 }
 
 void ThreadedMonitor::publish(ClusterHealth health)
 {
     const std::lock_guard guard(m_mutex);
-    m_report.controls.clear();
+    m_report.controlAddresses.clear();
     for (const auto& member : health.members) {
-        m_report.controls.push_back(m_admin.controlOf(member.name));
+        m_report.controlAddresses.push_back(m_admin.controlAddressOf(member.name));
     }
     health.cluster = health.cluster.empty() ? m_plan.hello.cluster : health.cluster;
     m_report.health = std::move(health);
-    m_report.whyNoFaults = m_admin.known().terms.whyNoFaults;
+    m_report.whyNoFaults = m_admin.fullestResponse().terms.whyNoFaults;
     m_round = ++m_report.round;
 }
 
@@ -160,23 +160,23 @@ void ThreadedMonitor::work()
     m_admin.setTimeout(m_plan.timeout / 2); // a silent member must not hold up the first picture
     while (true) {
         const auto next = std::chrono::steady_clock::now() + std::chrono::seconds(1);
-        publish(m_tls ? m_admin.survey() : ClusterHealth{.problems = {m_tls.error().text()}});
+        publish(m_tls ? m_admin.healthOrLastKnown() : ClusterHealth{.problems = {m_tls.error().text()}});
         // On a slow network, not even the greeting may have come.
-        m_admin.setTimeout(m_plan.timeout * (m_admin.known().welcome.members.empty() ? 4 : 1));
+        m_admin.setTimeout(m_plan.timeout * (m_admin.fullestResponse().welcome.members.empty() ? 4 : 1));
         std::unique_lock lock(m_mutex);
         m_wake.wait_until(lock, next,
-                          [this] { return m_stopping || m_report.asking || m_hurries; });
+                          [this] { return m_stopping || m_report.isRequestPending || m_hurries; });
         m_hurries = false;
         if (m_stopping) {
             return;
         }
-        if (m_report.asking) {
+        if (m_report.isRequestPending) {
             const auto words = m_request;
             lock.unlock();
             auto answer = askAsClient(m_admin, words);
             lock.lock();
             m_report.answer = std::move(answer);
-            m_report.asking = false;
+            m_report.isRequestPending = false;
         }
     }
 }

@@ -17,10 +17,10 @@ public:
     struct Report
     {
         std::optional<ClusterHealth> health{}; ///< nothing before the first answer
-        bool asking = false; ///< a request is under way
+        bool isRequestPending = false; ///< a request is under way
         std::string answer{}; ///< to the last request
         std::uint64_t round = 0; ///< counts the healths
-        std::vector<std::string> controls{}; ///< where each of its members is reached
+        std::vector<std::string> controlAddresses{}; ///< where each of its members is reached
         std::string whyNoFaults{};
     };
 
@@ -38,7 +38,7 @@ public:
     [[nodiscard]] virtual std::uint64_t round() const = 0;
 
     /// Asks again without waiting for the second to pass.
-    virtual void hurry() = 0;
+    virtual void pollNow() = 0;
 
     /// Ends the injected faults that have these lines, on the calling thread.
     virtual Result<void> endFaults(const std::vector<std::string>& lines) = 0;

@@ -28,7 +28,7 @@ namespace {
 using std::chrono::milliseconds;
 
 /// What one node says about its cluster.
-struct Found
+struct ProbeResult
 {
     Welcome welcome;
     Terms terms;
@@ -39,7 +39,7 @@ struct Found
 class ClusterProbe final : public NodeObserver
 {
 public:
-    ClusterProbe(std::string address, std::optional<Found>& found)
+    ClusterProbe(std::string address, std::optional<ProbeResult>& found)
         : m_address(std::move(address))
         , m_found(&found)
     {
@@ -54,7 +54,7 @@ public:
     Result<void> onNodeMessage(NodeMessage& word) override
     {
         if (auto* terms = std::get_if<Terms>(&word); terms != nullptr && !*m_found) {
-            m_found->emplace(Found{m_welcome, std::move(*terms), explorer->roundTrip()});
+            m_found->emplace(ProbeResult{m_welcome, std::move(*terms), explorer->roundTrip()});
         }
         return {};
     }
@@ -74,29 +74,29 @@ public:
         return m_address + ": " + (m_why.empty() ? "no response" : m_why);
     }
 
-    const Explorer* explorer = nullptr;
+    const ControlClient* explorer = nullptr;
 
 private:
     std::string m_address;
     std::string m_why;
     bool m_unwanted = false;
     Welcome m_welcome;
-    std::optional<Found>* m_found;
+    std::optional<ProbeResult>* m_found;
 };
 
-Result<Found> findCluster(const ConnectPlan& plan, const TlsPtr& tls, const Progress& progress)
+Result<ProbeResult> findCluster(const ConnectPlan& plan, const TlsPtr& tls, const Progress& progress)
 {
     boost::asio::io_context io(1);
-    std::optional<Found> found;
+    std::optional<ProbeResult> found;
     std::deque<ClusterProbe> probes;
-    std::deque<Explorer> explorers;
+    std::deque<ControlClient> explorers;
     for (const auto& text : plan.addresses) {
         auto address = parseAddress(text);
         if (!address) {
             return address.error();
         }
         auto& probe = probes.emplace_back(text, found);
-        Explorer::Plan explorer;
+        ControlClient::Plan explorer;
         explorer.address = std::move(*address);
         explorer.tls = tls;
         explorer.hello = explorersHello(plan.software, plan.cluster, plan.token);
@@ -175,10 +175,10 @@ Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
         return fail("the nodes run '" + protocolId + "', which this build does not know");
     }
     const auto& card = protocol->card();
-    if (!hasOurTypes(card, shapes)) {
+    if (!hasCompatibleTypes(card, shapes)) {
         return notRepeatable(card.id, software);
     }
-    const auto repetition = repetitionOf(*protocol, shapes, encodedParameters);
+    const auto repetition = replayParametersOf(*protocol, shapes, encodedParameters);
     if (!repetition) {
         return repetition.error();
     }
@@ -213,7 +213,7 @@ Result<ConnectPlan> readConnectPlan(const std::string& path)
     return plan;
 }
 
-std::string wrongAddress(std::string_view address)
+std::string addressError(std::string_view address)
 {
     const auto read = parseAddress(address);
     return read ? std::string() : read.error().message;
@@ -267,7 +267,7 @@ Result<std::unique_ptr<session::Session>> connect(const ConnectPlan& plan, const
 
 bool needsPassphrase(const ConnectPlan& plan)
 {
-    return !plan.key.empty() && isLocked(plan.key, plan.passphrase);
+    return !plan.key.empty() && isKeyLocked(plan.key, plan.passphrase);
 }
 
 } // namespace lightcone::real::cluster

@@ -44,7 +44,7 @@ struct ConnectPlan
     std::string token{}; ///< without TLS, where the nodes require one
     bool fromOldest = true; ///< start with the oldest inputs that the nodes have, otherwise with
                             ///< their current state
-    std::shared_ptr<ProcessSupervisor> keeper{}; ///< nullptr: other programs manage the processes
+    std::shared_ptr<ProcessSupervisor> supervisor{}; ///< nullptr: other programs manage the processes
     Duration timeout = std::chrono::seconds(10); ///< time for the first node to answer
     std::string software = "lightcone";
     std::string clusterId{}; ///< of the expected cluster; empty: any
@@ -61,7 +61,7 @@ struct ConnectPlan
 Result<ConnectPlan> readConnectPlan(const std::string& path);
 
 /// Why the text is not the address of a control port; empty if it is one.
-std::string wrongAddress(std::string_view address);
+std::string addressError(std::string_view address);
 
 /// Waits for the first node to answer, then watches its whole cluster. The error gives the reason
 /// for each address in one sentence. After the code IncompatibleBuild, a ClusterMonitor still

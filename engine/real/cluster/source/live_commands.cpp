@@ -12,7 +12,7 @@
 /// Commands of the user for real nodes.
 namespace lightcone::real::cluster {
 
-void LiveSource::complain(const std::string& line, const std::string& why)
+void LiveSource::reportCommandError(const std::string& line, const std::string& why)
 {
     pendingUpdate().problem = "Cannot " + line + ": " + why;
 }
@@ -24,13 +24,13 @@ LiveSource::NodeConnection* LiveSource::connectionOf(NodeId id)
     return found == m_connections.end() ? nullptr : found->get();
 }
 
-Explorer* LiveSource::explorerOf(NodeId id)
+ControlClient* LiveSource::controlClientOf(NodeId id)
 {
     auto* connection = connectionOf(id);
-    return connection == nullptr ? nullptr : connection->explorer();
+    return connection == nullptr ? nullptr : connection->controlClient();
 }
 
-Result<sim::Action> LiveMoment::resolve(const scenario::parser::PlannedLine& planned) const
+Result<sim::Action> CommandContext::resolve(const scenario::parser::PlannedLine& planned) const
 {
     LiveQueryView asked;
     asked.update(world);
@@ -38,7 +38,7 @@ Result<sim::Action> LiveMoment::resolve(const scenario::parser::PlannedLine& pla
                     scenario::parser::BindingContext{&plan, &asked.cluster});
 }
 
-Result<NodeCommand> LiveMoment::commandOf(const sim::Action& action) const
+Result<NodeCommand> CommandContext::commandOf(const sim::Action& action) const
 {
     auto command = nodeCommandOf(action, plan);
     if (const auto why = command ? whyNot(*command) : std::nullopt) {
@@ -47,7 +47,7 @@ Result<NodeCommand> LiveMoment::commandOf(const sim::Action& action) const
     return command;
 }
 
-std::optional<std::string> LiveMoment::whyNot(const NodeCommand& command) const
+std::optional<std::string> CommandContext::whyNot(const NodeCommand& command) const
 {
     if (command.kind == NodeCommand::Kind::Restart) {
         const auto name = plan.about.nameOf(command.targets.front());
@@ -96,16 +96,16 @@ std::optional<std::string> LiveSource::whyNotAt(const session::UserAct& act, Eve
 void LiveSource::act(const session::UserAct& act, session::Playback& playback)
 {
     if (m_polled) {
-        complain(act.name, session::onlyReads);
+        reportCommandError(act.name, session::onlyReads);
         return;
     }
     const auto members = nodes();
-    const LiveMoment present{*m_plan, world(), members, m_cluster.connectPlan.keeper != nullptr};
+    const CommandContext present{*m_plan, world(), members, m_cluster.connectPlan.supervisor != nullptr};
     const auto planned = readAct(*m_plan, act.line);
     const auto action = planned ? present.resolve(*planned) : planned.error();
     auto command = action ? present.commandOf(*action) : action.error();
     if (!command) {
-        complain(act.name, command.error().message);
+        reportCommandError(act.name, command.error().message);
         return;
     }
     const auto line = sim::toLine(*action, m_plan->about.names(), m_plan->protocol->card().timers);
@@ -123,13 +123,13 @@ void LiveSource::act(const session::UserAct& act, session::Playback& playback)
     if (command->kind != Kind::Fault) {
         m_merge.add(mirror::UserActed{line, {}, command->targets.front()});
     }
-    if (command->kind == Kind::Fault || !m_cluster.connectPlan.keeper) {
+    if (command->kind == Kind::Fault || !m_cluster.connectPlan.supervisor) {
         injectFault(std::move(*command), line);
     } else if (const auto node = command->targets.front(); command->kind == Kind::Crash) {
-        m_cluster.connectPlan.keeper->kill(m_plan->about.nameOf(node));
+        m_cluster.connectPlan.supervisor->kill(m_plan->about.nameOf(node));
     } else {
-        m_cluster.connectPlan.keeper->start(m_plan->about.nameOf(node));
-        if (auto* explorer = explorerOf(node)) {
+        m_cluster.connectPlan.supervisor->start(m_plan->about.nameOf(node));
+        if (auto* explorer = controlClientOf(node)) {
             explorer->connectNow();
         }
     }
@@ -175,7 +175,7 @@ void LiveSource::injectFault(NodeCommand command, const std::string& line)
     } else if (auto* remove = std::get_if<faults::network::RemoveRule>(&command.fault)) {
         const auto found = ruleOf(remove->rule);
         if (found == m_rules.end()) {
-            complain(line, "no node reports that message rule");
+            reportCommandError(line, "no node reports that message rule");
             return;
         }
         remove->rule = found->id;
@@ -188,13 +188,13 @@ void LiveSource::injectFault(NodeCommand command, const std::string& line)
         auto* connection = connectionOf(target);
         if (connection != nullptr && connection->inject({++m_ids, command.fault, line})) {
             m_pending[m_ids] = {line, target, {}};
-            m_merge.hint(target, {mirror::Hint::Kind::OwnAct, line}, realTime());
+            m_merge.addHint(target, {mirror::NodeHint::Kind::OwnAct, line}, realTime());
         } else if (!command.anyone) {
             unreached += (unreached.empty() ? "" : ", ") + m_plan->about.nameOf(target);
         }
     }
     if (!unreached.empty()) {
-        complain(line, "not all nodes could be reached: " + unreached + " is not connected");
+        reportCommandError(line, "not all nodes could be reached: " + unreached + " is not connected");
     }
 }
 
@@ -204,21 +204,21 @@ void LiveSource::performRequest(const NodeCommand& command, const std::string& l
     const auto request =
         m_client.submit(Instant(realTime()), command.request, command.only, {}, effects);
     m_merge.add(mirror::UserActed{line, request, {}});
-    clientEffects(effects);
+    performClientEffects(effects);
 }
 
-void LiveSource::clientEffects(node::Client::Effects& effects)
+void LiveSource::performClientEffects(node::Client::Effects& effects)
 {
     for (const auto& effect : effects) {
         if (const auto* transmit = std::get_if<node::Client::Transmit>(&effect)) {
             if (const auto [client, sequence] = transmit->request; client != m_client.self()) {
                 m_merge.add(mirror::UserActed{{}, {m_client.self(), sequence}, client});
             }
-            auto* explorer = explorerOf(transmit->to);
+            auto* explorer = controlClientOf(transmit->to);
             Bytes body;
             transmit->body->encode(body);
             if (explorer != nullptr
-                && explorer->say(Submit{++m_ids, transmit->request, std::move(body)})) {
+                && explorer->send(Submit{++m_ids, transmit->request, std::move(body)})) {
                 m_pending[m_ids] = {{}, transmit->to, transmit->request};
             } else {
                 m_client.onUnsent(transmit->request);
@@ -243,9 +243,9 @@ void LiveSource::setLoad(const scenario::parser::Load& load, const std::string& 
         // A cluster that runs elsewhere has keys of its own, which traffic must not overwrite.
         const auto plan =
             scenario::parser::liveLoadOf(load.settings, *m_plan->protocol, m_plan->about.names(),
-                                         m_cluster.connectPlan.keeper ? "k" : "lightcone-traffic-");
+                                         m_cluster.connectPlan.supervisor ? "k" : "lightcone-traffic-");
         if (!plan) {
-            complain(line, plan.error().message);
+            reportCommandError(line, plan.error().message);
             return;
         }
         const Instant time(realTime());
@@ -270,27 +270,27 @@ void LiveSource::tickClient()
         m_traffic.next = std::max(m_traffic.next + m_traffic.interval, time);
         m_client.submit(time, m_traffic.workload->body(m_traffic.sent++), {}, {}, effects);
     }
-    clientEffects(effects);
+    performClientEffects(effects);
 }
 
 /// Handles an answer to one of our commands; false if the message is something else.
-bool LiveSource::answers(NodeId from, const NodeMessage& word)
+bool LiveSource::handleResponse(NodeId from, const NodeMessage& word)
 {
-    const auto take = [&](std::uint64_t id) -> std::optional<Pending> {
+    const auto take = [&](std::uint64_t id) -> std::optional<PendingCommand> {
         auto pending = m_pending.extract(id);
         return pending && pending.mapped().node == from ? std::optional(pending.mapped())
                                                         : std::nullopt;
     };
     if (const auto* denied = std::get_if<CommandRejected>(&word)) {
         if (const auto pending = take(denied->id)) {
-            complain(pending->line.empty() ? "ask" : pending->line,
+            reportCommandError(pending->line.empty() ? "ask" : pending->line,
                      m_plan->about.nameOf(from) + ": " + denied->why);
         }
         return true;
     }
     if (const auto* obeyed = std::get_if<CommandAccepted>(&word)) {
         (void)take(obeyed->id);
-        m_cluster.monitor->hurry();
+        m_cluster.monitor->pollNow();
         return true;
     }
     const auto* replied = std::get_if<RequestReply>(&word);
@@ -315,7 +315,7 @@ bool LiveSource::answers(NodeId from, const NodeMessage& word)
         node::Client::Effects effects;
         m_client.onReply(Instant(realTime()), from, pending->request, replied->answer, *body,
                          effects);
-        clientEffects(effects);
+        performClientEffects(effects);
     }
     return true;
 }

@@ -21,7 +21,7 @@ bool LiveSource::acceptsMembers(const describe::Value& parameters, const Welcome
     const auto& card = m_plan->protocol->card();
     const auto grown =
         describe::parseFields(known->parameters, "spares=" + describe::toText(*spares));
-    if (!changesMembers(card) || !grown) {
+    if (!supportsMembershipChanges(card) || !grown) {
         return false;
     }
     Bytes encoded;
@@ -49,10 +49,10 @@ bool LiveSource::acceptsMembers(const describe::Value& parameters, const Welcome
 }
 
 /// Returns whether the events have new numbers.
-bool LiveSource::grow()
+bool LiveSource::addMembers()
 {
     m_plan = m_cluster.plan;
-    const bool renumbered = m_record.grow(m_plan);
+    const bool renumbered = m_record.addMembers(m_plan);
     for (const auto& member : m_cluster.members) {
         if (connectionOf(member.id) == nullptr) {
             m_merge.addMember(member.id, realTime());

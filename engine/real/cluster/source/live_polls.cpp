@@ -32,7 +32,7 @@ void LiveSource::begin()
 {
     const auto& requested = m_cluster.connectPlan;
     m_report = m_cluster.monitor->report();
-    m_following = followingFor(m_report.health.value(), requested.maxStateBytes, requested.fromOldest);
+    m_following = chooseFollowMode(m_report.health.value(), requested.maxStateBytes, requested.fromOldest);
     if (m_following.kind != session::Following::Kind::PollsOnly) {
         for (const auto& member : m_cluster.members) {
             m_connections.push_back(std::make_unique<NodeConnection>(*this, member));
@@ -41,25 +41,25 @@ void LiveSource::begin()
     if (m_following.kind != session::Following::Kind::Steps) {
         showPolls(true);
     }
-    takeReport();
+    handleMonitorReport();
     if (m_polled) {
         m_polled->tend(attention());
     }
 }
 
 /// isLookedAt: the user needs the run that is shown. Returns whether its events have new numbers.
-bool LiveSource::tendPolls(bool isLookedAt)
+bool LiveSource::updatePolls(bool isLookedAt)
 {
     if (m_cluster.monitor->round() != m_report.round) {
-        takeReport();
+        handleMonitorReport();
     }
-    const auto lag = behind();
+    const auto lag = replayLag();
     if (const Duration text = std::chrono::floor<std::chrono::seconds>(lag);
         std::exchange(m_following.behind, text) != text) {
         invalidate();
     }
-    if (m_givesUp && (m_polled || !isLookedAt)) {
-        m_following = *std::exchange(m_givesUp, std::nullopt);
+    if (m_pollingFallback && (m_polled || !isLookedAt)) {
+        m_following = *std::exchange(m_pollingFallback, std::nullopt);
         m_connections.clear();
         m_merge = mirror::InputMerge({}, realTime());
         m_traffic = {};
@@ -68,9 +68,9 @@ bool LiveSource::tendPolls(bool isLookedAt)
         if (!m_polled) {
             showPolls(true);
             for (const auto& symptom : m_symptoms.present()) {
-                remark(trace::SymptomNote{symptom}.text());
+                addNote(trace::SymptomNote{symptom}.text());
             }
-            takePolls(m_report.health.value());
+            recordPolls(m_report.health.value());
         }
         m_polled->tend(attention());
         return true;
@@ -112,7 +112,7 @@ void LiveSource::showPolls(bool shows)
                    analysis::query::QueryContext::forRun(about, analysis::query::Scope::Both))) {
         captures().setTrigger(trigger, std::move(*query));
     } else {
-        complain("keep the trigger", query.error().message);
+        reportCommandError("keep the trigger", query.error().message);
     }
     m_answering.clear();
     for (const auto& member : m_report.health.value().members) {
@@ -122,13 +122,13 @@ void LiveSource::showPolls(bool shows)
     }
 }
 
-void LiveSource::takeReport()
+void LiveSource::handleMonitorReport()
 {
     m_report = m_cluster.monitor->report();
     const auto& health = m_report.health.value();
     for (const auto& connection : m_connections) {
         if (const auto* member = health.member(connection->status().name)) {
-            connection->takeStatus(member->status);
+            connection->updateStatus(member->status);
         }
     }
     const auto faults = faultsIn(health);
@@ -145,24 +145,24 @@ void LiveSource::takeReport()
         report(std::move(injected));
     }
     // The limit for older releases is only about the moment of subscribing.
-    if (const auto now = followingFor(health, m_cluster.connectPlan.maxStateBytes, false);
+    if (const auto now = chooseFollowMode(health, m_cluster.connectPlan.maxStateBytes, false);
         m_following.kind != session::Following::Kind::PollsOnly && now.maxBytes != maxLegacyDirectoryBytes) {
         m_following.bytes = now.bytes;
-        m_givesUp = now.kind == session::Following::Kind::PollsOnly ? now : m_givesUp;
+        m_pollingFallback = now.kind == session::Following::Kind::PollsOnly ? now : m_pollingFallback;
     }
     repeatLastingCuts(health);
-    takeHealth(health);
+    recordHealth(health);
     if (m_polled) {
-        takePolls(health);
+        recordPolls(health);
     }
 }
 
-void LiveSource::takeHealth(const ClusterHealth& health)
+void LiveSource::recordHealth(const ClusterHealth& health)
 {
     const bool anyAnswers = std::ranges::any_of(
         health.members, [](const MemberHealth& each) { return each.whyDown.empty(); });
     for (auto& text : m_symptoms.update(health.symptoms, anyAnswers, Instant(realTime()))) {
-        remark(std::move(text));
+        addNote(std::move(text));
         invalidate();
     }
     if (attention() != session::Attention::Away) {
@@ -171,7 +171,7 @@ void LiveSource::takeHealth(const ClusterHealth& health)
 }
 
 /// A silence is recorded once, and not at all for a spare that has not run.
-void LiveSource::takePolls(const ClusterHealth& health)
+void LiveSource::recordPolls(const ClusterHealth& health)
 {
     const auto known = m_polled->run().trace(); // a new member makes another
     for (auto& poll : pollsOf(health, known->about(), Instant(realTime()))) {
@@ -195,7 +195,7 @@ void LiveSource::takePolls(const ClusterHealth& health)
 }
 
 /// A note about the present, for both runs.
-void LiveSource::remark(std::string text)
+void LiveSource::addNote(std::string text)
 {
     if (m_polled) {
         m_polled->take({.at = Instant(realTime()), .notes = {text}});
@@ -208,7 +208,7 @@ void LiveSource::remark(std::string text)
 void LiveSource::recordRemarks(Duration reached, Instant at)
 {
     for (; !m_remarks.empty() && m_remarks.front().first <= reached; m_remarks.pop_front()) {
-        m_record.take({.at = at, .what = mirror::Remarked{std::move(m_remarks.front().second)}});
+        m_record.applyInput({.at = at, .what = mirror::Remarked{std::move(m_remarks.front().second)}});
     }
 }
 
@@ -219,8 +219,8 @@ void LiveSource::recordRemovals()
         const auto id = member.removed ? trace::memberNamed(m_plan->about, member.name) : NodeId{};
         if (id && !world().isRemoved(id)) {
             mirror::Input input{id, m_merge.quietUntil(world(), realTime())};
-            input.what = mirror::Hint{mirror::Hint::Kind::Removed}.stored();
-            m_record.take(input);
+            input.what = mirror::NodeHint{mirror::NodeHint::Kind::Removed}.toRemark();
+            m_record.applyInput(input);
         }
     }
 }
@@ -236,8 +236,8 @@ void LiveSource::repeatEarlierActs(const mirror::Input& joined, const Checkpoint
     const auto& newest = m_record.newest().world();
     const auto repeat = [&](const std::string& line) {
         mirror::Input input{joined.node, joined.at};
-        input.what = mirror::Hint{mirror::Hint::Kind::EarlierAct, line}.stored();
-        m_record.take(input);
+        input.what = mirror::NodeHint{mirror::NodeHint::Kind::EarlierAct, line}.toRemark();
+        m_record.applyInput(input);
     };
     for (const auto& fault : member->status.faults) {
         if (std::cmp_less_equal(fault.entry, checkpoint.entry) && newest.isNewFault(fault.line)) {
@@ -269,7 +269,7 @@ void LiveSource::repeatLastingCuts(const ClusterHealth& health)
     constexpr int minPolls = 4; // the status and the steps do not arrive together
     std::set<std::pair<NodeId, NodeId>> cuts;
     const auto add = [&](NodeId from, NodeId to) {
-        if (world().follows(from) && world().follows(to) && !world().network().isCut(from, to)) {
+        if (world().isFollowing(from) && world().isFollowing(to) && !world().network().isCut(from, to)) {
             cuts.emplace(from, to);
         }
     };
@@ -288,7 +288,7 @@ void LiveSource::repeatLastingCuts(const ClusterHealth& health)
         }
     }
     const bool differs =
-        !cuts.empty() && !m_full && m_merge.hasCaughtUp() && behind() == Duration::zero();
+        !cuts.empty() && !m_whyFull && m_merge.hasCaughtUp() && replayLag() == Duration::zero();
     m_pollsWithOtherCuts = differs ? m_pollsWithOtherCuts + 1 : 0;
     while (m_pollsWithOtherCuts >= minPolls && !cuts.empty()) {
         const auto link = cuts.extract(cuts.begin()).value();
@@ -296,29 +296,29 @@ void LiveSource::repeatLastingCuts(const ClusterHealth& health)
         const faults::network::Cut cut{
             link.first, link.second, isOneWay ? trace::Direction::OneWay : trace::Direction::Both};
         mirror::Input input{link.first, m_merge.quietUntil(world(), realTime())};
-        input.what = mirror::Hint{mirror::Hint::Kind::EarlierAct,
+        input.what = mirror::NodeHint{mirror::NodeHint::Kind::EarlierAct,
                                   sim::toLine(cut, m_plan->about.names(), {})}
-                         .stored();
-        m_record.take(input);
+                         .toRemark();
+        m_record.applyInput(input);
     }
 }
 
 /// Inputs wait here, and on a slow network also at the nodes.
-Duration LiveSource::behind()
+Duration LiveSource::replayLag()
 {
-    auto maximum = m_merge.behind(realTime());
+    auto maximum = m_merge.backlogAge(realTime());
     for (const auto& connection : m_connections) {
-        maximum = std::max(maximum, connection->behind());
+        maximum = std::max(maximum, connection->replayLag());
     }
-    return maximum < minReportedLag || m_full ? Duration::zero() : maximum;
+    return maximum < minReportedLag || m_whyFull ? Duration::zero() : maximum;
 }
 
-std::string LiveSource::controlOf(const MemberAddress& member) const
+std::string LiveSource::controlAddressOf(const MemberAddress& member) const
 {
     const auto& health = m_report.health.value();
     const auto* found = health.member(member.name);
     return found != nullptr
-        ? m_report.controls[static_cast<std::size_t>(found - health.members.data())]
+        ? m_report.controlAddresses[static_cast<std::size_t>(found - health.members.data())]
         : member.control;
 }
 

@@ -70,7 +70,7 @@ node::ClientSettings clientSettingsOf(const WatchedCluster& watched)
 struct LiveView final : session::SourceView
 {
     mirror::MirroredView mirrored;
-    std::shared_ptr<const mirror::World> moment;
+    std::shared_ptr<const mirror::ClusterMirror> moment;
     bool supervised = false;
     std::shared_ptr<std::atomic<Duration>> stateTime;
 
@@ -83,7 +83,7 @@ struct LiveView final : session::SourceView
         }
         const auto begun = steadyNow();
         auto state = std::make_shared<const trace::ClusterState>(
-            mirrored.stateOf(event, frame->world, mirror::World::Detail::AbridgedIfLarge));
+            mirrored.stateOf(event, frame->world, mirror::ClusterMirror::Detail::AbridgedIfLarge));
         *stateTime = steadyNow() - begun;
         return state;
     }
@@ -93,7 +93,7 @@ struct LiveView final : session::SourceView
 
     [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override
     {
-        const LiveMoment then{*plan, *moment, nodes, supervised};
+        const CommandContext then{*plan, *moment, nodes, supervised};
         const auto planned = readAct(*plan, line);
         const auto action = planned ? then.resolve(*planned) : planned.error();
         const auto command = action ? then.commandOf(*action) : action.error();
@@ -152,7 +152,7 @@ void LiveSource::close()
 void LiveSource::disconnect()
 {
     for (const auto& connection : m_connections) {
-        if (auto* explorer = connection->explorer()) {
+        if (auto* explorer = connection->controlClient()) {
             explorer->stop();
         }
     }
@@ -171,17 +171,17 @@ Instant LiveSource::now() const
     return m_head ? (*m_record.mirrored().trace())[m_head].at : Instant{};
 }
 
-session::Source::BackgroundWork LiveSource::tend(bool hasForks)
+session::Source::BackgroundWork LiveSource::doBackgroundWork(bool hasForks)
 {
     const bool renumbered =
-        m_cluster.plan != m_plan && !m_connections.empty() && !m_record.isRebuilding() && grow();
-    const bool behind = listen();
+        m_cluster.plan != m_plan && !m_connections.empty() && !m_record.isRebuilding() && addMembers();
+    const bool behind = applyReadyInputs();
     for (const auto& connection : m_connections) {
         connection->checkFollowed();
     }
     tickClient();
     const bool rebuilt = m_record.isRebuilding();
-    if (rebuilt && m_merge.isRebuilding() && !m_full) {
+    if (rebuilt && m_merge.isRebuilding() && !m_whyFull) {
         m_head = renumbered ? world().last() : m_head;
         return {behind ? Duration{} : tickTime, renumbered};
     }
@@ -194,14 +194,14 @@ session::Source::BackgroundWork LiveSource::tend(bool hasForks)
     }
     const bool isLookedAt = attention() == session::Attention::InThePast || hasForks
         || !(m_polled ? m_polled->follows() : m_follows);
-    const bool replaced = tendPolls(isLookedAt);
-    const bool shortened = m_record.shorten(isLookedAt && !m_polled) || renumbered || replaced;
+    const bool replaced = updatePolls(isLookedAt);
+    const bool shortened = m_record.dropOldEvents(isLookedAt && !m_polled) || renumbered || replaced;
     if (shortened || m_follows) {
         m_head = world().last();
         m_walker.reset();
     }
     if (shortened
-        || (!m_polled && m_head != m_viewedHead && realTime() - m_viewedAt >= betweenViews())) {
+        || (!m_polled && m_head != m_viewedHead && realTime() - m_viewedAt >= viewInterval())) {
         invalidate();
     }
     if (realTime() - m_flushedAt >= betweenRecorderFlushes) {
@@ -215,48 +215,48 @@ session::Source::BackgroundWork LiveSource::tend(bool hasForks)
 }
 
 /// Applies the inputs whose order is certain. Returns whether more are ready than a slice can take.
-bool LiveSource::listen()
+bool LiveSource::applyReadyInputs()
 {
     const auto end = realTime() + session::sliceTime;
-    for (unsigned count = 1; !m_full && !m_connections.empty(); ++count) {
+    for (unsigned count = 1; !m_whyFull && !m_connections.empty(); ++count) {
         const auto time = realTime();
         if (const auto since = m_merge.lateSince(m_record.newest().world(), time)) {
             auto undone = m_record.rewind(*since);
-            m_merge.takeBack(std::move(undone), m_record.newest().world(), time);
+            m_merge.requeue(std::move(undone), m_record.newest().world(), time);
         }
         auto input = m_merge.next(m_record.newest().world(), time);
         if (!input) {
             break;
         }
-        const bool takesLong = m_record.takesLong(*input);
-        take(*input, takesLong);
-        m_full = whyFull(m_record.newest());
-        if (m_full) {
+        const bool takesLong = m_record.isExpensive(*input);
+        applyInput(*input, takesLong);
+        m_whyFull = whyFull(m_record.newest());
+        if (m_whyFull) {
             disconnect();
             m_follows = false;
             m_walker.reset();
             invalidate();
         } else if (takesLong
                    || (count % 64 == 0 && time >= end
-                       && (m_merge.isRebuilding() || m_merge.waiting() < maxWaitingInputs))) {
+                       && (m_merge.isRebuilding() || m_merge.pendingCount() < maxWaitingInputs))) {
             return true;
         }
     }
     return false;
 }
 
-void LiveSource::take(const mirror::Input& input, bool takesLong)
+void LiveSource::applyInput(const mirror::Input& input, bool takesLong)
 {
     if (takesLong) {
         // Inputs get their times as they arrive, so the sockets are read meanwhile.
-        auto taken = std::async(std::launch::async, [&] { m_record.take(input); });
+        auto taken = std::async(std::launch::async, [&] { m_record.applyInput(input); });
         while (taken.wait_for(milliseconds(1)) != std::future_status::ready
-               && m_merge.waiting() < maxWaitingInputs) {
+               && m_merge.pendingCount() < maxWaitingInputs) {
             m_loop->sleep({});
         }
         taken.get();
     } else {
-        m_record.take(input);
+        m_record.applyInput(input);
     }
     if (const auto* joined = std::get_if<mirror::NodeJoined>(&input.what);
         joined != nullptr && !m_merge.repeatsJoin()) {
@@ -280,9 +280,9 @@ void LiveSource::start(session::Playback& playback)
         // Past states are available only by replaying the run.
         const auto again = view.frameAt({});
         view.log->forEach(again->inputs, [&](const mirror::Input& input) {
-            again->world.take(input, nullptr);
-            m_asked.update(again->world);
-            breakpoint->pass(std::min(again->world.last(), m_head), &m_asked.cluster);
+            again->world.applyInput(input, nullptr);
+            m_queryView.update(again->world);
+            breakpoint->pass(std::min(again->world.last(), m_head), &m_queryView.cluster);
             return again->world.last() < m_head;
         });
         breakpoint->pass(m_head, nullptr);
@@ -298,10 +298,10 @@ Duration LiveSource::advance(session::Playback& playback)
         return session::untilWoken;
     }
     if (m_walker) {
-        return walk(playback) ? Duration{} : session::untilWoken;
+        return advanceHead(playback) ? Duration{} : session::untilWoken;
     }
     // The run was shortened or is full. Only a breakpoint outlasts the first.
-    if (playback.goal().query && !m_full) {
+    if (playback.goal().query && !m_whyFull) {
         playback.start(playback.goal(), last(), now());
         start(playback);
     } else {
@@ -311,13 +311,13 @@ Duration LiveSource::advance(session::Playback& playback)
 }
 
 /// Moves the head by one step; false if there is none yet.
-bool LiveSource::walk(session::Playback& playback)
+bool LiveSource::advanceHead(session::Playback& playback)
 {
     auto& world = m_walker->world;
     const auto before = world.last();
     const auto inputs = m_walker->inputs;
     m_record.mirrored().view().log->forEach(inputs, [&](const mirror::Input& input) {
-        world.take(input, nullptr);
+        world.applyInput(input, nullptr);
         ++m_walker->inputs;
         return world.last() == before;
     });
@@ -330,8 +330,8 @@ bool LiveSource::walk(session::Playback& playback)
         return false;
     }
     if (playback.goal().query) {
-        m_asked.update(world);
-        playback.checkBreakpoint(m_record.mirrored().trace(), m_head, &m_asked.cluster);
+        m_queryView.update(world);
+        playback.checkBreakpoint(m_record.mirrored().trace(), m_head, &m_queryView.cluster);
     }
     playback.countStep();
     return true;
@@ -377,14 +377,14 @@ void LiveSource::describe(session::Snapshot& snapshot) const
     if (snapshot.running) {
         snapshot.status = {m_follows ? Kind::Following : Kind::RunningOnNodes};
     } else if (!m_walker) { // it has not stopped at a goal
-        snapshot.status = m_full
-            ? session::Status{Kind::Stopped, *m_full + "; reconnect to continue"}
+        snapshot.status = m_whyFull
+            ? session::Status{Kind::Stopped, *m_whyFull + "; reconnect to continue"}
             : session::Status{Kind::PausedWhileRecording};
     }
 }
 
 /// How long new events may wait until they are shown.
-Duration LiveSource::betweenViews() const
+Duration LiveSource::viewInterval() const
 {
     if (attention() == session::Attention::Away) {
         return m_record.notableEvents() == m_notable ? awayIdleSnapshots : awayBusySnapshots;
@@ -408,13 +408,13 @@ session::SourceViewPtr LiveSource::view(const session::Playback*)
     m_viewedAt = realTime();
     m_notable = m_record.notableEvents();
     if (!m_moment || m_viewedAt - m_momentAt > liveMoment) {
-        m_moment = std::make_shared<const mirror::World>(world());
+        m_moment = std::make_shared<const mirror::ClusterMirror>(world());
         m_momentAt = m_viewedAt;
     }
     auto view = std::make_shared<LiveView>();
     view->mirrored = m_record.mirrored().view();
     view->moment = m_moment;
-    view->supervised = m_cluster.connectPlan.keeper != nullptr;
+    view->supervised = m_cluster.connectPlan.supervisor != nullptr;
     view->stateTime = m_stateTime;
     view->trace = view->mirrored.trace;
     view->states = std::make_shared<mirror::MirroredStates>(view->mirrored);

@@ -53,10 +53,10 @@ struct SocketLoop final : session::EventLoop
 };
 
 /// What decides whether real nodes take a command.
-struct LiveMoment
+struct CommandContext
 {
     const scenario::parser::Plan& plan;
-    const mirror::World& world;
+    const mirror::ClusterMirror& world;
     const std::vector<session::LiveNode>& nodes;
     bool supervised = false; ///< this program has started their processes
 
@@ -84,7 +84,7 @@ public:
 
     void start(session::Playback&) override;
     Duration advance(session::Playback&) override;
-    BackgroundWork tend(bool hasForks) override;
+    BackgroundWork doBackgroundWork(bool hasForks) override;
     void halt(const session::Playback&, Halt) override;
     void close() override;
 
@@ -104,7 +104,7 @@ public:
     {
         return m_polled ? m_polled->captures() : m_record.captures();
     }
-    [[nodiscard]] bool ownsNodes() const override { return m_cluster.connectPlan.keeper != nullptr; }
+    [[nodiscard]] bool ownsNodes() const override { return m_cluster.connectPlan.supervisor != nullptr; }
     Result<void> endFaults(const std::vector<std::string>& lines) override
     {
         return m_cluster.monitor->endFaults(lines);
@@ -114,44 +114,44 @@ private:
     class NodeConnection;
 
     [[nodiscard]] static Duration realTime();
-    [[nodiscard]] const mirror::World& world() const { return m_record.mirrored().world(); }
+    [[nodiscard]] const mirror::ClusterMirror& world() const { return m_record.mirrored().world(); }
     [[nodiscard]] std::vector<session::LiveNode> nodes() const;
-    bool listen();
-    void take(const mirror::Input&, bool takesLong);
+    bool applyReadyInputs();
+    void applyInput(const mirror::Input&, bool takesLong);
     void disconnect();
-    bool walk(session::Playback&);
+    bool advanceHead(session::Playback&);
     void flush();
-    [[nodiscard]] Duration betweenViews() const;
+    [[nodiscard]] Duration viewInterval() const;
 
     // live_polls.cpp
     void begin();
-    bool tendPolls(bool isLookedAt);
-    void takeReport();
-    void takeHealth(const ClusterHealth&);
-    void takePolls(const ClusterHealth&);
-    void remark(std::string text);
+    bool updatePolls(bool isLookedAt);
+    void handleMonitorReport();
+    void recordHealth(const ClusterHealth&);
+    void recordPolls(const ClusterHealth&);
+    void addNote(std::string text);
     void recordRemovals();
     void recordRemarks(Duration reached, Instant at);
     void showPolls(bool);
     void repeatEarlierActs(const mirror::Input&, const Checkpoint&);
     void repeatLastingCuts(const ClusterHealth&);
-    [[nodiscard]] Duration behind();
-    [[nodiscard]] std::string controlOf(const MemberAddress&) const;
+    [[nodiscard]] Duration replayLag();
+    [[nodiscard]] std::string controlAddressOf(const MemberAddress&) const;
 
     // live_members.cpp
     bool acceptsMembers(const describe::Value& parameters, const Welcome&);
-    bool grow();
+    bool addMembers();
 
     // live_commands.cpp
     void performRequest(const NodeCommand&, const std::string& line);
     void injectFault(NodeCommand, const std::string& line);
-    void clientEffects(node::Client::Effects&);
+    void performClientEffects(node::Client::Effects&);
     void setLoad(const scenario::parser::Load&, const std::string& line);
     void tickClient();
-    bool answers(NodeId from, const NodeMessage&);
-    void complain(const std::string& line, const std::string& why);
+    bool handleResponse(NodeId from, const NodeMessage&);
+    void reportCommandError(const std::string& line, const std::string& why);
     NodeConnection* connectionOf(NodeId);
-    Explorer* explorerOf(NodeId);
+    ControlClient* controlClientOf(NodeId);
 
     WatchedCluster m_cluster; ///< its plan and members may be ahead of m_plan until the next tend()
     scenario::parser::PlanPtr m_plan;
@@ -160,13 +160,13 @@ private:
     mirror::InputMerge m_merge;
     mutable analysis::checkers::InvariantCoverage m_evidence;
     std::vector<std::unique_ptr<NodeConnection>> m_connections;
-    std::optional<std::string> m_full; ///< why no more events can be recorded
+    std::optional<std::string> m_whyFull; ///< why no more events can be recorded
 
     ClusterMonitor::Report m_report;
     trace::SymptomLog m_symptoms;
     session::Following m_following;
     std::optional<session::Following>
-        m_givesUp; ///< why only polls will be shown, once the user can leave
+        m_pollingFallback; ///< why only polls will be shown, once the user can leave
     std::unique_ptr<session::PolledWatch> m_polled; ///< is shown instead of m_record
     std::set<std::string> m_answering; ///< in m_polled
     int m_pollsWithOtherCuts = 0; ///< in a row
@@ -176,13 +176,13 @@ private:
     EventId m_head{}; ///< the last event that is shown
     bool m_follows = true; ///< the head is the newest event, also while a fork is current
     std::unique_ptr<mirror::Keyframe> m_walker; ///< moves the head towards a goal
-    LiveQueryView m_asked;
+    LiveQueryView m_queryView;
 
     // Of the last view:
     EventId m_viewedHead{};
     Duration m_viewedAt{};
     std::uint64_t m_notable = 0; ///< LiveRecord::notableEvents()
-    std::shared_ptr<const mirror::World> m_moment; ///< slightly out of date
+    std::shared_ptr<const mirror::ClusterMirror> m_moment; ///< slightly out of date
     Duration m_momentAt{};
 
     /// How long the last state took to find.
@@ -200,13 +200,13 @@ private:
     };
     Traffic m_traffic;
     std::uint64_t m_ids = 0;
-    struct Pending
+    struct PendingCommand
     {
         std::string line;
         NodeId node{}; ///< the node that got the command
         RequestId request{}; ///< for a request
     };
-    std::map<std::uint64_t, Pending> m_pending; ///< commands without an answer yet, by id
+    std::map<std::uint64_t, PendingCommand> m_pending; ///< commands without an answer yet, by id
 
     /// A message rule on the nodes.
     struct AddedRule

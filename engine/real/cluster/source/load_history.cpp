@@ -16,7 +16,7 @@ using analysis::history::OperationStatus;
 
 } // namespace
 
-void LoadHistory::begun(const LoadOperation& load)
+void LoadHistory::recordInvocation(const LoadOperation& load)
 {
     auto operation = analysis::history::operationOf(load.body->describe());
     if (!operation) {
@@ -32,7 +32,7 @@ void LoadHistory::begun(const LoadOperation& load)
     m_open[{load.client, load.number}] = {m_history.invoke(std::move(*operation)), process};
 }
 
-void LoadHistory::ended(const LoadOperation& load)
+void LoadHistory::recordCompletion(const LoadOperation& load)
 {
     const auto open = m_open.find({load.client, load.number});
     if (open == m_open.end()) {
@@ -57,7 +57,7 @@ void LoadHistory::ended(const LoadOperation& load)
     }
 }
 
-void LoadHistory::initial(const std::string& key, const describe::Value& reply, Instant at)
+void LoadHistory::recordInitialValue(const std::string& key, const describe::Value& reply, Instant at)
 {
     const auto* value = reply.find("value");
     if (value == nullptr || value->held().kind() != describe::ShapeKind::Text) {
@@ -70,7 +70,7 @@ void LoadHistory::initial(const std::string& key, const describe::Value& reply, 
     }
 }
 
-void LoadHistory::mark(Instant at, const std::string& text)
+void LoadHistory::recordFault(Instant at, const std::string& text)
 {
     m_history.addNemesisEvent(at,
                    fmt::format("{{:process :nemesis, :type :info, :f :act, :time {}, :value {}}}",

@@ -19,27 +19,27 @@ class LoadHistory
 public:
     /// Call these from Load::onBegun and Load::onEnded. Requests that are not about keys and values
     /// are ignored.
-    void begun(const LoadOperation&);
-    void ended(const LoadOperation&);
+    void recordInvocation(const LoadOperation&);
+    void recordCompletion(const LoadOperation&);
 
     /// Before the load: records the answer to a read as the write that gave the key its value.
-    void initial(const std::string& key, const describe::Value& reply, Instant);
+    void recordInitialValue(const std::string& key, const describe::Value& reply, Instant);
 
     /// Records a fault that was injected meanwhile.
-    void mark(Instant, const std::string& text);
+    void recordFault(Instant, const std::string& text);
 
     [[nodiscard]] const analysis::history::History& history() const { return m_history; }
 
 private:
-    struct Open
+    struct OpenOperation
     {
         std::size_t index = 0;
         std::uint64_t process = 0;
     };
-    using Name = std::pair<std::uint32_t, std::uint64_t>; ///< client and number of its operation
+    using OperationKey = std::pair<std::uint32_t, std::uint64_t>; ///< client and number of its operation
 
     analysis::history::History m_history;
-    std::map<Name, Open> m_open;
+    std::map<OperationKey, OpenOperation> m_open;
     std::vector<std::uint64_t> m_idle; ///< processes that may begin another operation
     std::uint64_t m_processes = 0;
 };

@@ -24,7 +24,7 @@ struct NodeProcess
     std::string lastLine{};
 
     /// Reads its output. Returns false when it has ended.
-    bool goesOn()
+    bool pollOutput()
     {
         while (running->nextLine()) { }
         while (auto line = running->nextNote()) {
@@ -37,14 +37,14 @@ struct NodeProcess
 
     bool endsBefore(Instant deadline)
     {
-        while (goesOn() && steadyNow() < deadline) {
+        while (pollOutput() && steadyNow() < deadline) {
             Process::wait(std::array{running.get()}, std::chrono::milliseconds(10));
         }
-        return !goesOn();
+        return !pollOutput();
     }
 };
 
-Result<NodeProcess> runNodeProgram(const LocalPlan& plan, std::vector<std::string> arguments)
+Result<NodeProcess> runNodeProgram(const LocalClusterPlan& plan, std::vector<std::string> arguments)
 {
     for (auto& word : modules::moduleFlags()) {
         arguments.push_back(std::move(word));
@@ -53,7 +53,7 @@ Result<NodeProcess> runNodeProgram(const LocalPlan& plan, std::vector<std::strin
     return started ? Result<NodeProcess>(NodeProcess{std::move(*started)}) : started.error();
 }
 
-Result<void> initialize(const LocalPlan& plan, const PortRange& ports)
+Result<void> initialize(const LocalClusterPlan& plan, const PortRange& ports)
 {
     std::vector<std::string> arguments{"init", "--protocol", plan.protocol, "--allow-faults"};
     arguments.insert(arguments.end(),
@@ -79,7 +79,7 @@ Result<void> initialize(const LocalPlan& plan, const PortRange& ports)
 class LocalCluster final : public ProcessSupervisor
 {
 public:
-    LocalCluster(LocalPlan plan, std::optional<PortRange> ports)
+    LocalCluster(LocalClusterPlan plan, std::optional<PortRange> ports)
         : m_plan(std::move(plan))
         , m_ports(std::move(ports))
         , m_thread([this](const std::stop_token& stop) { supervise(stop); })
@@ -104,7 +104,7 @@ private:
         return std::exchange(m_orders, {});
     }
 
-    void tell(const std::string& node, bool killed, const std::string& why) const
+    void notifyEnded(const std::string& node, bool killed, const std::string& why) const
     {
         if (m_plan.onEnded) {
             m_plan.onEnded(node, killed, why);
@@ -124,17 +124,17 @@ private:
                 } else if (auto made = runNodeProgram(m_plan, {"--config", configuration})) {
                     nodes.emplace(node, std::move(*made));
                 } else {
-                    tell(node, false, made.error().message);
+                    notifyEnded(node, false, made.error().message);
                 }
             }
             std::vector<Process*> running;
             for (auto each = nodes.begin(); each != nodes.end();) {
                 auto& child = each->second;
-                if (child.goesOn()) {
+                if (child.pollOutput()) {
                     running.push_back(child.running.get());
                     ++each;
                 } else {
-                    tell(each->first, child.running->ended()->signal != 0, child.lastLine);
+                    notifyEnded(each->first, child.running->ended()->signal != 0, child.lastLine);
                     each = nodes.erase(each);
                 }
             }
@@ -149,7 +149,7 @@ private:
         }
     }
 
-    LocalPlan m_plan;
+    LocalClusterPlan m_plan;
     std::optional<PortRange> m_ports; ///< reserved while the nodes may run
     std::mutex m_mutex;
     Orders m_orders; ///< which node is to run, or not
@@ -158,7 +158,7 @@ private:
 
 /// A second supervisor could not start nodes that run, and they would end with the first one. So
 /// a directory has one, unless its cluster has just been made on these ports.
-std::shared_ptr<LocalCluster> supervisorOf(const LocalPlan& plan, std::optional<PortRange> ports)
+std::shared_ptr<LocalCluster> supervisorOf(const LocalClusterPlan& plan, std::optional<PortRange> ports)
 {
     static std::mutex mutex;
     static std::map<std::filesystem::path, std::weak_ptr<LocalCluster>> byDirectory;
@@ -178,7 +178,7 @@ int nodesIn(const std::filesystem::path& configuration)
 {
     const auto file = TomlFile::read(configuration);
     auto parameters = file ? file->root().table("parameters") : file.error();
-    const auto word = parameters ? parameters->word("nodes") : parameters.error();
+    const auto word = parameters ? parameters->scalarText("nodes") : parameters.error();
     int nodes = 0;
     if (word && *word) {
         const auto& text = (*word)->value;
@@ -189,19 +189,19 @@ int nodesIn(const std::filesystem::path& configuration)
 
 } // namespace
 
-std::optional<LocalPlan> localClusterIn(const std::filesystem::path& directory)
+std::optional<LocalClusterPlan> localClusterIn(const std::filesystem::path& directory)
 {
     const auto file = readClusterFile(directory / "operator" / "cluster.toml");
     if (!file) {
         return std::nullopt;
     }
-    return LocalPlan{{},
+    return LocalClusterPlan{{},
                      directory,
                      file->protocol,
                      nodesIn(directory / file->members.front().name / "node.toml")};
 }
 
-Result<ConnectPlan> startLocalCluster(const LocalPlan& plan)
+Result<ConnectPlan> startLocalCluster(const LocalClusterPlan& plan)
 {
     const auto file = plan.directory / "operator" / "cluster.toml";
     std::error_code ignored;
@@ -215,10 +215,10 @@ Result<ConnectPlan> startLocalCluster(const LocalPlan& plan)
     }
     auto connection = readConnectPlan(file);
     if (connection) {
-        connection->keeper = supervisorOf(plan, std::move(ports));
+        connection->supervisor = supervisorOf(plan, std::move(ports));
         for (const auto& entry : std::filesystem::directory_iterator(plan.directory, ignored)) {
             if (std::filesystem::exists(entry.path() / "node.toml", ignored)) {
-                connection->keeper->start(entry.path().filename());
+                connection->supervisor->start(entry.path().filename());
             }
         }
     }

@@ -9,7 +9,7 @@
 namespace lightcone::real::cluster {
 
 /// A cluster whose nodes are child processes of this program.
-struct LocalPlan
+struct LocalClusterPlan
 {
     std::filesystem::path program; ///< lightcone-node
     std::filesystem::path directory; ///< of `lightcone-node init`, which runs if it has no cluster
@@ -23,10 +23,10 @@ struct LocalPlan
 
 /// The protocol and the nodes of the cluster that a directory holds; nothing if it holds none that
 /// can be read.
-std::optional<LocalPlan> localClusterIn(const std::filesystem::path& directory);
+std::optional<LocalClusterPlan> localClusterIn(const std::filesystem::path& directory);
 
 /// Starts the nodes, and returns the plan to connect to them. They end with its `keeper`, or with
 /// this program, however it ends.
-Result<ConnectPlan> startLocalCluster(const LocalPlan&);
+Result<ConnectPlan> startLocalCluster(const LocalClusterPlan&);
 
 } // namespace lightcone::real::cluster

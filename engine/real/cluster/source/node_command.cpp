@@ -17,10 +17,10 @@ bool isOneWay(Direction direction)
     return direction == Direction::OneWay;
 }
 
-class Translator
+class ActionTranslator
 {
 public:
-    explicit Translator(const scenario::parser::Plan& plan)
+    explicit ActionTranslator(const scenario::parser::Plan& plan)
         : m_plan(&plan)
     {
     }
@@ -38,7 +38,7 @@ public:
 
     Result<NodeCommand> operator()(const sim::Crash& crash) const
     {
-        auto command = tell({crash.node}, crash);
+        auto command = faultCommand({crash.node}, crash);
         command.kind = NodeCommand::Kind::Crash;
         return command;
     }
@@ -53,8 +53,8 @@ public:
     Result<NodeCommand> operator()(const sim::Restart& act) const { return restart(act.node); }
     Result<NodeCommand> operator()(const sim::StartNode& act) const { return restart(act.node); }
 
-    Result<NodeCommand> operator()(const sim::Pause& act) const { return tell({act.node}, act); }
-    Result<NodeCommand> operator()(const sim::Resume& act) const { return tell({act.node}, act); }
+    Result<NodeCommand> operator()(const sim::Pause& act) const { return faultCommand({act.node}, act); }
+    Result<NodeCommand> operator()(const sim::Resume& act) const { return faultCommand({act.node}, act); }
     Result<NodeCommand> operator()(const sim::Cut& cut) const
     {
         return link(cut.from, cut.to, cut);
@@ -70,11 +70,11 @@ public:
                 return clients();
             }
         }
-        return tell(all(), partition);
+        return faultCommand(all(), partition);
     }
-    Result<NodeCommand> operator()(const sim::Isolate& act) const { return tell(all(), act); }
-    Result<NodeCommand> operator()(const sim::Rejoin& act) const { return tell(all(), act); }
-    Result<NodeCommand> operator()(const sim::HealAll& act) const { return tell(all(), act); }
+    Result<NodeCommand> operator()(const sim::Isolate& act) const { return faultCommand(all(), act); }
+    Result<NodeCommand> operator()(const sim::Rejoin& act) const { return faultCommand(all(), act); }
+    Result<NodeCommand> operator()(const sim::HealAll& act) const { return faultCommand(all(), act); }
 
     Result<NodeCommand> operator()(const sim::ChangeLink& act) const
     {
@@ -90,7 +90,7 @@ public:
     Result<NodeCommand> operator()(const sim::ChangeNetwork& act) const
     {
         const auto change = changed(act.change);
-        return change ? Result<NodeCommand>(tell(all(), *change)) : change.error();
+        return change ? Result<NodeCommand>(faultCommand(all(), *change)) : change.error();
     }
     Result<NodeCommand> operator()(const sim::ResetLink& act) const
     {
@@ -102,7 +102,7 @@ public:
     {
         ChangeLink change;
         change.reset = true;
-        return tell(all(), change);
+        return faultCommand(all(), change);
     }
 
     Result<NodeCommand> operator()(const sim::AddRule& act) const
@@ -111,18 +111,18 @@ public:
         if ((rule.from && isClient(*rule.from)) || (rule.to && isClient(*rule.to))) {
             return clients();
         }
-        return tell(all(), act);
+        return faultCommand(all(), act);
     }
-    Result<NodeCommand> operator()(const sim::RemoveRule& act) const { return tell(all(), act); }
-    Result<NodeCommand> operator()(const sim::ClearRules& act) const { return tell(all(), act); }
-    Result<NodeCommand> operator()(const sim::SetClock& act) const { return tell({act.node}, act); }
+    Result<NodeCommand> operator()(const sim::RemoveRule& act) const { return faultCommand(all(), act); }
+    Result<NodeCommand> operator()(const sim::ClearRules& act) const { return faultCommand(all(), act); }
+    Result<NodeCommand> operator()(const sim::SetClock& act) const { return faultCommand({act.node}, act); }
     Result<NodeCommand> operator()(const sim::SetDisk& act) const
     {
         if (act.condition.kind == sim::DiskKind::Forgetful) {
             return fail(
                 "a real disk cannot be made to lose writes: continue as a simulation to try it");
         }
-        return tell({act.node}, act);
+        return faultCommand({act.node}, act);
     }
 
     Result<NodeCommand> operator()(const sim::ReplaceDisk&) const
@@ -178,7 +178,7 @@ private:
 
     [[nodiscard]] NodeCommand load() const { return {NodeCommand::Kind::Load, all(), true}; }
 
-    static NodeCommand tell(std::vector<NodeId> targets, Fault fault)
+    static NodeCommand faultCommand(std::vector<NodeId> targets, Fault fault)
     {
         NodeCommand command;
         command.targets = std::move(targets);
@@ -198,7 +198,7 @@ private:
         if (isClient(from) || isClient(to)) {
             return clients();
         }
-        auto command = tell({from, to}, std::move(fault));
+        auto command = faultCommand({from, to}, std::move(fault));
         command.anyone = true;
         return command;
     }
@@ -234,7 +234,7 @@ private:
 
 Result<NodeCommand> nodeCommandOf(const sim::Action& action, const scenario::parser::Plan& plan)
 {
-    return std::visit(Translator(plan), action);
+    return std::visit(ActionTranslator(plan), action);
 }
 
 } // namespace lightcone::real::cluster

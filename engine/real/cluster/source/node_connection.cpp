@@ -33,20 +33,20 @@ void LiveSource::NodeConnection::dial()
 {
     auto& source = *m_source;
     const auto& member = m_member;
-    m_status.address = source.controlOf(member);
+    m_status.address = source.controlAddressOf(member);
     const auto address = parseAddress(m_status.address);
     if (!address) {
-        turn(session::LiveNode::State::Refused,
+        setState(session::LiveNode::State::Refused,
              member.control.empty() ? "the address of its control port is not known"
                                     : address.error().message);
-        m_subscription.end(m_status.why, {});
+        m_subscription.onDisconnected(m_status.why, {});
         return;
     }
     const auto named = parseAddress(member.control);
     m_isForwarded = !named || named->port != address->port
         || isLoopback(*named) != isLoopback(*address)
         || (isLoopback(*named) && named->host != address->host && address->host != "localhost");
-    Explorer::Plan plan;
+    ControlClient::Plan plan;
     plan.address = *address;
     plan.tls = source.m_cluster.tls;
     plan.nodeName = member.name;
@@ -55,8 +55,8 @@ void LiveSource::NodeConnection::dial()
     plan.hello.to = member.id;
     plan.seed = member.id.value;
     plan.redial.maxDelay = std::chrono::milliseconds(250); // the run waits for a restarted node
-    m_explorer.emplace(source.m_loop->io.get_executor(), std::move(plan), *this);
-    m_explorer->start();
+    m_controlClient.emplace(source.m_loop->io.get_executor(), std::move(plan), *this);
+    m_controlClient->start();
 }
 
 /// A spare need not have started, and a removed member has stopped for good.
@@ -69,10 +69,10 @@ bool LiveSource::NodeConnection::mayBeAbsent() const
     return member == nullptr ? isSpare : member->removed || (isSpare && !member->votes);
 }
 
-void LiveSource::NodeConnection::takeStatus(const NodeStatus& status)
+void LiveSource::NodeConnection::updateStatus(const NodeStatus& status)
 {
-    if (!m_source->m_full && !(m_explorer && m_explorer->isOpen())
-        && m_source->controlOf(m_member) != m_status.address) {
+    if (!m_source->m_whyFull && !(m_controlClient && m_controlClient->isOpen())
+        && m_source->controlAddressOf(m_member) != m_status.address) {
         dial();
     }
     if (!m_counted.empty() && status.inputs < m_counted.back().second) {
@@ -81,7 +81,7 @@ void LiveSource::NodeConnection::takeStatus(const NodeStatus& status)
     m_counted.emplace_back(realTime(), status.inputs);
 }
 
-Duration LiveSource::NodeConnection::behind()
+Duration LiveSource::NodeConnection::replayLag()
 {
     const auto repeated = m_source->world().entry(id());
     const bool isHeard = m_status.state == session::LiveNode::State::Connected;
@@ -93,15 +93,15 @@ Duration LiveSource::NodeConnection::behind()
 }
 
 /// Without the steps of a node that runs, the run would show outages that there are not.
-Error LiveSource::NodeConnection::giveUp(std::string why)
+Error LiveSource::NodeConnection::fallBackToPolling(std::string why)
 {
     m_usesPolling = true;
-    m_source->m_givesUp = session::Following{session::Following::Kind::PollsOnly};
-    m_source->complain("follow " + m_status.name, why);
+    m_source->m_pollingFallback = session::Following{session::Following::Kind::PollsOnly};
+    m_source->reportCommandError("follow " + m_status.name, why);
     return fail(std::move(why));
 }
 
-void LiveSource::NodeConnection::turn(session::LiveNode::State state, std::string why)
+void LiveSource::NodeConnection::setState(session::LiveNode::State state, std::string why)
 {
     m_status.state = state;
     m_status.why = std::move(why);
@@ -116,14 +116,14 @@ Result<ExplorerMessage> LiveSource::NodeConnection::onOpened(const Welcome& welc
                     + " at that address, found node " + std::to_string(welcome.node.value) + " of "
                     + welcome.protocol);
     }
-    if (!hasOurTypes(card, welcome.shapes)) {
-        return giveUp("it runs an incompatible build of " + card.id + " (" + welcome.software
+    if (!hasCompatibleTypes(card, welcome.shapes)) {
+        return fallBackToPolling("it runs an incompatible build of " + card.id + " (" + welcome.software
                       + "), whose steps this build cannot repeat");
     }
     m_welcome = welcome;
     m_wasHeard = true;
     m_lastHeard = realTime();
-    return ExplorerMessage(m_subscription.begin(realTime(), welcome));
+    return ExplorerMessage(m_subscription.onConnected(realTime(), welcome));
 }
 
 Result<void> LiveSource::NodeConnection::onNodeMessage(NodeMessage& word)
@@ -131,19 +131,19 @@ Result<void> LiveSource::NodeConnection::onNodeMessage(NodeMessage& word)
     m_lastHeard = realTime();
     // A node counts as connected from its first message, whose terms say which commands it takes.
     if (m_status.state != session::LiveNode::State::Connected) {
-        turn(session::LiveNode::State::Connected, {});
+        setState(session::LiveNode::State::Connected, {});
         m_source->m_merge.setSilent(m_status.id, false, m_lastHeard);
     }
     if (const auto* terms = std::get_if<Terms>(&word)) {
         return onTerms(*terms);
     }
-    const auto heard = m_subscription.hear(word, m_lastHeard, wallNow());
+    const auto heard = m_subscription.handleMessage(word, m_lastHeard, wallNow());
     if (!heard) {
         m_subscription.startOver();
         return heard.error();
     }
     if (!*heard) {
-        m_source->answers(m_status.id, word);
+        m_source->handleResponse(m_status.id, word);
     }
     if (m_status.clockOffset != m_subscription.clockOffset()) {
         m_status.clockOffset = m_subscription.clockOffset();
@@ -157,9 +157,9 @@ Result<void> LiveSource::NodeConnection::onNodeMessage(NodeMessage& word)
 Result<void> LiveSource::NodeConnection::onTerms(const Terms& terms)
 {
     const auto& protocol = *m_source->m_plan->protocol;
-    const auto theirs = repetitionOf(protocol, m_welcome.shapes, terms.parameters);
+    const auto theirs = replayParametersOf(protocol, m_welcome.shapes, terms.parameters);
     if (theirs && !theirs->exact) {
-        return giveUp(
+        return fallBackToPolling(
             "it runs release 0.2, whose steps this build cannot repeat with these parameters");
     }
     const auto settings = theirs
@@ -167,12 +167,12 @@ Result<void> LiveSource::NodeConnection::onTerms(const Terms& terms)
                             theirs->parameters)
         : std::nullopt;
     if (!settings || !m_source->acceptsMembers(theirs->parameters, m_welcome)) {
-        return giveUp(
+        return fallBackToPolling(
             "its parameters differ from those of this run; if they were changed or it was "
             "upgraded, connect again");
     }
     if (std::exchange(m_settings, *settings) != *settings) {
-        m_source->m_merge.hint(id(), {mirror::Hint::Kind::Settings, *settings}, realTime());
+        m_source->m_merge.addHint(id(), {mirror::NodeHint::Kind::Settings, *settings}, realTime());
     }
     m_status.whyNoFaults = terms.whyNoFaults;
     m_status.whyNoRequests = terms.whyNoRequests;
@@ -184,45 +184,45 @@ bool LiveSource::NodeConnection::inject(InjectFault command)
 {
     if (const auto* adjust = std::get_if<AdjustLink>(&command.fault);
         adjust != nullptr && m_welcome.version < adjustingWire) {
-        command.fault = adjust->replacing();
+        command.fault = adjust->toChangeLink();
     }
-    return m_explorer && m_explorer->say(command);
+    return m_controlClient && m_controlClient->send(command);
 }
 
 void LiveSource::NodeConnection::onClosed(const std::string& why)
 {
     m_status.whyNoFaults = "it is not connected";
-    turn(session::LiveNode::State::Unreachable, why);
-    m_subscription.end(why, realTime());
+    setState(session::LiveNode::State::Unreachable, why);
+    m_subscription.onDisconnected(why, realTime());
 }
 
 void LiveSource::NodeConnection::onFailed(const std::string& why, bool absent, bool rejected)
 {
     absent = absent && !m_isForwarded;
     if (absent && std::exchange(m_wasHeard, false)) {
-        m_subscription.gone({}, realTime());
+        m_subscription.onProcessEnded({}, realTime());
     }
     const auto state = rejected ? session::LiveNode::State::Refused
         : absent                ? session::LiveNode::State::Ended
                                 : session::LiveNode::State::Unreachable;
     if (m_status.state == session::LiveNode::State::Connecting && mayBeAbsent()) {
-        m_source->m_merge.excuse(id());
+        m_source->m_merge.stopWaitingFor(id());
     } else if (m_status.state == session::LiveNode::State::Connecting
                || m_status.state == session::LiveNode::State::Silent) {
-        m_subscription.end(why, realTime());
+        m_subscription.onDisconnected(why, realTime());
     }
     if (m_status.state != state || m_status.why != why) {
-        turn(state, why);
+        setState(state, why);
     }
 }
 
 void LiveSource::NodeConnection::checkFollowed()
 {
-    if (m_usesPolling && m_explorer && !m_explorer->isOpen()) {
-        m_explorer.reset(); // each new subscription would cost the node a checkpoint
+    if (m_usesPolling && m_controlClient && !m_controlClient->isOpen()) {
+        m_controlClient.reset(); // each new subscription would cost the node a checkpoint
     }
     const auto now = realTime();
-    const bool open = m_explorer && m_explorer->isOpen();
+    const bool open = m_controlClient && m_controlClient->isOpen();
     // Nodes send a watermark twenty times a second. While the explorer itself did not run, these
     // may have waited in the socket.
     if (const auto pause = now - std::exchange(m_checked, now); pause > trace::silentAfter / 4) {
@@ -232,17 +232,17 @@ void LiveSource::NodeConnection::checkFollowed()
         open || (m_status.state == session::LiveNode::State::Connecting && !mayBeAbsent());
     if (isAwaited && m_status.state != session::LiveNode::State::Silent
         && now - m_lastHeard > trace::silentAfter) {
-        turn(session::LiveNode::State::Silent,
+        setState(session::LiveNode::State::Silent,
              open ? "it is connected but sends nothing" : std::string(trace::sendsNothing));
         m_source->m_merge.setSilent(m_status.id, true, now);
     }
     const auto& world = m_source->world();
-    const bool lost = open && m_source->m_merge.waiting() == 0 && bool(world.entry(m_status.id))
-        && !world.follows(m_status.id);
+    const bool lost = open && m_source->m_merge.pendingCount() == 0 && bool(world.entry(m_status.id))
+        && !world.isFollowing(m_status.id);
     if (lost && now - m_beganAnew > betweenNewBeginnings) {
         m_beganAnew = now;
         m_subscription.startOver();
-        m_explorer->reconnect("its input log could not be followed");
+        m_controlClient->reconnect("its input log could not be followed");
     }
 }
 

@@ -26,20 +26,20 @@ public:
     void checkFollowed();
 
     /// From a poll, which may also have found the node at another address.
-    void takeStatus(const NodeStatus&);
+    void updateStatus(const NodeStatus&);
 
     /// For how long the run has lacked an input that the node's status has counted.
-    [[nodiscard]] Duration behind();
+    [[nodiscard]] Duration replayLag();
 
     [[nodiscard]] const session::LiveNode& status() const { return m_status; }
-    [[nodiscard]] Explorer* explorer() { return m_explorer ? &*m_explorer : nullptr; }
+    [[nodiscard]] ControlClient* controlClient() { return m_controlClient ? &*m_controlClient : nullptr; }
     [[nodiscard]] NodeId id() const { return m_status.id; }
 
 private:
     void dial();
     [[nodiscard]] bool mayBeAbsent() const;
-    Error giveUp(std::string why);
-    void turn(session::LiveNode::State state, std::string why);
+    Error fallBackToPolling(std::string why);
+    void setState(session::LiveNode::State state, std::string why);
     Result<void> onTerms(const Terms&);
 
     LiveSource* m_source;
@@ -55,7 +55,7 @@ private:
     Duration m_lastHeard = realTime();
     Duration m_checked = m_lastHeard;
     Duration m_beganAnew{};
-    std::optional<Explorer> m_explorer;
+    std::optional<ControlClient> m_controlClient;
 };
 
 } // namespace lightcone::real::cluster

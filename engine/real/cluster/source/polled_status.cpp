@@ -105,7 +105,7 @@ std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report& report)
         if (member.removed) {
             continue;
         }
-        nodes.push_back({idAmong(*report.health, member), member.name, report.controls[i],
+        nodes.push_back({idAmong(*report.health, member), member.name, report.controlAddresses[i],
                          member.whyDown.empty() ? session::LiveNode::State::Connected
                                                 : session::LiveNode::State::Unreachable,
                          member.whyDown, report.whyNoFaults, session::onlyReads});
@@ -113,7 +113,7 @@ std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report& report)
     return nodes;
 }
 
-session::Following followingFor(const ClusterHealth& health, std::uint64_t maxBytes,
+session::Following chooseFollowMode(const ClusterHealth& health, std::uint64_t maxBytes,
                                 bool fromOldest)
 {
     constexpr std::uint64_t maxCopied = 16'000'000; // within a heartbeat

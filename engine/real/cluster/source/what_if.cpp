@@ -18,7 +18,7 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-std::vector<sim::ResumedMember> survivorsOf(const mirror::World& world)
+std::vector<sim::ResumedMember> survivorsOf(const mirror::ClusterMirror& world)
 {
     std::vector<sim::ResumedMember> survivors;
     for (const auto& member : world.plan().setup->members) {
@@ -32,7 +32,7 @@ std::vector<sim::ResumedMember> survivorsOf(const mirror::World& world)
         if (const auto* disk = world.diskOf(member.id)) {
             survivor.disk = disk->clone();
             // The simulated disk starts without pending writes, so apply them to its content here.
-            for (const auto& record : world.unwritten(member.id)) {
+            for (const auto& record : world.unsyncedWrites(member.id)) {
                 survivor.disk->apply(*record);
             }
         }
@@ -47,11 +47,11 @@ std::vector<sim::ResumedMember> survivorsOf(const mirror::World& world)
 
 /// The live run's invariants, which continue in the simulation. Those that need unknown parts of
 /// the run are not judged, and the run says so.
-analysis::checkers::InvariantMonitor monitorOf(const mirror::World& live, sim::World& world,
+analysis::checkers::InvariantMonitor monitorOf(const mirror::ClusterMirror& live, sim::World& world,
                                       trace::Sink& sink)
 {
     auto monitor = live.monitor();
-    if (live.seesAll()) {
+    if (live.isConsistentCut()) {
         return monitor;
     }
     const auto& plan = live.plan();
@@ -69,7 +69,7 @@ analysis::checkers::InvariantMonitor monitorOf(const mirror::World& live, sim::W
 }
 
 /// A simulation has no real clients, polls no status, and hears each node whose state it has.
-void endWhatWasWatched(const mirror::World& live, sim::World& world, trace::Trace& trace)
+void endWhatWasWatched(const mirror::ClusterMirror& live, sim::World& world, trace::Trace& trace)
 {
     std::vector<trace::Symptom> symptoms;
     std::map<NodeId, trace::Contact> contacts;

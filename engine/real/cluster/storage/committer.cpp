@@ -38,15 +38,15 @@ constexpr auto silenceBeforeMark = std::chrono::milliseconds(20);
 
 /// State shared by the executor and two threads: one commits, the other prepares segments and
 /// writes checkpoints. It lives until the last posted handler has run.
-class Committer::Work : public std::enable_shared_from_this<Work>
+class Committer::Impl : public std::enable_shared_from_this<Impl>
 {
 public:
-    Work(std::unique_ptr<Storage> storage, boost::asio::any_io_executor executor, OnSynced onSynced,
+    Impl(std::unique_ptr<Storage> storage, boost::asio::any_io_executor executor, OnSynced onSynced,
          OnFailed onFailed, Duration quick)
         : m_storage(std::move(storage))
         , m_protocol(&m_storage->protocol())
         , m_executor(std::move(executor))
-        , m_turn(Turn::of(m_executor))
+        , m_turn(DeferredTasks::forExecutor(m_executor))
         , m_quick(quick)
         , m_onSynced(std::move(onSynced))
         , m_onFailed(std::move(onFailed))
@@ -58,7 +58,7 @@ public:
     void start()
     {
         m_committing = std::thread([this] { commitUntilStopped(); });
-        m_keeping = std::thread([this] { keepUntilStopped(); });
+        m_keeping = std::thread([this] { maintainUntilStopped(); });
     }
 
     void stop()
@@ -87,8 +87,8 @@ public:
         m_gatheredForced = m_gatheredForced || forced;
         if (!std::exchange(m_gathering, true)) {
             // Runs after the sends of this turn, which other nodes wait for.
-            m_turn->later(
-                [self = shared_from_this()] { self->m_turn->later([self] { self->endTurn(); }); });
+            m_turn->defer(
+                [self = shared_from_this()] { self->m_turn->defer([self] { self->endTurn(); }); });
         }
         return number;
     }
@@ -128,14 +128,14 @@ public:
         }
     }
 
-    void witness()
+    void updateWitness()
     {
         if (!std::exchange(m_unwitnessed, false) || m_over) {
             return;
         }
         std::unique_lock lock(m_mutex);
         // If the committing thread is writing to the log, that thread updates the witness.
-        const auto renewed = m_storageTaken ? Result<void>{} : m_storage->witness();
+        const auto renewed = m_storageTaken ? Result<void>{} : m_storage->updateWitness();
         lock.unlock();
         if (!renewed) {
             failed(renewed.error());
@@ -152,14 +152,14 @@ public:
 
     [[nodiscard]] const node::Disk& disk()
     {
-        fold();
+        applyDurableWrites();
         return *m_disk;
     }
     [[nodiscard]] std::uint64_t written() const { return m_written; }
     [[nodiscard]] std::uint64_t synced() const { return m_synced; }
     [[nodiscard]] std::uint64_t forced() const { return m_forcedNumber; }
     [[nodiscard]] std::uint64_t durable() const { return m_durable; }
-    [[nodiscard]] std::uint64_t reserve() const { return m_storage->reserve(); }
+    [[nodiscard]] std::uint64_t reservedBytes() const { return m_storage->reservedBytes(); }
     [[nodiscard]] std::uint64_t checkpointBytes() const { return m_storage->checkpointBytes(); }
     Result<void> checkFiles() { return m_storage->checkFiles(); }
 
@@ -167,7 +167,7 @@ private:
     using Batch = std::vector<node::PayloadPtr>;
 
     /// Records that became durable in one commit.
-    struct Done
+    struct CommittedBatch
     {
         Batch records;
         std::optional<CheckpointPlan> checkpoint; ///< of the disk after these records
@@ -222,12 +222,12 @@ private:
     {
         while (auto batch = nextBatch()) {
             auto done = commit(std::move(*batch));
-            const auto witnessed = done ? m_storage->witness() : done.error();
+            const auto witnessed = done ? m_storage->updateWitness() : done.error();
             if (!witnessed) {
                 failed(witnessed.error());
                 return;
             }
-            tell(std::move(*done));
+            reportCommitted(std::move(*done));
         }
         if (const auto closed = m_storage->close(); !closed) {
             failed(closed.error());
@@ -251,8 +251,8 @@ private:
             }
             if (m_marked) {
                 m_queued.wait(lock, [&] { return hasWork() || !m_marked; });
-            } else if (!m_queued.wait_for(lock, silenceBeforeMark, hasWork) && isSilent()) {
-                leaveMark(lock);
+            } else if (!m_queued.wait_for(lock, silenceBeforeMark, hasWork) && isIdle()) {
+                writeIdleMark(lock);
             }
         }
         m_waits = false;
@@ -264,18 +264,18 @@ private:
         return std::exchange(m_queue, takeSpareBatch());
     }
 
-    [[nodiscard]] bool isSilent() const
+    [[nodiscard]] bool isIdle() const
     {
         return !m_storageTaken && SteadyClock::now() - m_lastCommit >= silenceBeforeMark;
     }
 
-    void leaveMark(std::unique_lock<std::mutex>& lock)
+    void writeIdleMark(std::unique_lock<std::mutex>& lock)
     {
         m_marked = true;
         m_storageTaken = true;
         lock.unlock();
-        const auto witnessed = m_storage->witness();
-        if (const auto marked = witnessed ? m_storage->mark() : witnessed; !marked) {
+        const auto witnessed = m_storage->updateWitness();
+        if (const auto marked = witnessed ? m_storage->writeMarkRecord() : witnessed; !marked) {
             failed(marked.error());
         }
         lock.lock();
@@ -284,7 +284,7 @@ private:
 
     // Owner of the storage
 
-    Result<Done> commit(Batch batch)
+    Result<CommittedBatch> commit(Batch batch)
     {
         const auto begin = SteadyClock::now();
         if (fault().full) {
@@ -318,7 +318,7 @@ private:
         if (keeperWaits && m_storage->wantsSegment()) {
             m_needed.notify_one();
         }
-        return Done{std::move(batch), checkpoint, m_storage->durable()};
+        return CommittedBatch{std::move(batch), checkpoint, m_storage->durable()};
     }
 
     /// Sleeps for as long as the injected disk fault requires.
@@ -339,7 +339,7 @@ private:
         return m_fault;
     }
 
-    void tell(Done done)
+    void reportCommitted(CommittedBatch done)
     {
         bool isFirst = false;
         {
@@ -375,7 +375,7 @@ private:
 
     void finish()
     {
-        std::vector<Done> done;
+        std::vector<CommittedBatch> done;
         {
             const std::lock_guard guard(m_mutex);
             done.swap(m_done);
@@ -389,26 +389,26 @@ private:
             m_durable = each.durable;
             m_unfolded.push_back(std::move(each.records));
             if (each.checkpoint) {
-                fold();
-                hand({*each.checkpoint, m_disk->clone()});
+                applyDurableWrites();
+                queueCheckpoint({*each.checkpoint, m_disk->clone()});
             }
         }
         m_onSynced(m_synced);
         // Let the messages that waited for this commit leave first.
-        m_turn->later([self = shared_from_this()] {
-            self->witness();
-            self->fold();
+        m_turn->defer([self = shared_from_this()] {
+            self->updateWitness();
+            self->applyDurableWrites();
         });
     }
 
     /// Applies the durable writes to m_disk.
-    void fold()
+    void applyDurableWrites()
     {
         for (auto& records : std::exchange(m_unfolded, {})) {
             for (const auto& record : records) {
                 apply(*record);
             }
-            giveBack(std::move(records));
+            recycleBatch(std::move(records));
         }
     }
 
@@ -417,7 +417,7 @@ private:
     {
         if (m_discarding != nullptr) {
             if (const auto writes = m_discarding->discardedBy(*m_disk, record); !writes.empty()) {
-                m_storage->keepDiscarded(writes);
+                m_storage->saveDiscarded(writes);
             }
         }
         auto before = m_protocol->isLargeCompaction(record) ? m_disk->clone() : nullptr;
@@ -427,7 +427,7 @@ private:
         }
     }
 
-    void hand(Checkpoint checkpoint)
+    void queueCheckpoint(Checkpoint checkpoint)
     {
         {
             const std::lock_guard guard(m_mutex);
@@ -437,7 +437,7 @@ private:
     }
 
     /// Keeps the batch's memory for reuse.
-    void giveBack(Batch batch)
+    void recycleBatch(Batch batch)
     {
         batch.clear();
         const std::lock_guard guard(m_mutex);
@@ -448,7 +448,7 @@ private:
 
     // The maintenance thread
 
-    void keepUntilStopped()
+    void maintainUntilStopped()
     {
         while (true) {
             std::optional<Checkpoint> checkpoint;
@@ -512,7 +512,7 @@ private:
     std::unique_ptr<Storage> m_storage;
     const node::Protocol* m_protocol;
     boost::asio::any_io_executor m_executor;
-    std::shared_ptr<Turn> m_turn;
+    std::shared_ptr<DeferredTasks> m_turn;
     const Duration m_quick; ///< commits that are quicker run on the executor
     OnSynced m_onSynced;
     OnFailed m_onFailed;
@@ -522,7 +522,7 @@ private:
     // Used by the executor only.
     std::unique_ptr<node::Disk> m_disk;
     const node::Discarding* m_discarding = node::discardingOf(*m_protocol);
-    Discarder m_discarder;
+    BackgroundDeleter m_discarder;
     std::uint64_t m_durable;
     std::uint64_t m_written = 0;
     std::uint64_t m_synced = 0;
@@ -547,7 +547,7 @@ private:
     SteadyClock::time_point m_lastCommit{};
     Duration m_lastTook = Duration::max(); ///< duration of the last commit; no commit was measured
                                            ///< yet
-    std::vector<Done> m_done;
+    std::vector<CommittedBatch> m_done;
     std::optional<Checkpoint> m_checkpoint;
     DiskFault m_fault;
     bool m_stopping = false;
@@ -559,75 +559,75 @@ private:
 
 Committer::Committer(std::unique_ptr<Storage> storage, boost::asio::any_io_executor executor,
                      OnSynced onSynced, OnFailed onFailed, Duration quick)
-    : m_work(std::make_shared<Work>(std::move(storage), std::move(executor), std::move(onSynced),
+    : m_impl(std::make_shared<Impl>(std::move(storage), std::move(executor), std::move(onSynced),
                                     std::move(onFailed), quick))
 {
-    m_work->start();
+    m_impl->start();
 }
 
 Committer::~Committer()
 {
-    m_work->stop();
+    m_impl->stop();
 }
 
 std::uint64_t Committer::write(node::PayloadPtr record, node::Sync sync)
 {
-    return m_work->write(std::move(record), sync);
+    return m_impl->write(std::move(record), sync);
 }
 
 const node::Disk& Committer::disk() const
 {
-    return m_work->disk();
+    return m_impl->disk();
 }
 
 std::uint64_t Committer::written() const
 {
-    return m_work->written();
+    return m_impl->written();
 }
 
 std::uint64_t Committer::synced() const
 {
-    return m_work->synced();
+    return m_impl->synced();
 }
 
 std::uint64_t Committer::forced() const
 {
-    return m_work->forced();
+    return m_impl->forced();
 }
 
 void Committer::watchDiskSpace(std::function<void(const std::string& whyNone)> onRoom)
 {
-    m_work->watchDiskSpace(std::move(onRoom));
+    m_impl->watchDiskSpace(std::move(onRoom));
 }
 
 Result<void> Committer::checkFiles()
 {
-    return m_work->checkFiles();
+    return m_impl->checkFiles();
 }
 
-void Committer::witness()
+void Committer::updateWitness()
 {
-    m_work->witness();
+    m_impl->updateWitness();
 }
 
 void Committer::setFault(const DiskFault& fault)
 {
-    m_work->setFault(fault);
+    m_impl->setFault(fault);
 }
 
 std::uint64_t Committer::durable() const
 {
-    return m_work->durable();
+    return m_impl->durable();
 }
 
 std::uint64_t Committer::checkpointBytes() const
 {
-    return m_work->checkpointBytes();
+    return m_impl->checkpointBytes();
 }
 
-std::uint64_t Committer::reserve() const
+std::uint64_t Committer::reservedBytes() const
 {
-    return m_work->reserve();
+    return m_impl->reservedBytes();
 }
 
 } // namespace lightcone::real::cluster

@@ -67,7 +67,7 @@ public:
     [[nodiscard]] std::uint64_t durable() const;
 
     /// Storage::reserve().
-    [[nodiscard]] std::uint64_t reserve() const;
+    [[nodiscard]] std::uint64_t reservedBytes() const;
 
     /// Storage::checkpointBytes().
     [[nodiscard]] std::uint64_t checkpointBytes() const;
@@ -77,7 +77,7 @@ public:
 
     /// Updates the witness file now if it lacks the last commit. Without this call, the update
     /// follows after this turn's messages have been sent.
-    void witness();
+    void updateWitness();
 
     void setFault(const DiskFault& fault);
 
@@ -86,8 +86,8 @@ public:
     void watchDiskSpace(std::function<void(const std::string& whyNone)> onRoom);
 
 private:
-    class Work;
-    std::shared_ptr<Work> m_work;
+    class Impl;
+    std::shared_ptr<Impl> m_impl;
 };
 
 } // namespace lightcone::real::cluster

@@ -37,7 +37,7 @@ std::vector<std::string> discardedFiles(Filesystem& files, const std::string& di
     return *names;
 }
 
-Result<std::string> keepDiscarded(Filesystem& files, const std::string& directory,
+Result<std::string> saveDiscarded(Filesystem& files, const std::string& directory,
                                   const node::DiscardedWrites& writes)
 {
     std::string text;

@@ -15,7 +15,7 @@ constexpr std::size_t maxDiscardedFiles = 100;
 
 /// Makes the writes durable, one request a line, and returns the file's path. The same writes get
 /// the same file, so a boot can repeat this for each record of the log. Requires a write.
-Result<std::string> keepDiscarded(Filesystem&, const std::string& directory,
+Result<std::string> saveDiscarded(Filesystem&, const std::string& directory,
                                   const node::DiscardedWrites&);
 
 /// The names of the files, by the index of their first write.

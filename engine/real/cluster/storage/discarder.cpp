@@ -7,7 +7,7 @@
 
 namespace lightcone::real::cluster {
 
-Discarder::~Discarder()
+BackgroundDeleter::~BackgroundDeleter()
 {
     {
         const std::lock_guard guard(m_mutex);
@@ -19,7 +19,7 @@ Discarder::~Discarder()
     }
 }
 
-void Discarder::discard(std::shared_ptr<const void> object)
+void BackgroundDeleter::discard(std::shared_ptr<const void> object)
 {
     const std::lock_guard guard(m_mutex);
     m_objects.push_back(std::move(object));
@@ -29,7 +29,7 @@ void Discarder::discard(std::shared_ptr<const void> object)
     m_changed.notify_one();
 }
 
-void Discarder::run()
+void BackgroundDeleter::run()
 {
     while (true) {
         std::unique_lock lock(m_mutex);
@@ -46,7 +46,7 @@ void Discarder::run()
 }
 
 /// Skips the pause if more objects are queued. Otherwise the queue could grow without limit.
-void Discarder::pause()
+void BackgroundDeleter::pause()
 {
     constexpr auto betweenFrees = std::chrono::milliseconds(1);
     std::unique_lock lock(m_mutex);

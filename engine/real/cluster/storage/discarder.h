@@ -9,15 +9,15 @@
 namespace lightcone::real::cluster {
 
 /// Frees large objects on a thread of its own, in small portions (see FreePacer).
-class Discarder
+class BackgroundDeleter
 {
 public:
-    Discarder() = default;
-    Discarder(const Discarder&) = delete;
-    Discarder& operator=(const Discarder&) = delete;
+    BackgroundDeleter() = default;
+    BackgroundDeleter(const BackgroundDeleter&) = delete;
+    BackgroundDeleter& operator=(const BackgroundDeleter&) = delete;
 
     /// Frees the remaining objects without pauses.
-    ~Discarder();
+    ~BackgroundDeleter();
 
     /// Returns at once. The first call starts the thread.
     void discard(std::shared_ptr<const void> object);

@@ -161,7 +161,7 @@ public:
         std::signal(SIGXFSZ, SIG_IGN);
     }
 
-    std::optional<std::uint64_t> available(const std::string& directory) override
+    std::optional<std::uint64_t> availableBytes(const std::string& directory) override
     {
         std::error_code error;
         const auto space = std::filesystem::space(directory, error);

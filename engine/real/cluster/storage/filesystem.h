@@ -83,7 +83,7 @@ public:
     virtual Result<void> remove(const std::string& path) = 0;
 
     /// The bytes that can still be written there; nothing if that is not known.
-    virtual std::optional<std::uint64_t> available(const std::string& /*directory*/)
+    virtual std::optional<std::uint64_t> availableBytes(const std::string& /*directory*/)
     {
         return std::nullopt;
     }

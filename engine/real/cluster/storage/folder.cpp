@@ -62,7 +62,7 @@ bool shareOne(const std::vector<std::string>& some, const std::vector<std::strin
 
 } // namespace
 
-std::string drawId()
+std::string randomHexId()
 {
     return fmt::format("{:016x}{:016x}", randomSeed(), randomSeed());
 }
@@ -77,7 +77,7 @@ Result<std::optional<FolderMembers>> storedMembers(Filesystem& files, const std:
     return readIfThere(files, directory, membersName, decodeMembers);
 }
 
-Result<void> keepMembers(Filesystem& files, const std::string& directory,
+Result<void> saveMembers(Filesystem& files, const std::string& directory,
                          const FolderMembers& members)
 {
     const auto stored = storedMembers(files, directory);
@@ -86,7 +86,7 @@ Result<void> keepMembers(Filesystem& files, const std::string& directory,
         : replaceFile(files, directory, membersName, encodeMembers(members));
 }
 
-Result<void> keepFooting(Filesystem& files, const std::string& directory,
+Result<void> saveFooting(Filesystem& files, const std::string& directory,
                          const FolderFooting& footing)
 {
     return replaceFile(files, directory, footingName, encodeFooting(footing));
@@ -101,7 +101,7 @@ Result<FolderParameters> storedParameters(Filesystem& files, const std::string& 
     return stored->value_or(FolderParameters{});
 }
 
-Result<void> keepParameters(Filesystem& files, const std::string& directory,
+Result<void> saveParameters(Filesystem& files, const std::string& directory,
                             const FolderParameters& parameters)
 {
     return replaceFile(files, directory, parametersName, encodeFolderParameters(parameters));
@@ -130,7 +130,7 @@ Result<FolderAncestry> storedAncestry(Filesystem& files, const std::string& dire
     return stored->value_or(FolderAncestry{});
 }
 
-Result<void> keepAncestry(Filesystem& files, const std::string& directory,
+Result<void> saveAncestry(Filesystem& files, const std::string& directory,
                           const FolderAncestry& ancestry)
 {
     return replaceFile(files, directory, ancestryName, encodeFolderAncestry(ancestry));
@@ -155,7 +155,7 @@ Result<FolderIdentity> storedIdentity(Filesystem& files, const std::string& dire
     if (!exists) {
         return exists.error();
     }
-    return *exists ? readIdentity(files, directory) : FolderIdentity{{}, drawId(), 0};
+    return *exists ? readIdentity(files, directory) : FolderIdentity{{}, randomHexId(), 0};
 }
 
 Result<FolderIdentity> identityOf(Filesystem& files, const std::string& directory,
@@ -177,7 +177,7 @@ Result<FolderIdentity> identityOf(Filesystem& files, const std::string& director
     return found;
 }
 
-Result<void> keepIdentity(Filesystem& files, const std::string& directory,
+Result<void> saveIdentity(Filesystem& files, const std::string& directory,
                           const FolderIdentity& identity)
 {
     const auto exists = hasFile(files, directory, identityName);
@@ -203,7 +203,7 @@ Result<void> markOutdated(Filesystem& files, const std::string& directory, const
         return identity.error();
     }
     identity->outdated = why;
-    return keepIdentity(files, directory, *identity);
+    return saveIdentity(files, directory, *identity);
 }
 
 namespace {
@@ -232,8 +232,8 @@ Result<void> prepareEmpty(Filesystem& files, const std::string& directory, node:
                 directory, name));
         }
     }
-    const auto kept = keepFooting(files, directory, {footing, 0});
-    return kept ? keepIdentity(files, directory, {{}, drawId(), now}) : kept;
+    const auto kept = saveFooting(files, directory, {footing, 0});
+    return kept ? saveIdentity(files, directory, {{}, randomHexId(), now}) : kept;
 }
 
 } // namespace
@@ -243,7 +243,7 @@ Result<void> beginReplacement(Filesystem& files, const std::string& directory, s
     return prepareEmpty(files, directory, node::Footing::Blank, now);
 }
 
-Result<void> beginAnew(Filesystem& files, const std::string& directory)
+Result<void> prepareForNewCluster(Filesystem& files, const std::string& directory)
 {
     return prepareEmpty(files, directory, node::Footing::Whole, 0);
 }
@@ -256,9 +256,9 @@ Result<void> readmit(Filesystem& files, const std::string& directory, const Fold
         return before.error();
     }
     // With a new id, the peers refuse other copies of this directory from now on.
-    const FolderIdentity next{before->clusters, drawId(), std::max(now, before->replaced + 1)};
-    const auto kept = keepFooting(files, directory, footing);
-    return kept ? keepIdentity(files, directory, next) : kept;
+    const FolderIdentity next{before->clusters, randomHexId(), std::max(now, before->replaced + 1)};
+    const auto kept = saveFooting(files, directory, footing);
+    return kept ? saveIdentity(files, directory, next) : kept;
 }
 
 } // namespace lightcone::real::cluster

@@ -62,7 +62,7 @@ BOOST_DESCRIBE_STRUCT(FolderFooting, (), (footing, lineage, without))
 
 /// Nothing if the directory has none.
 Result<std::optional<FolderFooting>> storedFooting(Filesystem&, const std::string& directory);
-Result<void> keepFooting(Filesystem&, const std::string& directory, const FolderFooting&);
+Result<void> saveFooting(Filesystem&, const std::string& directory, const FolderFooting&);
 
 /// The members of the configuration that the data belongs to. Earlier builds ignore its file.
 struct FolderMembers
@@ -77,7 +77,7 @@ BOOST_DESCRIBE_STRUCT(FolderMembers, (), (members, voters))
 Result<std::optional<FolderMembers>> storedMembers(Filesystem&, const std::string& directory);
 
 /// Makes them durable, unless they are there already.
-Result<void> keepMembers(Filesystem&, const std::string& directory, const FolderMembers&);
+Result<void> saveMembers(Filesystem&, const std::string& directory, const FolderMembers&);
 
 /// The parameters that the data was written with. Earlier builds ignore its file.
 struct FolderParameters
@@ -88,7 +88,7 @@ BOOST_DESCRIBE_STRUCT(FolderParameters, (), (fixed))
 
 /// Empty if the directory has none.
 Result<FolderParameters> storedParameters(Filesystem&, const std::string& directory);
-Result<void> keepParameters(Filesystem&, const std::string& directory, const FolderParameters&);
+Result<void> saveParameters(Filesystem&, const std::string& directory, const FolderParameters&);
 
 /// What a node knows of replaced and restored disks in its cluster. Earlier builds ignore its file.
 struct FolderNews
@@ -113,7 +113,7 @@ BOOST_DESCRIBE_STRUCT(FolderAncestry, (), (lineage, known))
 
 /// Empty if the directory has none.
 Result<FolderAncestry> storedAncestry(Filesystem&, const std::string& directory);
-Result<void> keepAncestry(Filesystem&, const std::string& directory, const FolderAncestry&);
+Result<void> saveAncestry(Filesystem&, const std::string& directory, const FolderAncestry&);
 
 /// Whether the directory is missing, or neither a node nor an operator has prepared it.
 bool isUnused(Filesystem&, const std::string& directory);
@@ -122,7 +122,7 @@ bool isUnused(Filesystem&, const std::string& directory);
 Result<FolderIdentity> storedIdentity(Filesystem&, const std::string& directory);
 
 /// A random id of 128 bits, in hexadecimal digits.
-std::string drawId();
+std::string randomHexId();
 
 /// Reads the identity and writes nothing. Generates a new one if the directory has none. Fails if
 /// the directory belongs to another cluster. A cluster without any id matches every directory.
@@ -130,7 +130,7 @@ Result<FolderIdentity> identityOf(Filesystem&, const std::string& directory,
                                   const std::vector<std::string>& clusters);
 
 /// Makes the identity durable, unless it is there already.
-Result<void> keepIdentity(Filesystem&, const std::string& directory, const FolderIdentity&);
+Result<void> saveIdentity(Filesystem&, const std::string& directory, const FolderIdentity&);
 
 /// Prevents further boots on this directory. The peer that knows better may be down at the next
 /// one.
@@ -141,7 +141,7 @@ Result<void> markOutdated(Filesystem&, const std::string& directory, const std::
 Result<void> beginReplacement(Filesystem&, const std::string& directory, std::int64_t now);
 
 /// Prepares an empty directory whose node founds a new cluster with its peers.
-Result<void> beginAnew(Filesystem&, const std::string& directory);
+Result<void> prepareForNewCluster(Filesystem&, const std::string& directory);
 
 /// Lifts the mark, and lets the peers accept the directory once more. It must be locked.
 Result<void> readmit(Filesystem&, const std::string& directory, const FolderFooting&,

@@ -179,7 +179,7 @@ std::optional<FoundRecord> recordAt(BytesView file, std::size_t position, std::u
     return FoundRecord{head, whole.substr(recordHeadBytes), position + whole.size()};
 }
 
-RecordGap whyGap(BytesView file, std::size_t position, std::uint64_t segment, std::uint64_t number)
+RecordGap classifyGap(BytesView file, std::size_t position, std::uint64_t segment, std::uint64_t number)
 {
     // A damaged size cannot be trusted, so a later record is searched at every byte. Zeros and old
     // content have smaller numbers and cannot be mistaken for one.
@@ -236,7 +236,7 @@ Result<CheckpointImage> decodeCheckpoint(BytesView file)
     return decodeFramed<CheckpointImage>(checkpointMagic, file);
 }
 
-Bytes encodeWitness(const Witness& witness)
+Bytes encodeWitness(const DurabilityWitness& witness)
 {
     Bytes body;
     ByteWriter writer(body);
@@ -247,7 +247,7 @@ Bytes encodeWitness(const Witness& witness)
     return copy + copy;
 }
 
-Result<Witness> decodeWitness(BytesView file)
+Result<DurabilityWitness> decodeWitness(BytesView file)
 {
     auto body = unframed(witnessMagic, file);
     if (!body) {
@@ -264,7 +264,7 @@ Result<Witness> decodeWitness(BytesView file)
     if (!reader.ok()) {
         return fail("it ends too early");
     }
-    return Witness{segment, bytes, durable};
+    return DurabilityWitness{segment, bytes, durable};
 }
 
 Bytes encodeIdentity(const FolderIdentity& identity)

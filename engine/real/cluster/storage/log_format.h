@@ -80,7 +80,7 @@ enum class RecordGap : std::uint8_t {
 };
 
 /// Why the record with that number cannot be read at that position.
-RecordGap whyGap(BytesView file, std::size_t position, std::uint64_t segment, std::uint64_t number);
+RecordGap classifyGap(BytesView file, std::size_t position, std::uint64_t segment, std::uint64_t number);
 
 /// The complete disk content, and where the log continues. It includes the types as
 /// describe::ShapeTable encodes them, so that a build with other types can read it.
@@ -104,7 +104,7 @@ Result<CheckpointImage> decodeCheckpoint(BytesView file);
 
 /// Records in a separate file how much of the log is durable. The log alone cannot show that it was
 /// truncated.
-struct Witness
+struct DurabilityWitness
 {
     std::uint64_t segment = 0; ///< the newest segment
     std::uint64_t bytes = 0; ///< the size with which that segment was prepared
@@ -113,8 +113,8 @@ struct Witness
 
 /// The encoding has a fixed size, so the file can be overwritten in place. It has two copies, so
 /// that a torn write leaves one. Releases up to 0.5 write and read only the first.
-Bytes encodeWitness(const Witness&);
-Result<Witness> decodeWitness(BytesView file);
+Bytes encodeWitness(const DurabilityWitness&);
+Result<DurabilityWitness> decodeWitness(BytesView file);
 
 constexpr const char* witnessName = "witness";
 

@@ -54,7 +54,7 @@ Result<std::unique_ptr<PeerRecords>> PeerRecords::open(Filesystem& files,
     return records;
 }
 
-std::string PeerRecords::whyNot(const std::string& name, const Hello& hello) const
+std::string PeerRecords::findConflict(const std::string& name, const Hello& hello) const
 {
     const auto found = m_records.find(hello.from);
     const auto& now = hello.belongs;
@@ -78,7 +78,7 @@ std::vector<NodeId> PeerRecords::peers() const
     return all;
 }
 
-Result<void> PeerRecords::meet(const Hello& hello)
+Result<void> PeerRecords::recordPeer(const Hello& hello)
 {
     if (hello.belongs.folder.empty()) {
         return {};
@@ -93,7 +93,7 @@ Result<void> PeerRecords::meet(const Hello& hello)
     return written ? m_file->sync() : written;
 }
 
-Result<void> PeerRecords::advance(NodeId peer, std::uint64_t durable)
+Result<void> PeerRecords::setDurable(NodeId peer, std::uint64_t durable)
 {
     const auto found = m_records.find(peer);
     if (found == m_records.end()) {

@@ -42,18 +42,18 @@ public:
 
     /// Why a peer's counts conflict with its record; empty if it does not. A build that reports
     /// nothing about its data is always accepted.
-    [[nodiscard]] std::string whyNot(const std::string& name, const Hello&) const;
+    [[nodiscard]] std::string findConflict(const std::string& name, const Hello&) const;
 
     [[nodiscard]] std::vector<NodeId> peers() const;
     [[nodiscard]] const PeerRecord& recordOf(NodeId peer) const { return m_records.at(peer); }
 
     /// Updates the record of an accepted peer durably.
-    Result<void> meet(const Hello&);
+    Result<void> recordPeer(const Hello&);
 
     /// Stores that the peer has made its records durable up to this one, without a sync. After a
     /// power failure, an older number is still a valid lower bound. A number that follows another
     /// within betweenDurableUpdates is stored by a later call, at the latest by one without news.
-    Result<void> advance(NodeId peer, std::uint64_t durable);
+    Result<void> setDurable(NodeId peer, std::uint64_t durable);
 
 private:
     explicit PeerRecords(std::unique_ptr<File> file)

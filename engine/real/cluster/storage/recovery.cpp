@@ -12,7 +12,7 @@ namespace lightcone::real::cluster {
 namespace {
 
 /// The file names in a data directory by kind, ordered by number.
-struct Listing
+struct DirectoryListing
 {
     std::vector<std::uint64_t> checkpoints;
     std::vector<std::uint64_t> segments;
@@ -20,9 +20,9 @@ struct Listing
     std::vector<std::string> unfinished;
 };
 
-Listing sorted(const std::vector<std::string>& names)
+DirectoryListing sorted(const std::vector<std::string>& names)
 {
-    Listing listing;
+    DirectoryListing listing;
     for (const auto& name : names) {
         if (const auto checkpoint = numberInName(name, "checkpoint")) {
             listing.checkpoints.push_back(*checkpoint);
@@ -52,7 +52,7 @@ public:
     {
     }
 
-    Result<Recovered> run()
+    Result<RecoveredData> run()
     {
         const auto names = m_files->list(m_directory);
         if (!names) {
@@ -116,7 +116,7 @@ public:
     }
 
     /// What run() had read when it failed.
-    Recovered rest() { return std::move(m_out); }
+    RecoveredData takePartialResult() { return std::move(m_out); }
 
 private:
     Error damage(const std::string& name, const std::string& how) const
@@ -318,7 +318,7 @@ private:
         while (*end != m_record) {
             const auto found = recordAt(file, position, number);
             if (!found || found->head.number != m_record) {
-                return *end ? lost(name, position) : cut(name, number, file, position);
+                return *end ? lostRecordError(name, position) : handleGap(name, number, file, position);
             }
             if (m_mustBeEmpty) {
                 return damage(name, "contains records, but there is no checkpoint before it");
@@ -335,7 +335,7 @@ private:
         return {};
     }
 
-    Error lost(const std::string& name, std::size_t position) const
+    Error lostRecordError(const std::string& name, std::size_t position) const
     {
         return damage(
             name,
@@ -344,14 +344,14 @@ private:
                 position, m_record));
     }
 
-    Result<void> cut(const std::string& name, std::uint64_t number, BytesView file,
+    Result<void> handleGap(const std::string& name, std::uint64_t number, BytesView file,
                      std::size_t position)
     {
-        switch (whyGap(file, position, number, m_record)) {
+        switch (classifyGap(file, position, number, m_record)) {
         case RecordGap::Nothing:
             return {};
         case RecordGap::Damaged:
-            return lost(name, position);
+            return lostRecordError(name, position);
         case RecordGap::Torn:
             m_out.notice = fmt::format("{}/{} ends at byte {} with an unfinished write: record {} "
                                        "and later ones were never acknowledged and are ignored",
@@ -398,11 +398,11 @@ private:
     const node::Discarding* m_discarding = node::discardingOf(*m_protocol);
     Owner m_owner;
     std::uint64_t m_minSegmentBytes;
-    std::optional<Witness> m_witness;
+    std::optional<DurabilityWitness> m_witness;
     std::string m_whyNoWitness; ///< empty if there is one, or never was
     bool m_isClosed = false; ///< the last record that was read is a Close
-    Listing m_listing;
-    Recovered m_out;
+    DirectoryListing m_listing;
+    RecoveredData m_out;
     StoredShapes m_shapes;
     std::uint64_t m_writes = 0; ///< the fingerprint of the records' type
     bool m_isOurs = true; ///< whether that is this build's type
@@ -414,7 +414,7 @@ private:
 
 } // namespace
 
-Result<Recovered> recover(Filesystem& files, const std::string& directory,
+Result<RecoveredData> recover(Filesystem& files, const std::string& directory,
                           const node::Protocol& protocol, const Owner& owner,
                           std::uint64_t minSegment)
 {
@@ -427,23 +427,23 @@ Result<Recovered> recover(Filesystem& files, const std::string& directory,
     return whole;
 }
 
-Result<Salvaged> salvage(Filesystem& files, const std::string& directory,
+Result<SalvagedData> salvage(Filesystem& files, const std::string& directory,
                          const node::Protocol& protocol, const Owner& owner,
                          std::uint64_t minSegment)
 {
     Recovery recovery(files, directory, protocol, owner, minSegment);
     auto whole = recovery.run();
     if (whole) {
-        return Salvaged{std::move(*whole), {}, recovery.unprovenEnd()};
+        return SalvagedData{std::move(*whole), {}, recovery.unprovenEnd()};
     }
-    auto part = recovery.rest();
+    auto part = recovery.takePartialResult();
     if (part.incarnation == 0) {
         return whole.error();
     }
-    return Salvaged{std::move(part), whole.error()};
+    return SalvagedData{std::move(part), whole.error()};
 }
 
-Result<void> acceptEnd(Filesystem& files, const std::string& directory, const Recovered& recovered)
+Result<void> acceptLogEnd(Filesystem& files, const std::string& directory, const RecoveredData& recovered)
 {
     const auto path = directory + "/" + recovered.last;
     const auto segment = files.open(path);

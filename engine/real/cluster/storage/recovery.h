@@ -16,7 +16,7 @@
 namespace lightcone::real::cluster {
 
 /// The content of a data directory, from its newest checkpoint to the end of its log.
-struct Recovered
+struct RecoveredData
 {
     std::unique_ptr<node::Disk> disk{};
     std::uint64_t incarnation = 0; ///< of the last boot; 0 for a new directory
@@ -33,27 +33,27 @@ struct Recovered
 /// Reads a data directory without changing it. Fails instead of losing data: when a durable record
 /// cannot be read, a segment or checkpoint is missing, the log ends too early, or a file belongs to
 /// another node. `leastSegment`: the size in bytes that every segment has at least.
-Result<Recovered> recover(Filesystem& files, const std::string& directory,
+Result<RecoveredData> recover(Filesystem& files, const std::string& directory,
                           const node::Protocol& protocol, const Owner& owner,
                           std::uint64_t minSegment);
 
 /// What can still be read of a directory: all of it, or its writes up to the first damage. Fails
 /// if not even its checkpoint can be read.
-struct Salvaged
+struct SalvagedData
 {
-    Recovered recovered{};
+    RecoveredData recovered{};
     std::optional<Error> damage{};
 
     /// The log can be read, but it may have lost its end: its witness is damaged or gone, and the
     /// node did not stop in order. recover() fails with this until acceptEnd().
     std::optional<Error> unprovenEnd{};
 };
-Result<Salvaged> salvage(Filesystem& files, const std::string& directory,
+Result<SalvagedData> salvage(Filesystem& files, const std::string& directory,
                          const node::Protocol& protocol, const Owner& owner,
                          std::uint64_t minSegment);
 
 /// Writes a new witness for the log as it is. The directory must be locked.
-Result<void> acceptEnd(Filesystem& files, const std::string& directory, const Recovered&);
+Result<void> acceptLogEnd(Filesystem& files, const std::string& directory, const RecoveredData&);
 
 /// The types of a protocol's disk and writes, as a checkpoint stores them.
 struct StoredShapes

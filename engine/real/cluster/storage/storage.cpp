@@ -22,7 +22,7 @@ constexpr std::size_t portionBytes = std::size_t{256} << 10;
 /// Writes and syncs the file's first bytes in small portions, so that a parallel commit does not
 /// wait long. Returns false when `goOn` asks it to stop.
 template <class Portion>
-Result<bool> fill(File& file, std::uint64_t bytes, const Storage::GoOn& goOn, Portion portion)
+Result<bool> fill(File& file, std::uint64_t bytes, const Storage::ShouldContinue& goOn, Portion portion)
 {
     for (std::uint64_t at = 0; at < bytes; at += portionBytes) {
         const auto size = std::min<std::uint64_t>(portionBytes, bytes - at);
@@ -48,7 +48,7 @@ bool always()
 
 Result<std::unique_ptr<Storage>> Storage::open(const std::string& directory,
                                                const node::Protocol& protocol,
-                                               const Identity& identity,
+                                               const StorageIdentity& identity,
                                                const StorageLimits& limits, Filesystem& files)
 {
     std::unique_ptr<Storage> storage(new Storage(directory, protocol, identity, limits, files));
@@ -58,7 +58,7 @@ Result<std::unique_ptr<Storage>> Storage::open(const std::string& directory,
     return storage;
 }
 
-Storage::Storage(std::string directory, const node::Protocol& protocol, const Identity& identity,
+Storage::Storage(std::string directory, const node::Protocol& protocol, const StorageIdentity& identity,
                  const StorageLimits& limits, Filesystem& files)
     : m_directory(std::move(directory))
     , m_protocol(&protocol)
@@ -104,16 +104,16 @@ Result<void> Storage::boot()
         }
     }
     // Only now is it sure that the directory is this node's.
-    if (const auto kept = keepIdentity(*m_files, m_directory, m_folder); !kept) {
+    if (const auto kept = saveIdentity(*m_files, m_directory, m_folder); !kept) {
         return kept.error();
     }
     // The node may have crashed before it kept them.
     for (const auto& writes : recovered->discarded) {
-        if (const auto kept = cluster::keepDiscarded(*m_files, m_directory, writes); !kept) {
+        if (const auto kept = cluster::saveDiscarded(*m_files, m_directory, writes); !kept) {
             return kept.error();
         }
     }
-    if (const auto settled = settle(recovered->last); !settled) {
+    if (const auto settled = syncLastSegment(recovered->last); !settled) {
         return settled.error();
     }
     // First, so that a boot on a full disk leaves no new segment behind.
@@ -124,11 +124,11 @@ Result<void> Storage::boot()
     }
     const auto spare = takeSpare();
     const auto segment =
-        spare ? Result<std::optional<Spare>>(spare) : makeSpare(m_limits.firstSegmentBytes, always);
+        spare ? Result<std::optional<SpareSegment>>(spare) : makeSpare(m_limits.firstSegmentBytes, always);
     if (!segment) {
         return segment.error();
     }
-    if (const auto moved = goOnIn(**segment); !moved) {
+    if (const auto moved = startSegment(**segment); !moved) {
         return moved.error();
     }
     if (const auto begun = beginWitness(); !begun) {
@@ -138,33 +138,33 @@ Result<void> Storage::boot()
         return written.error();
     }
     for (const auto* name : {lockName, witnessName}) {
-        if (const auto noted = need(name, true); !noted) {
+        if (const auto noted = requireFile(name, true); !noted) {
             return noted.error();
         }
     }
-    m_needed[identityName] = {}; // A mark replaces this file.
+    m_requiredFiles[identityName] = {}; // A mark replaces this file.
     return recycle(recovered->read);
 }
 
-void Storage::keepDiscarded(const node::DiscardedWrites& writes)
+void Storage::saveDiscarded(const node::DiscardedWrites& writes)
 {
     const auto inPlace = checkFiles();
     onDiscarded(writes.size(),
-                inPlace ? cluster::keepDiscarded(*m_files, m_directory, writes) : inPlace.error());
+                inPlace ? cluster::saveDiscarded(*m_files, m_directory, writes) : inPlace.error());
 }
 
-Result<void> Storage::need(const std::string& name, bool isOpen)
+Result<void> Storage::requireFile(const std::string& name, bool isOpen)
 {
     const auto stamp = m_files->stamp(path(name));
     if (!stamp) {
         return stamp.error();
     }
     const std::lock_guard guard(m_shared);
-    m_needed[name] = {stamp->value_or(FileStamp{}), isOpen};
+    m_requiredFiles[name] = {stamp->value_or(FileStamp{}), isOpen};
     return {};
 }
 
-Result<void> Storage::compare(const std::string& name, const Needed& needed) const
+Result<void> Storage::checkRequiredFile(const std::string& name, const RequiredFile& needed) const
 {
     const auto found = m_files->stamp(path(name));
     if (!found) {
@@ -189,8 +189,8 @@ Result<void> Storage::checkFiles()
 {
     // A checkpoint takes files off the list before it removes them.
     const std::lock_guard guard(m_shared);
-    for (auto each = m_needed.begin(); !m_lost && each != m_needed.end(); ++each) {
-        if (const auto same = compare(each->first, each->second); !same) {
+    for (auto each = m_requiredFiles.begin(); !m_lost && each != m_requiredFiles.end(); ++each) {
+        if (const auto same = checkRequiredFile(each->first, each->second); !same) {
             m_lost = same.error();
         }
     }
@@ -199,7 +199,7 @@ Result<void> Storage::checkFiles()
 
 /// A crash can leave records that were written but not yet durable. They count from now on, so they
 /// are synced here, and the next segment's head includes them.
-Result<void> Storage::settle(const std::string& segment)
+Result<void> Storage::syncLastSegment(const std::string& segment)
 {
     if (segment.empty()) {
         return {};
@@ -240,31 +240,31 @@ const node::Disk& Storage::disk() const
     return *m_disk;
 }
 
-Result<void> Storage::refuse(const Error& error)
+Result<void> Storage::failPermanently(const Error& error)
 {
-    m_broken = error;
+    m_fatalError = error;
     return error;
 }
 
 Result<void> Storage::commit(std::span<const node::PayloadPtr> records)
 {
     const auto committed = commitUnwitnessed(records);
-    return committed ? witness() : committed;
+    return committed ? updateWitness() : committed;
 }
 
-Result<void> Storage::witness()
+Result<void> Storage::updateWitness()
 {
-    if (m_broken) {
-        return *m_broken;
+    if (m_fatalError) {
+        return *m_fatalError;
     }
     const auto renewed = renewWitness();
-    return renewed ? renewed : refuse(renewed.error());
+    return renewed ? renewed : failPermanently(renewed.error());
 }
 
 Result<void> Storage::commitUnwitnessed(std::span<const node::PayloadPtr> records)
 {
-    if (m_broken) {
-        return *m_broken;
+    if (m_fatalError) {
+        return *m_fatalError;
     }
     auto number = m_nextRecord;
     const auto encode = [&] {
@@ -288,7 +288,7 @@ Result<void> Storage::commitUnwitnessed(std::span<const node::PayloadPtr> record
         || (m_position + needed > m_capacity && needed <= m_limits.segmentBytes)) {
         const auto before = m_segmentNumber;
         if (const auto rotated = rotate(); !rotated) {
-            return refuse(rotated.error());
+            return failPermanently(rotated.error());
         }
         if (m_segmentNumber != before) {
             encode();
@@ -296,10 +296,10 @@ Result<void> Storage::commitUnwitnessed(std::span<const node::PayloadPtr> record
     }
     m_nextRecord = number;
     if (const auto written = m_segment->writeAt(m_position, m_buffer); !written) {
-        return refuse(written.error());
+        return failPermanently(written.error());
     }
     if (const auto synced = m_segment->sync(); !synced) {
-        return refuse(synced.error());
+        return failPermanently(synced.error());
     }
     m_durable = m_nextRecord - 1;
     m_position += m_buffer.size();
@@ -310,32 +310,32 @@ Result<void> Storage::commitUnwitnessed(std::span<const node::PayloadPtr> record
 
 Result<void> Storage::append(RecordKind kind, bool durable)
 {
-    if (m_broken) {
-        return *m_broken;
+    if (m_fatalError) {
+        return *m_fatalError;
     }
     m_buffer.clear();
     const auto begin = beginRecord(m_buffer);
     endRecord(m_buffer, begin, m_segmentNumber, {kind, m_nextRecord++, m_durable});
     if (const auto written = m_segment->writeAt(m_position, m_buffer); !written) {
-        return refuse(written.error());
+        return failPermanently(written.error());
     }
     m_position += m_buffer.size();
     if (durable) {
         if (const auto synced = m_segment->sync(); !synced) {
-            return refuse(synced.error());
+            return failPermanently(synced.error());
         }
         m_durable = m_nextRecord - 1;
         if (const auto renewed = renewWitness(); !renewed) {
-            return refuse(renewed.error());
+            return failPermanently(renewed.error());
         }
         if (const auto synced = m_witness->sync(); !synced) {
-            return refuse(synced.error());
+            return failPermanently(synced.error());
         }
     }
     return {};
 }
 
-Result<void> Storage::mark()
+Result<void> Storage::writeMarkRecord()
 {
     // No sync: the mark only repeats a fact.
     return append(RecordKind::Mark, false);
@@ -349,7 +349,7 @@ Result<void> Storage::close()
 bool Storage::wantsCheckpoint() const
 {
     const std::lock_guard guard(m_shared);
-    auto due = m_tight ? std::max(smallSegmentBytes(), m_checkpointBytes) / 2
+    auto due = m_isLowOnSpace ? std::max(smallSegmentBytes(), m_checkpointBytes) / 2
                        : std::max(m_limits.checkpointBytes, 2 * m_checkpointBytes);
     if (m_lacksCompaction) {
         due = std::min(due, m_checkpointBytes / 4);
@@ -365,8 +365,8 @@ std::uint64_t Storage::checkpointBytes() const
 
 Result<CheckpointPlan> Storage::beginCheckpoint()
 {
-    if (m_broken) {
-        return *m_broken;
+    if (m_fatalError) {
+        return *m_fatalError;
     }
     {
         const std::lock_guard guard(m_shared);
@@ -374,7 +374,7 @@ Result<CheckpointPlan> Storage::beginCheckpoint()
     }
     const auto before = m_segmentNumber;
     if (const auto rotated = rotate(); !rotated) {
-        refuse(rotated.error());
+        failPermanently(rotated.error());
         return rotated.error();
     }
     check(m_segmentNumber == before + 1, "a checkpoint is begun where wantsCheckpoint() said so");
@@ -405,7 +405,7 @@ Result<std::uint64_t> Storage::fillCheckpoint(const CheckpointPlan& plan, const 
     image.disk.reserve(2 * checkpointBytes() + m_limits.checkpointBytes);
     disk.encode(image.disk);
     const auto bytes = encodeCheckpoint(std::move(image));
-    if (const auto free = m_files->available(m_directory); free && *free < bytes.size()) {
+    if (const auto free = m_files->availableBytes(m_directory); free && *free < bytes.size()) {
         return noSpace(bytes.size());
     }
 
@@ -436,7 +436,7 @@ Result<void> Storage::finishCheckpoint(const CheckpointPlan& plan, std::uint64_t
     if (const auto synced = m_files->syncDirectory(m_directory); !synced) {
         return synced.error();
     }
-    if (const auto noted = need(name, false); !noted) {
+    if (const auto noted = requireFile(name, false); !noted) {
         return noted.error();
     }
     std::vector<std::string> old;
@@ -451,7 +451,7 @@ Result<void> Storage::finishCheckpoint(const CheckpointPlan& plan, std::uint64_t
             old.push_back(checkpointName(m_checkpoint));
         }
         for (const auto& each : old) {
-            m_needed.erase(each);
+            m_requiredFiles.erase(each);
         }
         m_checkpoint = plan.segment;
         m_checkpointBytes = bytes;
@@ -473,7 +473,7 @@ Result<void> Storage::recycle(const std::vector<std::string>& names)
         std::string spare;
         {
             const std::lock_guard guard(m_shared);
-            room = !m_tight && m_spares.size() < maxSpares;
+            room = !m_isLowOnSpace && m_spares.size() < maxSpares;
             if (isSpare) {
                 m_spareNumber = std::max(m_spareNumber, *numberInName(name, "spare"));
                 spare = name;
@@ -503,7 +503,7 @@ bool Storage::wantsSegment() const
     const std::lock_guard guard(m_shared);
     // A checkpoint frees old segments for reuse. So a new segment waits for a small checkpoint. On
     // a nearly full disk it waits for any checkpoint.
-    const bool checkpointFirst = m_tight || m_checkpointBytes < m_limits.segmentBytes / 2;
+    const bool checkpointFirst = m_isLowOnSpace || m_checkpointBytes < m_limits.segmentBytes / 2;
     return m_spares.empty() && !(checkpointFirst && m_checkpointing);
 }
 
@@ -523,12 +523,12 @@ Error Storage::noSpace(std::uint64_t needed) const
 /// the log since then.
 Result<std::uint64_t> Storage::nextSegmentBytes()
 {
-    const auto free = m_files->available(m_directory);
+    const auto free = m_files->availableBytes(m_directory);
     const std::lock_guard guard(m_shared);
     const auto kept =
         m_checkpointBytes + m_sinceCheckpoint + m_reserve + 2 * m_limits.firstSegmentBytes;
-    m_tight = free && *free < kept + 3 * m_limits.segmentBytes;
-    if (!m_tight) {
+    m_isLowOnSpace = free && *free < kept + 3 * m_limits.segmentBytes;
+    if (!m_isLowOnSpace) {
         return m_limits.segmentBytes;
     }
     if (*free < kept + smallSegmentBytes()) {
@@ -537,7 +537,7 @@ Result<std::uint64_t> Storage::nextSegmentBytes()
     return smallSegmentBytes();
 }
 
-Result<void> Storage::prepareSegment(const GoOn& goOn)
+Result<void> Storage::prepareSegment(const ShouldContinue& goOn)
 {
     const auto inPlace = checkFiles();
     const auto bytes = inPlace ? nextSegmentBytes() : inPlace.error();
@@ -554,7 +554,7 @@ Result<void> Storage::prepareSegment(const GoOn& goOn)
     return {};
 }
 
-Result<std::optional<Storage::Spare>> Storage::makeSpare(std::uint64_t bytes, const GoOn& goOn)
+Result<std::optional<Storage::SpareSegment>> Storage::makeSpare(std::uint64_t bytes, const ShouldContinue& goOn)
 {
     std::string name;
     {
@@ -575,12 +575,12 @@ Result<std::optional<Storage::Spare>> Storage::makeSpare(std::uint64_t bytes, co
     if (!filled || !*filled) {
         // An unfinished file would only keep a full disk full.
         static_cast<void>(m_files->remove(unfinished));
-        return filled ? Result<std::optional<Spare>>(std::nullopt) : filled.error();
+        return filled ? Result<std::optional<SpareSegment>>(std::nullopt) : filled.error();
     }
     if (const auto renamed = m_files->rename(unfinished, path(name)); !renamed) {
         return renamed.error();
     }
-    return std::optional<Spare>(Spare{std::move(name), bytes});
+    return std::optional<SpareSegment>(SpareSegment{std::move(name), bytes});
 }
 
 Result<void> Storage::rotate()
@@ -597,11 +597,11 @@ Result<void> Storage::rotate()
     }
     const auto spare = takeSpare();
     // Without a prepared segment the current one grows: slower, but as safe.
-    return spare ? goOnIn(*spare) : Result<void>{};
+    return spare ? startSegment(*spare) : Result<void>{};
 }
 
 /// Writes the head before the file gets its name, so that every segment has a head.
-Result<void> Storage::goOnIn(const Spare& spare)
+Result<void> Storage::startSegment(const SpareSegment& spare)
 {
     auto file = m_files->open(path(spare.name));
     if (!file) {
@@ -623,12 +623,12 @@ Result<void> Storage::goOnIn(const Spare& spare)
     if (const auto synced = m_files->syncDirectory(m_directory); !synced) {
         return synced.error();
     }
-    if (const auto noted = need(name, true); !noted) {
+    if (const auto noted = requireFile(name, true); !noted) {
         return noted.error();
     }
     {
         const std::lock_guard guard(m_shared);
-        if (const auto last = m_needed.find(segmentName(m_segmentNumber)); last != m_needed.end()) {
+        if (const auto last = m_requiredFiles.find(segmentName(m_segmentNumber)); last != m_requiredFiles.end()) {
             last->second.isOpen = false;
         }
     }
@@ -640,7 +640,7 @@ Result<void> Storage::goOnIn(const Spare& spare)
     return {};
 }
 
-std::optional<Storage::Spare> Storage::takeSpare()
+std::optional<Storage::SpareSegment> Storage::takeSpare()
 {
     const std::lock_guard guard(m_shared);
     if (m_spares.empty()) {
@@ -651,7 +651,7 @@ std::optional<Storage::Spare> Storage::takeSpare()
     return spare;
 }
 
-void Storage::keepSpare(Spare spare)
+void Storage::keepSpare(SpareSegment spare)
 {
     const std::lock_guard guard(m_shared);
     m_spares.push_back(std::move(spare));

@@ -23,12 +23,12 @@
 namespace lightcone::real::cluster {
 
 /// The node whose data a directory contains. Storage refuses to open another node's directory.
-struct Identity
+struct StorageIdentity
 {
     std::string cluster{};
     NodeId node{};
     std::vector<std::string> clusters{}; ///< FolderIdentity::clusters; empty: not known
-    friend bool operator==(const Identity&, const Identity&) = default;
+    friend bool operator==(const StorageIdentity&, const StorageIdentity&) = default;
 };
 
 struct StorageLimits
@@ -64,7 +64,7 @@ public:
     /// Fails when another process holds the lock, the data belongs to another node or is damaged,
     /// or the file system reports an error. A failure never loses durable data.
     static Result<std::unique_ptr<Storage>>
-    open(const std::string& directory, const node::Protocol& protocol, const Identity& identity,
+    open(const std::string& directory, const node::Protocol& protocol, const StorageIdentity& identity,
          const StorageLimits& limits = {}, Filesystem& files = posixFilesystem());
 
     Storage(const Storage&) = delete;
@@ -84,7 +84,7 @@ public:
     [[nodiscard]] std::uint64_t durable() const { return m_durable; }
 
     /// How many prepared bytes the current segment has left. For any thread.
-    [[nodiscard]] std::uint64_t reserve() const { return m_reserve; }
+    [[nodiscard]] std::uint64_t reservedBytes() const { return m_reserve; }
 
     /// The size of the newest checkpoint. Any thread may call it.
     [[nodiscard]] std::uint64_t checkpointBytes() const;
@@ -108,16 +108,16 @@ public:
     /// The two parts of commit(). The records are durable after the first. After the second, the
     /// next boot notices if the log has lost them.
     Result<void> commitUnwitnessed(std::span<const node::PayloadPtr> records);
-    Result<void> witness();
+    Result<void> updateWitness();
 
     /// Saves the writes that a committed record removes from the log. Call it before the next
     /// writeCheckpoint(), from any thread. It tells onDiscarded their number and their file.
-    void keepDiscarded(const node::DiscardedWrites&);
+    void saveDiscarded(const node::DiscardedWrites&);
     std::function<void(std::size_t, const Result<std::string>&)> onDiscarded =
         [](std::size_t, const Result<std::string>&) {};
 
     /// Records that everything before is durable, for recovery after a crash.
-    Result<void> mark();
+    Result<void> writeMarkRecord();
 
     /// The same, and that the log ends here on purpose. No commit may follow.
     Result<void> close();
@@ -138,49 +138,49 @@ public:
 
     /// Called after each portion of a long task; may block to give commits priority. False stops
     /// the task.
-    using GoOn = std::function<bool()>;
+    using ShouldContinue = std::function<bool()>;
 
     /// Called on the other thread. Prepares a segment: a smaller one if the disk is nearly full.
     /// Fails if the next checkpoint would not fit afterwards.
-    Result<void> prepareSegment(const GoOn& goOn = [] { return true; });
+    Result<void> prepareSegment(const ShouldContinue& goOn = [] { return true; });
 
 private:
     /// A file for a future segment: filled with zeros or with obsolete records.
-    struct Spare
+    struct SpareSegment
     {
         std::string name;
         std::uint64_t bytes = 0;
     };
 
     /// A file that the next boot needs.
-    struct Needed
+    struct RequiredFile
     {
         FileStamp stamp{};
         bool isOpen = false; ///< some file systems renumber a file that nobody has open
     };
 
-    Storage(std::string directory, const node::Protocol& protocol, const Identity& identity,
+    Storage(std::string directory, const node::Protocol& protocol, const StorageIdentity& identity,
             const StorageLimits& limits, Filesystem& files);
 
     Result<void> boot();
-    Result<void> need(const std::string& name, bool isOpen);
-    [[nodiscard]] Result<void> compare(const std::string& name, const Needed&) const;
-    Result<void> settle(const std::string& segment);
+    Result<void> requireFile(const std::string& name, bool isOpen);
+    [[nodiscard]] Result<void> checkRequiredFile(const std::string& name, const RequiredFile&) const;
+    Result<void> syncLastSegment(const std::string& segment);
     Result<void> recycle(const std::vector<std::string>& names);
-    Result<std::optional<Spare>> makeSpare(std::uint64_t bytes, const GoOn& goOn);
-    Result<void> goOnIn(const Spare& spare);
+    Result<std::optional<SpareSegment>> makeSpare(std::uint64_t bytes, const ShouldContinue& goOn);
+    Result<void> startSegment(const SpareSegment& spare);
     Result<void> rotate();
     Result<void> append(RecordKind kind, bool durable);
     Result<void> beginWitness();
     Result<void> renewWitness();
-    Result<void> refuse(const Error& error);
+    Result<void> failPermanently(const Error& error);
     Result<std::uint64_t> fillCheckpoint(const CheckpointPlan& plan, const node::Disk& disk);
     Result<void> finishCheckpoint(const CheckpointPlan& plan, std::uint64_t bytes);
     Result<std::uint64_t> nextSegmentBytes();
     [[nodiscard]] std::uint64_t smallSegmentBytes() const;
     [[nodiscard]] Error noSpace(std::uint64_t needed) const;
-    [[nodiscard]] std::optional<Spare> takeSpare();
-    void keepSpare(Spare spare);
+    [[nodiscard]] std::optional<SpareSegment> takeSpare();
+    void keepSpare(SpareSegment spare);
     [[nodiscard]] std::string path(const std::string& name) const;
 
     std::string m_directory;
@@ -194,7 +194,7 @@ private:
     std::unique_ptr<node::Disk> m_disk;
     std::uint64_t m_incarnation = 0;
     std::optional<std::string> m_notice;
-    std::optional<Error> m_broken;
+    std::optional<Error> m_fatalError;
 
     std::unique_ptr<File> m_witness;
     std::unique_ptr<File> m_segment;
@@ -209,14 +209,14 @@ private:
     Bytes m_buffer;
 
     mutable std::mutex m_shared; ///< guards what both threads use
-    std::map<std::string, Needed> m_needed;
+    std::map<std::string, RequiredFile> m_requiredFiles;
     std::optional<Error> m_lost; ///< the first failure of checkFiles()
-    std::vector<Spare> m_spares;
+    std::vector<SpareSegment> m_spares;
     std::uint64_t m_spareNumber = 0;
     std::uint64_t m_checkpoint = 0; ///< the number of the newest durable checkpoint
     std::uint64_t m_checkpointBytes = 0; ///< its size
     bool m_checkpointing = false;
-    bool m_tight = false; ///< the disk is nearly full: small segments, early checkpoints
+    bool m_isLowOnSpace = false; ///< the disk is nearly full: small segments, early checkpoints
 };
 
 } // namespace lightcone::real::cluster

@@ -136,36 +136,36 @@ Result<Credentials> makeAuthority(const std::string& cluster, const Validity& va
     return toPem(certificate.get(), key.get());
 }
 
-Result<Credentials> certify(const Credentials& authority, const Subject& subject,
+Result<Credentials> issueCertificate(const Credentials& authority, const CertificateSubject& certificateSubject,
                             const Validity& validity)
 {
     const auto issuer = certificateOf(authority);
     const auto issuerKey = privateKeyOf(authority);
     const KeyPtr key(EVP_EC_gen("P-256"));
     if (!issuer || !issuerKey || !key) {
-        return failure("a certificate for " + subject.name);
+        return failure("a certificate for " + certificateSubject.name);
     }
     const auto certificate = begin(validity, key.get());
     auto* name = certificate ? X509_get_subject_name(certificate.get()) : nullptr;
-    if (name == nullptr || !add(name, "O", subject.cluster)
-        || !add(name, "OU", describe::nameOf(subject.role))
-        || (!subject.clusterId.empty() && !add(name, "serialNumber", subject.clusterId))
-        || !add(name, "CN", subject.name)
+    if (name == nullptr || !add(name, "O", certificateSubject.cluster)
+        || !add(name, "OU", describe::nameOf(certificateSubject.role))
+        || (!certificateSubject.clusterId.empty() && !add(name, "serialNumber", certificateSubject.clusterId))
+        || !add(name, "CN", certificateSubject.name)
         || X509_set_issuer_name(certificate.get(), X509_get_subject_name(issuer.get())) != 1
         || !extend(certificate.get(), issuer.get(), NID_basic_constraints, "critical,CA:FALSE")
         || !extend(certificate.get(), issuer.get(), NID_key_usage, "critical,digitalSignature")
         || !extend(certificate.get(), issuer.get(), NID_ext_key_usage, "serverAuth,clientAuth")
         || !extend(certificate.get(), issuer.get(), NID_authority_key_identifier, "keyid")
-        || (!subject.hosts.empty()
+        || (!certificateSubject.hosts.empty()
             && !extend(certificate.get(), issuer.get(), NID_subject_alt_name,
-                       alternativeNames(subject.hosts)))
+                       alternativeNames(certificateSubject.hosts)))
         || X509_sign(certificate.get(), issuerKey.get(), EVP_sha256()) == 0) {
-        return failure("a certificate for " + subject.name);
+        return failure("a certificate for " + certificateSubject.name);
     }
     return toPem(certificate.get(), key.get());
 }
 
-Result<Credentials> renew(const Credentials& authority, const Credentials& old,
+Result<Credentials> renewCertificate(const Credentials& authority, const Credentials& old,
                           const Validity& validity)
 {
     const auto issuerKey = privateKeyOf(authority);

@@ -28,7 +28,7 @@ struct Validity
 Result<Credentials> makeAuthority(const std::string& cluster, const Validity& = {});
 
 /// Who a certificate is issued to.
-struct Subject
+struct CertificateSubject
 {
     std::string name; ///< "n1"
     Role role = Role::Peer;
@@ -37,11 +37,11 @@ struct Subject
                                       ///< not check them
     std::string clusterId{}; ///< becomes the subject's serialNumber; empty: none
 };
-Result<Credentials> certify(const Credentials& authority, const Subject&, const Validity& = {});
+Result<Credentials> issueCertificate(const Credentials& authority, const CertificateSubject&, const Validity& = {});
 
 /// Signs a certificate again with a new validity. Its key, subject and extensions stay, so that
 /// the old and the new certificate work side by side. Fails if another authority has issued it.
-Result<Credentials> renew(const Credentials& authority, const Credentials& old,
+Result<Credentials> renewCertificate(const Credentials& authority, const Credentials& old,
                           const Validity& = {});
 
 } // namespace lightcone::real::cluster

@@ -13,7 +13,7 @@ constexpr auto headStart = std::chrono::milliseconds(100); // the least that RFC
 
 } // namespace
 
-FirstContact::FirstContact(const boost::asio::any_io_executor& executor,
+DialRace::DialRace(const boost::asio::any_io_executor& executor,
                            const std::vector<Dial::Plan>& plans, Dial::OnOpen onOpen,
                            OnFailed onFailed)
     : m_timer(executor)
@@ -25,13 +25,13 @@ FirstContact::FirstContact(const boost::asio::any_io_executor& executor,
     }
 }
 
-void FirstContact::start(Duration timeout)
+void DialRace::start(Duration timeout)
 {
     m_deadline = steadyNow() + timeout;
     advance();
 }
 
-void FirstContact::advance()
+void DialRace::advance()
 {
     const auto now = steadyNow();
     if (now >= m_deadline || std::ranges::all_of(m_candidates, &Candidate::hopeless)) {
@@ -53,7 +53,7 @@ void FirstContact::advance()
     wait(std::min<Duration>(headStart, m_deadline - now));
 }
 
-void FirstContact::dial(Candidate& candidate)
+void DialRace::dial(Candidate& candidate)
 {
     const auto onOpen = [this](const ConnectionPtr& connection, const Welcome& welcome) {
         m_timer.cancel();
@@ -62,7 +62,7 @@ void FirstContact::dial(Candidate& candidate)
     const auto onFailed = [this, &candidate](const std::string& why,
                                              std::optional<Rejection> /*rejected*/) {
         candidate.why = why;
-        candidate.hopeless = candidate.dial->hasFailedForGood();
+        candidate.hopeless = candidate.dial->hasFailedPermanently();
         candidate.notBefore = steadyNow() + headStart;
         wait(Duration::zero());
         candidate.dial.reset();
@@ -70,7 +70,7 @@ void FirstContact::dial(Candidate& candidate)
     candidate.dial = Dial::start(m_timer.get_executor(), candidate.plan, onOpen, onFailed);
 }
 
-void FirstContact::wait(Duration time)
+void DialRace::wait(Duration time)
 {
     m_timer.expires_after(time);
     m_timer.async_wait([weak = weak_from_this()](const boost::system::error_code& cancelled) {

@@ -13,12 +13,12 @@ namespace lightcone::real::cluster {
 
 /// Connects to whichever of several nodes accepts first, as in RFC 8305: each attempt gets a short
 /// head start, so a node that hangs delays nobody for long. Destroying it cancels all attempts.
-class FirstContact final : public std::enable_shared_from_this<FirstContact>
+class DialRace final : public std::enable_shared_from_this<DialRace>
 {
 public:
     using OnFailed = std::function<void(const Error&)>;
 
-    FirstContact(const boost::asio::any_io_executor&, const std::vector<Dial::Plan>&, Dial::OnOpen,
+    DialRace(const boost::asio::any_io_executor&, const std::vector<Dial::Plan>&, Dial::OnOpen,
                  OnFailed);
 
     /// Retries until `patience` has elapsed or every node has failed with a permanent error.

@@ -9,7 +9,7 @@
 namespace lightcone::real::cluster {
 
 /// Receives the messages of a peer. The gatekeeper lives as long as the host.
-class PeerGatekeeper::PeerReceiver final : public Receiver
+class PeerGatekeeper::PeerReceiver final : public FrameReceiver
 {
 public:
     PeerReceiver(PeerGatekeeper& port, const Hello& hello, const ConnectionPtr& connection)
@@ -24,30 +24,30 @@ public:
     Result<void> onFrame(FrameKind kind, BytesView body) override
     {
         if (!m_met) {
-            meet();
+            verifyPeer();
         }
-        return m_met ? hear(kind, body) : keep(kind, body);
+        return m_met ? handleFrame(kind, body) : bufferEarlyFrame(kind, body);
     }
 
     /// Begins to hear the peer, if it is known to be the member.
-    void meet()
+    void verifyPeer()
     {
         const auto connection = m_connection.lock();
-        if (m_met || !connection || m_host.expired() || !takes()
+        if (m_met || !connection || m_host.expired() || !acceptsFrames()
             || !m_port->isAtItsAddress(m_hello)) {
             return;
         }
         m_met = true;
-        m_port->onMet(m_peer, m_hello);
+        m_port->onPeerVerified(m_peer, m_hello);
         for (const auto& [kind, body] : std::exchange(m_early, {})) {
-            if (const auto heard = hear(kind, body); !heard) {
+            if (const auto heard = handleFrame(kind, body); !heard) {
                 connection->close(heard.error().message);
                 return;
             }
         }
     }
 
-    Result<void> hear(FrameKind kind, BytesView body)
+    Result<void> handleFrame(FrameKind kind, BytesView body)
     {
         const auto host = m_host.lock();
         if (!host) {
@@ -84,7 +84,7 @@ public:
         }
     }
 
-    [[nodiscard]] bool takes() const override
+    [[nodiscard]] bool acceptsFrames() const override
     {
         const auto host = m_host.lock();
         return !host || !host->paused();
@@ -99,7 +99,7 @@ public:
 
     /// Another process claims to be this member. Either the member has restarted, and this
     /// connection will end, or the member runs twice. Reports that keep coming prove the latter.
-    std::optional<Rejected> contest(const Hello& hello)
+    std::optional<Rejected> checkDuplicate(const Hello& hello)
     {
         const auto connection = m_connection.lock();
         const auto boot = hello.belongs.boot;
@@ -113,7 +113,7 @@ public:
         if (m_firstReport && m_lastReport - *m_firstReport >= std::chrono::seconds(1)) {
             return Rejected{Rejection::Duplicate,
                             m_peer.name + " runs twice: an older process is connected from "
-                                + connection->visitor().address};
+                                + connection->remote().address};
         }
         return Rejected{Rejection::Busy,
                         "an earlier connection of " + m_peer.name + " is still open: try again"};
@@ -121,7 +121,7 @@ public:
 
 private:
     /// This node's own connection to the peer usually opens a moment later.
-    Result<void> keep(FrameKind kind, BytesView body)
+    Result<void> bufferEarlyFrame(FrameKind kind, BytesView body)
     {
         constexpr std::size_t maxBytes = std::size_t{1} << 20U;
         constexpr std::size_t maxFrames = 1024;
@@ -172,7 +172,7 @@ private:
 namespace {
 
 /// Receives the requests of a client.
-class ClientReceiver final : public Receiver,
+class ClientReceiver final : public FrameReceiver,
                              public Requester,
                              public std::enable_shared_from_this<ClientReceiver>
 {
@@ -182,7 +182,7 @@ public:
         : m_host(std::move(host))
         , m_members(std::move(all))
         , m_log(std::move(log))
-        , m_isOperator(connection->visitor().role == Role::Operator)
+        , m_isOperator(connection->remote().role == Role::Operator)
         , m_connection(std::move(connection))
     {
     }
@@ -204,7 +204,7 @@ public:
         const auto age = m_ages.ageOf(request->header, now, host->lastInterruption(), [&] {
             return m_connection ? now - m_connection->sinceLastArrival() : now;
         });
-        return host->ask(request->header.request, request->rest, shared_from_this(),
+        return host->handleRequest(request->header.request, request->rest, shared_from_this(),
                          request->header.timeLeft, age);
     }
 
@@ -231,11 +231,11 @@ public:
     {
         if (const auto connection = std::exchange(m_connection, nullptr)) {
             m_log(LogLevel::Debug, "client disconnected",
-                  {{"from", connection->visitor().address}, {"why", why}});
+                  {{"from", connection->remote().address}, {"why", why}});
         }
     }
 
-    [[nodiscard]] bool takes() const override
+    [[nodiscard]] bool acceptsFrames() const override
     {
         const auto host = m_host.lock();
         return !host || !host->paused();
@@ -336,12 +336,12 @@ std::optional<Rejected> PeerGatekeeper::whyNoPeer(const Hello& hello,
                         "node " + std::to_string(hello.from.value)
                             + " is not one of this node's peers"};
     }
-    if (visitor.proved && visitor.role != Role::Peer) {
+    if (visitor.isAuthenticated && visitor.role != Role::Peer) {
         return Rejected{Rejection::Role,
                         "a peer needs a peer's certificate: that of '" + visitor.name + "' is for "
                             + describe::nameOf(visitor.role)};
     }
-    if (visitor.proved && visitor.name != member->name) {
+    if (visitor.isAuthenticated && visitor.name != member->name) {
         return Rejected{Rejection::Node,
                         "it claims to be " + member->name + ", but its certificate is for '"
                             + visitor.name + "'"};
@@ -355,7 +355,7 @@ std::optional<Rejected> PeerGatekeeper::whyNoPeer(const Hello& hello,
 std::variant<Gatekeeper::Admission, Rejected>
 PeerGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
 {
-    const auto& visitor = connection->visitor();
+    const auto& visitor = connection->remote();
     if (!m_identity) {
         return stillClosed();
     }
@@ -367,7 +367,7 @@ PeerGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
     }
     std::erase_if(m_connections, [](const auto& each) { return each.expired(); });
     if (hello.purpose == Purpose::Client) {
-        if (visitor.proved && visitor.role != Role::Client && visitor.role != Role::Operator) {
+        if (visitor.isAuthenticated && visitor.role != Role::Client && visitor.role != Role::Operator) {
             return Rejected{Rejection::Role,
                             "requests are for clients and operators: the certificate of '"
                                 + visitor.name + "' is for " + describe::nameOf(visitor.role)};
@@ -386,10 +386,10 @@ PeerGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
         return std::move(*rejected);
     }
     const auto older = m_peers[hello.from].lock();
-    if (auto rejected = older ? older->contest(hello) : std::nullopt) {
+    if (auto rejected = older ? older->checkDuplicate(hello) : std::nullopt) {
         return std::move(*rejected);
     }
-    if (auto rejected = whyOtherData(*m_identity->member(hello.from), hello)) {
+    if (auto rejected = checkPeerData(*m_identity->member(hello.from), hello)) {
         return std::move(*rejected);
     }
     if (older) {
@@ -400,13 +400,13 @@ PeerGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
     m_connections.push_back(connection);
     onReport(hello.from, {});
     m_onPeer(hello.from);
-    receiver->meet();
+    receiver->verifyPeer();
     auto welcome = m_identity->welcome();
-    welcome.presence = presence();
+    welcome.presence = peerStatus();
     return Admission{std::move(welcome), std::move(receiver)};
 }
 
-void PeerGatekeeper::tellClients(const Roster& roster)
+void PeerGatekeeper::sendRosterToClients(const Roster& roster)
 {
     const auto body = describe::toBytes(roster);
     for (const auto& each : m_clients) {
@@ -416,10 +416,10 @@ void PeerGatekeeper::tellClients(const Roster& roster)
     }
 }
 
-void PeerGatekeeper::reached(NodeId peer)
+void PeerGatekeeper::onPeerReached(NodeId peer)
 {
     if (const auto receiver = m_peers[peer].lock()) {
-        receiver->meet();
+        receiver->verifyPeer();
     }
 }
 
@@ -441,7 +441,7 @@ void PeerGatekeeper::closeAll(const std::string& why)
     }
 }
 
-std::size_t PeerGatekeeper::connections() const
+std::size_t PeerGatekeeper::connectionCount() const
 {
     return static_cast<std::size_t>(
         std::ranges::count_if(m_connections, [](const auto& each) { return !each.expired(); }));
@@ -450,7 +450,7 @@ std::size_t PeerGatekeeper::connections() const
 std::variant<Gatekeeper::Admission, Rejected>
 ControlGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
 {
-    const auto& visitor = connection->visitor();
+    const auto& visitor = connection->remote();
     if (!m_identity) {
         return stillClosed();
     }
@@ -461,7 +461,7 @@ ControlGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
     if (auto mismatch = m_identity->mismatch(hello)) {
         return std::move(*mismatch);
     }
-    if (auto why = ControlPort::whyNot(visitor.role); !why.empty()) {
+    if (auto why = ControlPort::whyRoleIsRejected(visitor.role); !why.empty()) {
         return Rejected{Rejection::Role, std::move(why)};
     }
     m_log(LogLevel::Info, "explorer connected",
@@ -469,9 +469,9 @@ ControlGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
            {"role", describe::nameOf(visitor.role)},
            {"from", visitor.address}});
     const auto wire = std::min(hello.newest, newestWire);
-    auto receiver = m_port->enter(connection, wire);
+    auto receiver = m_port->addConnection(connection, wire);
     auto welcome = m_identity->welcome();
-    if (const auto released = m_port->releasedFormFor(wire)) {
+    if (const auto released = m_port->legacyFormatFor(wire)) {
         welcome.shapes = released->shapes;
     }
     if (onExplorer) {

@@ -54,17 +54,17 @@ public:
     }
 
     /// Why a peer must not take part, because of its data; nothing if it may. Asked last.
-    std::function<std::optional<Rejected>(const MemberAddress&, const Hello&)> whyOtherData;
+    std::function<std::optional<Rejected>(const MemberAddress&, const Hello&)> checkPeerData;
 
     /// Whether the process that sent this Hello is the one that answers at its member's address.
     /// Until then it is not heard: it may be a copy that somebody tries on other ports.
     std::function<bool(const Hello&)> isAtItsAddress;
 
     /// For the Welcome of a peer.
-    std::function<PeerStatus()> presence;
+    std::function<PeerStatus()> peerStatus;
 
     /// Called once for each connection, before its first frame is heard.
-    std::function<void(const MemberAddress&, const Hello&)> onMet;
+    std::function<void(const MemberAddress&, const Hello&)> onPeerVerified;
 
     /// Called with what follows a report. An error ends the connection.
     std::function<Result<void>(NodeId, BytesView)> onDataReport;
@@ -79,17 +79,17 @@ public:
     std::variant<Admission, Rejected> onHello(const Hello&, const ConnectionPtr&) override;
 
     /// Tells connected clients of new members, before the members that they know are gone.
-    void tellClients(const Roster&);
+    void sendRosterToClients(const Roster&);
 
     /// This node has reached the peer, so isAtItsAddress may have changed.
-    void reached(NodeId peer);
+    void onPeerReached(NodeId peer);
 
     /// Lets connections continue that were held back.
     void wake();
 
     void closeAll(const std::string& why);
 
-    [[nodiscard]] std::size_t connections() const;
+    [[nodiscard]] std::size_t connectionCount() const;
 
 private:
     class PeerReceiver;

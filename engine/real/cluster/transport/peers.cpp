@@ -9,10 +9,10 @@
 namespace lightcone::real::cluster {
 
 /// The connection to one peer.
-struct Peers::Outbound
+struct PeerConnections::OutboundConnection
 {
-    Outbound(const boost::asio::any_io_executor& executor, MemberAddress to,
-             const Redial::Settings& settings)
+    OutboundConnection(const boost::asio::any_io_executor& executor, MemberAddress to,
+             const RedialBackoff::Settings& settings)
         : peer(std::move(to))
         , redial(settings)
         , timer(executor)
@@ -20,7 +20,7 @@ struct Peers::Outbound
     }
 
     MemberAddress peer;
-    Redial redial;
+    RedialBackoff redial;
     boost::asio::steady_timer timer;
     std::unique_ptr<Dial> dialing;
     ConnectionPtr connection;
@@ -60,10 +60,10 @@ struct Peers::Outbound
 };
 
 /// Peers do not answer on this connection.
-class Peers::CloseReceiver final : public Receiver
+class PeerConnections::CloseReceiver final : public FrameReceiver
 {
 public:
-    CloseReceiver(std::weak_ptr<Peers*> peers, NodeId peer)
+    CloseReceiver(std::weak_ptr<PeerConnections*> peers, NodeId peer)
         : m_peers(std::move(peers))
         , m_peer(peer)
     {
@@ -82,36 +82,36 @@ public:
     }
 
 private:
-    std::weak_ptr<Peers*> m_peers;
+    std::weak_ptr<PeerConnections*> m_peers;
     NodeId m_peer;
 };
 
-Peers::Peers(const boost::asio::any_io_executor& executor, Plan plan, OnContact onContact, Log log)
+PeerConnections::PeerConnections(const boost::asio::any_io_executor& executor, Plan plan, OnContact onContact, Log log)
     : m_executor(executor)
     , m_plan(std::move(plan))
     , m_onContact(std::move(onContact))
     , m_log(std::move(log))
     , m_dice(m_plan.seed)
-    , m_self(std::make_shared<Peers*>(this))
+    , m_self(std::make_shared<PeerConnections*>(this))
 {
     for (const auto& member : m_plan.members) {
         if (member.id != m_plan.hello.from) {
             m_outbound.emplace(member.id,
-                               std::make_unique<Outbound>(executor, member, m_plan.redial));
+                               std::make_unique<OutboundConnection>(executor, member, m_plan.redial));
         }
     }
 }
 
-Peers::~Peers() = default;
+PeerConnections::~PeerConnections() = default;
 
-void Peers::start()
+void PeerConnections::start()
 {
     for (auto& [id, outbound] : m_outbound) {
         dial(*outbound);
     }
 }
 
-void Peers::stop(const std::string& why)
+void PeerConnections::stop(const std::string& why)
 {
     m_stopped = true;
     for (auto& [id, outbound] : m_outbound) {
@@ -119,7 +119,7 @@ void Peers::stop(const std::string& why)
     }
 }
 
-void Peers::reportToAll()
+void PeerConnections::reportToAll()
 {
     const auto now = m_plan.report();
     const auto dataReport = m_plan.dataReport();
@@ -133,7 +133,7 @@ void Peers::reportToAll()
     }
 }
 
-void Peers::announce()
+void PeerConnections::announce()
 {
     for (auto& [id, outbound] : m_outbound) {
         outbound->awaitsDataReport = outbound->takesReports;
@@ -141,13 +141,13 @@ void Peers::announce()
     reportToAll();
 }
 
-void Peers::setRoster(const Roster& roster)
+void PeerConnections::setRoster(const Roster& roster)
 {
     m_roster = roster;
     for (const auto& member : roster.added) {
         if (member.id != m_plan.hello.from && !m_outbound.contains(member.id)) {
             auto& added = m_outbound[member.id];
-            added = std::make_unique<Outbound>(m_executor, member, m_plan.redial);
+            added = std::make_unique<OutboundConnection>(m_executor, member, m_plan.redial);
             dial(*added);
         }
     }
@@ -162,14 +162,14 @@ void Peers::setRoster(const Roster& roster)
     }
 }
 
-void Peers::sendRoster(Outbound& outbound) const
+void PeerConnections::sendRoster(OutboundConnection& outbound) const
 {
     if (outbound.connection && outbound.takesReports && m_roster != Roster{}) {
         outbound.connection->send(FrameKind::Roster, describe::toBytes(m_roster));
     }
 }
 
-void Peers::hint(NodeId peer)
+void PeerConnections::connectNow(NodeId peer)
 {
     const auto found = m_outbound.find(peer);
     if (found == m_outbound.end() || m_stopped) {
@@ -177,29 +177,29 @@ void Peers::hint(NodeId peer)
     }
     auto& outbound = *found->second;
     if (!outbound.connection && !outbound.dialing && outbound.timer.cancel() > 0) {
-        outbound.redial.succeeded();
+        outbound.redial.reset();
         dial(outbound);
     }
 }
 
-bool Peers::isUp(NodeId peer) const
+bool PeerConnections::isUp(NodeId peer) const
 {
     const auto found = m_outbound.find(peer);
     return found != m_outbound.end() && found->second->connection;
 }
 
-Duration Peers::roundTrip(NodeId peer) const
+Duration PeerConnections::roundTrip(NodeId peer) const
 {
     return isUp(peer) ? m_outbound.at(peer)->connection->roundTrip() : Duration();
 }
 
-std::uint64_t Peers::bootOf(NodeId peer) const
+std::uint64_t PeerConnections::bootOf(NodeId peer) const
 {
     const auto found = m_outbound.find(peer);
     return found == m_outbound.end() ? 0 : found->second->boot;
 }
 
-bool Peers::send(NodeId to, const MessageHeader& header, const node::PayloadPtr& message)
+bool PeerConnections::send(NodeId to, const MessageHeader& header, const node::PayloadPtr& message)
 {
     const auto found = m_outbound.find(to);
     // If its queue had no room for the data report, the next regular report tries again.
@@ -224,7 +224,7 @@ bool Peers::send(NodeId to, const MessageHeader& header, const node::PayloadPtr&
     return found->second->connection->send(kind, m_header, m_body);
 }
 
-void Peers::confirmWrites(NodeId to)
+void PeerConnections::confirmWrites(NodeId to)
 {
     const auto found = m_outbound.find(to);
     const auto now = steadyNow();
@@ -235,7 +235,7 @@ void Peers::confirmWrites(NodeId to)
 }
 
 /// A protocol would repeat such a message for ever, so each type is logged once a minute.
-void Peers::logTooLarge(const std::string& peer, const node::Payload& message)
+void PeerConnections::logTooLarge(const std::string& peer, const node::Payload& message)
 {
     const auto now = steadyNow();
     const auto [last, isNew] = m_tooLarge.try_emplace(message.tag(), now);
@@ -249,7 +249,7 @@ void Peers::logTooLarge(const std::string& peer, const node::Payload& message)
     }
 }
 
-void Peers::dial(Outbound& outbound)
+void PeerConnections::dial(OutboundConnection& outbound)
 {
     const auto address = parseAddress(outbound.peer.peer);
     if (!address) {
@@ -294,11 +294,11 @@ void Peers::dial(Outbound& outbound)
                 (*self)->m_log(lasts ? LogLevel::Warning : LogLevel::Info, "cannot reach a peer",
                                {{"peer", there.peer.name}, {"at", there.peer.peer}, {"why", why}});
             }
-            (*self)->later(there, lasts);
+            (*self)->scheduleRedial(there, lasts);
         });
 }
 
-void Peers::opened(Outbound& outbound, const ConnectionPtr& connection, const Welcome& welcome)
+void PeerConnections::opened(OutboundConnection& outbound, const ConnectionPtr& connection, const Welcome& welcome)
 {
     outbound.connection = connection;
     outbound.wire = welcome.version;
@@ -307,14 +307,14 @@ void Peers::opened(Outbound& outbound, const ConnectionPtr& connection, const We
     outbound.boot = welcome.belongs.boot;
     outbound.report(m_plan.report(), m_plan.dataReport() + m_plan.knownDisks());
     sendRoster(outbound);
-    outbound.redial.succeeded();
+    outbound.redial.reset();
     outbound.lastWhy.clear();
     m_log(LogLevel::Info, "peer reached",
           {{"peer", outbound.peer.name}, {"at", outbound.peer.peer}});
     m_onContact(outbound.peer.id, true, {});
 }
 
-void Peers::closed(Outbound& outbound, const std::string& why)
+void PeerConnections::closed(OutboundConnection& outbound, const std::string& why)
 {
     if (m_stopped || outbound.removed) {
         return;
@@ -322,15 +322,15 @@ void Peers::closed(Outbound& outbound, const std::string& why)
     outbound.connection.reset();
     m_log(LogLevel::Info, "peer lost", {{"peer", outbound.peer.name}, {"why", why}});
     m_onContact(outbound.peer.id, false, why);
-    later(outbound, false);
+    scheduleRedial(outbound, false);
 }
 
-void Peers::later(Outbound& outbound, bool wasRejected)
+void PeerConnections::scheduleRedial(OutboundConnection& outbound, bool wasRejected)
 {
     if (m_stopped || outbound.removed) {
         return;
     }
-    outbound.timer.expires_after(outbound.redial.failed(m_dice, wasRejected));
+    outbound.timer.expires_after(outbound.redial.nextDelay(m_dice, wasRejected));
     outbound.timer.async_wait([weak = std::weak_ptr(m_self),
                                id = outbound.peer.id](const boost::system::error_code& cancelled) {
         const auto self = weak.lock();

@@ -19,7 +19,7 @@ namespace lightcone::real::cluster {
 
 /// A node's outgoing connections, one to each peer, for its messages. It connects, and reconnects
 /// when a connection ends. Messages to a peer that is not connected are lost.
-class Peers final : public MessageSender
+class PeerConnections final : public MessageSender
 {
 public:
     struct Plan
@@ -28,7 +28,7 @@ public:
         std::vector<MemberAddress> members{}; ///< may include this node
         TlsPtr tls{};
         TransportSettings transport{};
-        Redial::Settings redial{};
+        RedialBackoff::Settings redial{};
         std::uint64_t seed = 0; ///< of the jitter
 
         std::function<PeerReport()> report{};
@@ -45,10 +45,10 @@ public:
 
     using OnContact = std::function<void(NodeId peer, bool up, const std::string& why)>;
 
-    Peers(const boost::asio::any_io_executor&, Plan, OnContact, Log);
-    ~Peers() override;
-    Peers(const Peers&) = delete;
-    Peers& operator=(const Peers&) = delete;
+    PeerConnections(const boost::asio::any_io_executor&, Plan, OnContact, Log);
+    ~PeerConnections() override;
+    PeerConnections(const PeerConnections&) = delete;
+    PeerConnections& operator=(const PeerConnections&) = delete;
 
     /// Begins to dial.
     void start();
@@ -57,7 +57,7 @@ public:
     void stop(const std::string& why);
 
     /// That peer has just connected to us, so it is reachable: connect to it now.
-    void hint(NodeId peer);
+    void connectNow(NodeId peer);
 
     bool send(NodeId to, const MessageHeader&, const node::PayloadPtr&) override;
     void confirmWrites(NodeId to) override;
@@ -80,14 +80,14 @@ public:
     [[nodiscard]] std::uint64_t bootOf(NodeId peer) const;
 
 private:
-    struct Outbound;
+    struct OutboundConnection;
     class CloseReceiver;
 
-    void dial(Outbound&);
-    void later(Outbound&, bool wasRejected);
-    void opened(Outbound&, const ConnectionPtr&, const Welcome&);
-    void sendRoster(Outbound&) const;
-    void closed(Outbound&, const std::string& why);
+    void dial(OutboundConnection&);
+    void scheduleRedial(OutboundConnection&, bool wasRejected);
+    void opened(OutboundConnection&, const ConnectionPtr&, const Welcome&);
+    void sendRoster(OutboundConnection&) const;
+    void closed(OutboundConnection&, const std::string& why);
     void logTooLarge(const std::string& peer, const node::Payload& message);
 
     boost::asio::any_io_executor m_executor;
@@ -96,13 +96,13 @@ private:
     Log m_log;
     Dice m_dice;
     Roster m_roster;
-    std::map<NodeId, std::unique_ptr<Outbound>> m_outbound;
+    std::map<NodeId, std::unique_ptr<OutboundConnection>> m_outbound;
     Bytes m_header; ///< kept to reuse its memory
     Bytes m_body;
     node::PayloadPtr m_encoded; ///< the message that m_body contains: a broadcast is encoded once
     std::map<std::uint16_t, Instant> m_tooLarge; ///< when each type of message was last logged
     bool m_stopped = false;
-    std::shared_ptr<Peers*> m_self; ///< for late callbacks
+    std::shared_ptr<PeerConnections*> m_self; ///< for late callbacks
 };
 
 } // namespace lightcone::real::cluster

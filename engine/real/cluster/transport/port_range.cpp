@@ -42,15 +42,15 @@ bool bindTo(tcp::acceptor& acceptor, int port, Sharing sharing)
 
 /// A socket on the base port itself, which no node uses. The system gives that port to one process
 /// only, and takes it back however the process ends.
-struct PortRange::Claim
+struct PortRange::Reservation
 {
     boost::asio::io_context io{};
     tcp::acceptor socket{io};
 };
 
-PortRange::PortRange(std::uint16_t base, std::unique_ptr<Claim> claim)
+PortRange::PortRange(std::uint16_t base, std::unique_ptr<Reservation> reservation)
     : m_base(base)
-    , m_claim(std::move(claim))
+    , m_reservation(std::move(reservation))
 {
 }
 
@@ -66,7 +66,7 @@ Result<PortRange> PortRange::reserve(int count)
     const auto first = static_cast<int>(randomSeed() % rangeCount);
     for (int i = 0; i < rangeCount; ++i) {
         const int base = lowestBase + rangeSize * ((first + i) % rangeCount);
-        auto claim = std::make_unique<Claim>();
+        auto claim = std::make_unique<Reservation>();
         if (!bindTo(claim->socket, base, Sharing::Exclusive)) {
             continue;
         }

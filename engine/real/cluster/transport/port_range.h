@@ -25,11 +25,11 @@ public:
     [[nodiscard]] std::uint16_t base() const { return m_base; }
 
 private:
-    struct Claim;
-    PortRange(std::uint16_t base, std::unique_ptr<Claim>);
+    struct Reservation;
+    PortRange(std::uint16_t base, std::unique_ptr<Reservation>);
 
     std::uint16_t m_base;
-    std::unique_ptr<Claim> m_claim;
+    std::unique_ptr<Reservation> m_reservation;
 };
 
 } // namespace lightcone::real::cluster

@@ -20,7 +20,7 @@ using boost::system::error_code;
 
 namespace {
 
-std::string remoteAddress(const SocketWire::Socket& socket)
+std::string remoteAddress(const SocketConnection::Socket& socket)
 {
     error_code error;
     const auto end = socket.remote_endpoint(error);
@@ -42,25 +42,25 @@ struct OnExit
 
 } // namespace
 
-class SocketWire::Wires final : public asio::execution_context::service
+class SocketConnection::RegistryService final : public asio::execution_context::service
 {
 public:
-    using key_type = Wires;
+    using key_type = RegistryService;
 
     static inline asio::execution_context::id id;
 
-    explicit Wires(asio::execution_context& context)
+    explicit RegistryService(asio::execution_context& context)
         : asio::execution_context::service(context)
     {
     }
 
-    const std::shared_ptr<Neighbours> wires = std::make_shared<Neighbours>();
+    const std::shared_ptr<Registry> wires = std::make_shared<Registry>();
 
 private:
     void shutdown() override
     {
         // Destroying one connection may destroy others.
-        std::vector<std::shared_ptr<SocketWire>> open;
+        std::vector<std::shared_ptr<SocketConnection>> open;
         for (auto* wire : wires->all) {
             if (auto held = wire->weak_from_this().lock()) {
                 open.push_back(std::move(held));
@@ -73,52 +73,52 @@ private:
     }
 };
 
-SocketWire::SocketWire(Socket socket, TlsPtr tls, const TransportSettings& settings,
+SocketConnection::SocketConnection(Socket socket, TlsPtr tls, const TransportSettings& settings,
                        std::weak_ptr<Owner> owner)
-    : m_wires(asio::use_service<Wires>(asio::query(socket.get_executor(), asio::execution::context))
+    : m_registry(asio::use_service<RegistryService>(asio::query(socket.get_executor(), asio::execution::context))
                   .wires)
-    , m_turn(Turn::of(socket.get_executor()))
+    , m_turn(DeferredTasks::forExecutor(socket.get_executor()))
     , m_socket(std::move(socket))
     , m_tls(std::move(tls))
     , m_timer(m_socket.get_executor())
     , m_settings(settings)
     , m_owner(std::move(owner))
 {
-    m_visitor.address = remoteAddress(m_socket);
+    m_remote.address = remoteAddress(m_socket);
     error_code ignored;
-    m_wires->all.insert(this);
+    m_registry->all.insert(this);
     // Frames are batched here, so the system need not wait for more data.
     m_socket.set_option(asio::ip::tcp::no_delay(true), ignored);
     m_socket.non_blocking(true, ignored);
 }
 
-SocketWire::~SocketWire()
+SocketConnection::~SocketConnection()
 {
-    m_wires->all.erase(this);
+    m_registry->all.erase(this);
 }
 
-void SocketWire::startAccepted()
+void SocketConnection::startAccepted()
 {
     start();
 }
 
-void SocketWire::startDialed(const Hello& hello)
+void SocketConnection::startDialed(const Hello& hello)
 {
     m_hello = hello;
     m_purpose = hello.purpose;
     start();
 }
 
-void SocketWire::start()
+void SocketConnection::start()
 {
     if (m_tls) {
         handshake();
     } else {
-        proved();
+        onHandshakeDone();
     }
 }
 
-void SocketWire::handshake()
+void SocketConnection::handshake()
 {
     m_stream.emplace(m_socket, m_tls->context);
     m_timer.expires_after(m_settings.handshake);
@@ -137,17 +137,17 @@ void SocketWire::handshake()
                 || !whyRefusedByTls(error).empty();
             self->failBeforeLink(whyHandshakeFailed(error, self->m_stream->native_handle()));
         } else {
-            self->proved();
+            self->onHandshakeDone();
         }
     });
 }
 
 /// The handshake is complete and the identity is known; frames may flow.
-void SocketWire::proved()
+void SocketConnection::onHandshakeDone()
 {
-    std::optional<Certified> certified;
+    std::optional<CertifiedIdentity> certified;
     if (m_stream) {
-        auto read = certifiedBy(m_stream->native_handle());
+        auto read = peerIdentityOf(m_stream->native_handle());
         if (!read) {
             m_untrusted = true;
             failBeforeLink(read.error().message);
@@ -160,44 +160,44 @@ void SocketWire::proved()
         abandon();
         return;
     }
-    auto visitor = owner->onProved(certified, m_visitor.address);
+    auto visitor = owner->onAuthenticated(certified, m_remote.address);
     if (!visitor) {
         m_untrusted = true;
         failBeforeLink(visitor.error().message);
         return;
     }
-    m_visitor = std::move(*visitor);
+    m_remote = std::move(*visitor);
     const auto now = steadyNow();
-    m_link.emplace(m_hello ? Link::dialed(m_settings.link, now, *m_hello)
-                           : Link::accepted(m_settings.link, now));
+    m_link.emplace(m_hello ? LinkStateMachine::dialed(m_settings.link, now, *m_hello)
+                           : LinkStateMachine::accepted(m_settings.link, now));
     m_timer.cancel();
     pump();
     read();
 }
 
-void SocketWire::failBeforeLink(const std::string& why)
+void SocketConnection::failBeforeLink(const std::string& why)
 {
     if (!m_over) {
         m_over = true;
         if (const auto owner = m_owner.lock()) {
-            owner->onUnborn({why, {}, m_untrusted, m_closedByPeer}, m_visitor.address);
+            owner->onEndedBeforeOpen({why, {}, m_untrusted, m_closedByPeer}, m_remote.address);
         }
         // Wait, so that a TLS alert can still reach the other side.
         linger();
     }
 }
 
-void SocketWire::abandon()
+void SocketConnection::abandon()
 {
     m_over = true;
-    m_broken = true;
+    m_hasFailed = true;
     m_receiver.reset();
     error_code ignored;
     m_timer.cancel();
     m_socket.close(ignored);
 }
 
-bool SocketWire::send(FrameKind kind, BytesView head, BytesView rest)
+bool SocketConnection::send(FrameKind kind, BytesView head, BytesView rest)
 {
     if (!m_link || !m_link->send(kind, head, rest)) {
         return false;
@@ -206,17 +206,17 @@ bool SocketWire::send(FrameKind kind, BytesView head, BytesView rest)
     return true;
 }
 
-std::size_t SocketWire::queued() const
+std::size_t SocketConnection::queued() const
 {
     return m_link ? m_link->queued() : 0;
 }
 
-Duration SocketWire::roundTrip() const
+Duration SocketConnection::roundTrip() const
 {
     return m_link ? m_link->roundTrip() : Duration();
 }
 
-Duration SocketWire::sinceLastArrival()
+Duration SocketConnection::sinceLastArrival()
 {
     tcp_info info{};
     socklen_t size = sizeof(info);
@@ -225,12 +225,12 @@ Duration SocketWire::sinceLastArrival()
         : Duration();
 }
 
-bool SocketWire::isSuspended() const
+bool SocketConnection::isSuspended() const
 {
-    return m_receiver && m_link->phase() == Link::Phase::Open && !m_receiver->takes();
+    return m_receiver && m_link->phase() == LinkStateMachine::Phase::Open && !m_receiver->acceptsFrames();
 }
 
-void SocketWire::close(std::string why)
+void SocketConnection::close(std::string why)
 {
     if (m_over) {
         return;
@@ -243,9 +243,9 @@ void SocketWire::close(std::string why)
     flushSoon();
 }
 
-void SocketWire::wake()
+void SocketConnection::wake()
 {
-    if (m_link && !m_over && m_receiver && m_receiver->takes()) {
+    if (m_link && !m_over && m_receiver && m_receiver->acceptsFrames()) {
         m_link->setReading(steadyNow(), true);
         asio::post(m_socket.get_executor(), [self = shared_from_this()] {
             self->pump();
@@ -255,7 +255,7 @@ void SocketWire::wake()
 }
 
 /// Reports all events, then writes what is queued.
-void SocketWire::pump()
+void SocketConnection::pump()
 {
     if (m_pumping || m_over || !m_link) {
         return;
@@ -280,7 +280,7 @@ void SocketWire::pump()
     setTimer();
 }
 
-void SocketWire::handle(LinkEvent& event)
+void SocketConnection::handle(LinkEvent& event)
 {
     if (const auto* hello = std::get_if<HelloReceived>(&event)) {
         onHello(hello->hello);
@@ -293,7 +293,7 @@ void SocketWire::handle(LinkEvent& event)
     }
 }
 
-void SocketWire::onHello(const Hello& hello)
+void SocketConnection::onHello(const Hello& hello)
 {
     const auto owner = m_owner.lock();
     const auto now = steadyNow();
@@ -312,7 +312,7 @@ void SocketWire::onHello(const Hello& hello)
     m_link->welcome(now, std::move(admission.welcome));
 }
 
-void SocketWire::onWelcome(const Welcome& welcome)
+void SocketConnection::onWelcome(const Welcome& welcome)
 {
     const auto owner = m_owner.lock();
     m_receiver = owner ? owner->onWelcome(welcome, shared_from_this()) : nullptr;
@@ -321,7 +321,7 @@ void SocketWire::onWelcome(const Welcome& welcome)
     }
 }
 
-void SocketWire::onFrame(const Frame& frame)
+void SocketConnection::onFrame(const Frame& frame)
 {
     if (!m_receiver) {
         return;
@@ -333,29 +333,29 @@ void SocketWire::onFrame(const Frame& frame)
     }
 }
 
-void SocketWire::onEnded(const LinkEnded& ended)
+void SocketConnection::onEnded(const LinkEnded& ended)
 {
     m_over = true;
     const auto receiver = std::exchange(m_receiver, nullptr);
     if (receiver) {
         receiver->onClosed(ended.why);
     } else if (const auto owner = m_owner.lock()) {
-        owner->onUnborn({ended.why, ended.rejected, m_untrusted, m_closedByPeer},
-                        m_visitor.address);
+        owner->onEndedBeforeOpen({ended.why, ended.rejected, m_untrusted, m_closedByPeer},
+                        m_remote.address);
     }
     linger();
 }
 
-void SocketWire::read()
+void SocketConnection::read()
 {
-    if (m_reading || m_over || !m_link || m_link->phase() == Link::Phase::Ended) {
+    if (m_reading || m_over || !m_link || m_link->phase() == LinkStateMachine::Phase::Ended) {
         return;
     }
     if (isSuspended()) {
         return;
     }
     m_reading = true;
-    const auto space = m_link->space();
+    const auto space = m_link->receiveBuffer();
     const asio::mutable_buffer buffer(space.data(), space.size());
     const auto handler = [self = shared_from_this()](const error_code& error, std::size_t count) {
         self->onRead(error, count);
@@ -367,21 +367,21 @@ void SocketWire::read()
     }
 }
 
-void SocketWire::onRead(const error_code& error, std::size_t count)
+void SocketConnection::onRead(const error_code& error, std::size_t count)
 {
     m_reading = false;
     if (m_over) {
         return;
     }
     if (count > 0) {
-        m_link->arrived(steadyNow(), count);
+        m_link->onBytesReceived(steadyNow(), count);
     }
     if (error) {
         // Process the frames that arrived before the end.
         pump();
         if (!m_over) {
-            m_broken = true;
-            m_link->broke(sentenceFor(error));
+            m_hasFailed = true;
+            m_link->onSocketError(describeError(error));
         }
     }
     if (readsAlone(count)) {
@@ -394,29 +394,29 @@ void SocketWire::onRead(const error_code& error, std::size_t count)
 
 /// True if the read was short, and the last read for this purpose came from this connection too.
 /// Then no more input is expected.
-bool SocketWire::readsAlone(std::size_t count)
+bool SocketConnection::readsAlone(std::size_t count)
 {
     constexpr std::size_t tlsRecordBytes = 16'384;
-    auto& last = m_wires->lastRead.at(static_cast<std::size_t>(m_purpose));
+    auto& last = m_registry->lastRead.at(static_cast<std::size_t>(m_purpose));
     return std::exchange(last, this) == this && count < tlsRecordBytes;
 }
 
-void SocketWire::flushSoon()
+void SocketConnection::flushSoon()
 {
     if (m_writing || m_flushPosted || m_pumping || m_over) {
         return;
     }
     m_flushPosted = true;
     // Other handlers that are ready may add frames to the same write.
-    m_turn->later([self = shared_from_this()] {
+    m_turn->defer([self = shared_from_this()] {
         self->m_flushPosted = false;
         self->pump();
     });
 }
 
-void SocketWire::flush()
+void SocketConnection::flush()
 {
-    if (m_writing || m_over || !m_link || m_broken) {
+    if (m_writing || m_over || !m_link || m_hasFailed) {
         return;
     }
     if (m_link->toWrite().empty() || writeAtOnce()) {
@@ -437,15 +437,15 @@ void SocketWire::flush()
 
 /// Most writes fit into the socket's buffer and need no handler. Returns whether all is written. An
 /// error repeats itself in the asynchronous write that follows.
-bool SocketWire::writeAtOnce()
+bool SocketConnection::writeAtOnce()
 {
-    if (m_stream || m_link->phase() != Link::Phase::Open) {
+    if (m_stream || m_link->phase() != LinkStateMachine::Phase::Open) {
         return false;
     }
     const auto bytes = m_link->toWrite();
     error_code error;
     const auto count = m_socket.write_some(asio::const_buffer(bytes.data(), bytes.size()), error);
-    if (error || !m_link->written(steadyNow(), count)) {
+    if (error || !m_link->onBytesWritten(steadyNow(), count)) {
         return false;
     }
     if (const auto receiver = m_receiver) {
@@ -454,23 +454,23 @@ bool SocketWire::writeAtOnce()
     return true;
 }
 
-void SocketWire::onWritten(const error_code& error, std::size_t count)
+void SocketConnection::onWritten(const error_code& error, std::size_t count)
 {
     m_writing = false;
     if (m_over) {
         return;
     }
     if (error) {
-        m_broken = true;
+        m_hasFailed = true;
         // Frames of a sender that has gone may still wait. Reading finds the end after them.
         if (!isSuspended()) {
-            m_link->broke(sentenceFor(error));
+            m_link->onSocketError(describeError(error));
         }
         pump();
         return;
     }
-    const bool drained = m_link->written(steadyNow(), count);
-    if (drained && m_receiver && m_link->phase() == Link::Phase::Open) {
+    const bool drained = m_link->onBytesWritten(steadyNow(), count);
+    if (drained && m_receiver && m_link->phase() == LinkStateMachine::Phase::Open) {
         const auto receiver = m_receiver;
         receiver->onDrained();
     }
@@ -478,7 +478,7 @@ void SocketWire::onWritten(const error_code& error, std::size_t count)
 }
 
 /// The timer is rarely moved: it fires early, checks, and waits again.
-void SocketWire::setTimer()
+void SocketConnection::setTimer()
 {
     if (m_over || !m_link) {
         return;
@@ -501,18 +501,18 @@ void SocketWire::setTimer()
 
 /// Closing a socket with unread bytes resets the connection and would lose the last frames. So it
 /// shuts down the sending side first and discards incoming bytes for a while.
-void SocketWire::linger()
+void SocketConnection::linger()
 {
     error_code error;
-    if (!m_broken) {
+    if (!m_hasFailed) {
         m_socket.shutdown(Socket::shutdown_send, error);
     }
-    if (m_broken || error) {
+    if (m_hasFailed || error) {
         m_timer.cancel();
         m_socket.close(error);
         return;
     }
-    m_timer.expires_after(m_settings.link.parting);
+    m_timer.expires_after(m_settings.link.closeTimeout);
     m_timer.async_wait([self = shared_from_this()](const error_code& cancelled) {
         if (!cancelled) {
             error_code ignored;
@@ -522,7 +522,7 @@ void SocketWire::linger()
     drain();
 }
 
-void SocketWire::drain()
+void SocketConnection::drain()
 {
     m_socket.async_read_some(asio::buffer(m_sink),
                              [self = shared_from_this()](const error_code& error, std::size_t) {
@@ -536,7 +536,7 @@ void SocketWire::drain()
                              });
 }
 
-std::string SocketWire::sentenceFor(const error_code& error)
+std::string SocketConnection::describeError(const error_code& error)
 {
     auto refused = whyRefusedByTls(error);
     if (!refused.empty()) {

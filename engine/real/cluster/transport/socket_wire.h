@@ -22,7 +22,7 @@ namespace lightcone::real::cluster {
 
 /// Connects a Link to a socket: it reads, writes, does the TLS handshake and runs the timer, but
 /// decides nothing. Pending operations keep it alive.
-class SocketWire final : public Connection, public std::enable_shared_from_this<SocketWire>
+class SocketConnection final : public Connection, public std::enable_shared_from_this<SocketConnection>
 {
 public:
     using Socket = boost::asio::ip::tcp::socket;
@@ -38,7 +38,7 @@ public:
 
         /// The handshake is complete; `certified` is set with TLS. Returns the remote identity or
         /// why it is rejected.
-        virtual Result<RemoteIdentity> onProved(const std::optional<Certified>& certified,
+        virtual Result<RemoteIdentity> onAuthenticated(const std::optional<CertifiedIdentity>& certified,
                                                 const std::string& address) = 0;
 
         /// For an accepted connection.
@@ -49,15 +49,15 @@ public:
         virtual ReceiverPtr onWelcome(const Welcome&, const ConnectionPtr& wire) = 0;
 
         /// The connection ended before it had a Receiver.
-        virtual void onUnborn(const LinkEnded&, const std::string& address) = 0;
+        virtual void onEndedBeforeOpen(const LinkEnded&, const std::string& address) = 0;
     };
 
     /// The owner may be destroyed before the connection.
-    SocketWire(Socket socket, TlsPtr tls, const TransportSettings& settings,
+    SocketConnection(Socket socket, TlsPtr tls, const TransportSettings& settings,
                std::weak_ptr<Owner> owner);
-    ~SocketWire() override;
-    SocketWire(const SocketWire&) = delete;
-    SocketWire& operator=(const SocketWire&) = delete;
+    ~SocketConnection() override;
+    SocketConnection(const SocketConnection&) = delete;
+    SocketConnection& operator=(const SocketConnection&) = delete;
 
     void startAccepted();
     void startDialed(const Hello& hello);
@@ -66,7 +66,7 @@ public:
     void abandon();
 
     // Connection
-    [[nodiscard]] const RemoteIdentity& visitor() const override { return m_visitor; }
+    [[nodiscard]] const RemoteIdentity& remote() const override { return m_remote; }
     bool send(FrameKind kind, BytesView body) override { return send(kind, body, {}); }
     bool send(FrameKind, BytesView head, BytesView rest) override;
     [[nodiscard]] std::size_t queued() const override;
@@ -78,18 +78,18 @@ public:
 private:
     /// All connections of one io_context. A connection and its receiver refer to each other, so
     /// those that are still open are released together with the io_context.
-    class Wires;
+    class RegistryService;
 
-    struct Neighbours
+    struct Registry
     {
-        std::set<SocketWire*> all;
-        std::array<const SocketWire*, 3> lastRead{}; ///< for each Purpose; only compared
+        std::set<SocketConnection*> all;
+        std::array<const SocketConnection*, 3> lastRead{}; ///< for each Purpose; only compared
     };
 
     [[nodiscard]] bool isSuspended() const;
     void start();
     void handshake();
-    void proved();
+    void onHandshakeDone();
     void pump();
     void handle(LinkEvent&);
     void onHello(const Hello&);
@@ -107,10 +107,10 @@ private:
     void linger();
     void drain();
     void failBeforeLink(const std::string& why);
-    std::string sentenceFor(const boost::system::error_code&);
+    std::string describeError(const boost::system::error_code&);
 
-    std::shared_ptr<Neighbours> m_wires;
-    std::shared_ptr<Turn> m_turn;
+    std::shared_ptr<Registry> m_registry;
+    std::shared_ptr<DeferredTasks> m_turn;
     Socket m_socket;
     TlsPtr m_tls;
     std::optional<boost::asio::ssl::stream<Socket&>> m_stream;
@@ -119,8 +119,8 @@ private:
     std::weak_ptr<Owner> m_owner;
     std::optional<Hello> m_hello; ///< for a dialed connection
     Purpose m_purpose = Purpose::Control; ///< known after the Hello
-    std::optional<Link> m_link;
-    RemoteIdentity m_visitor;
+    std::optional<LinkStateMachine> m_link;
+    RemoteIdentity m_remote;
     ReceiverPtr m_receiver;
     std::array<char, 512> m_sink{}; ///< receives bytes after the end
     std::optional<Instant> m_timerAt;
@@ -129,7 +129,7 @@ private:
     bool m_flushPosted = false;
     bool m_pumping = false;
     bool m_over = false; ///< the end has been reported
-    bool m_broken = false; ///< the socket failed
+    bool m_hasFailed = false; ///< the socket failed
     // See LinkEnded.
     bool m_untrusted = false;
     bool m_closedByPeer = false;

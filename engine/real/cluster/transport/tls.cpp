@@ -55,10 +55,10 @@ namespace {
 namespace ssl = boost::asio::ssl;
 using namespace openssl;
 
-Result<Certified> certified(const X509* certificate)
+Result<CertifiedIdentity> certified(const X509* certificate)
 {
     const auto unit = subjectField(certificate, NID_organizationalUnitName);
-    Certified out{Role::Observer, subjectField(certificate, NID_commonName),
+    CertifiedIdentity out{Role::Observer, subjectField(certificate, NID_commonName),
                   subjectField(certificate, NID_organizationName),
                   subjectField(certificate, NID_serialNumber)};
     for (const auto role : {Role::Peer, Role::Client, Role::Observer, Role::Operator}) {
@@ -93,7 +93,7 @@ Result<void> readable(const std::string& file, std::string_view what)
     return {};
 }
 
-Result<void> load(Tls& tls, const TlsFiles& files)
+Result<void> load(TlsContext& tls, const TlsFiles& files)
 {
     boost::system::error_code error;
     tls.context.load_verify_file(files.authority, error);
@@ -117,7 +117,7 @@ Result<void> load(Tls& tls, const TlsFiles& files)
         ERR_clear_error();
         const bool mismatch =
             ERR_GET_REASON(static_cast<unsigned long>(error.value())) == X509_R_KEY_VALUES_MISMATCH;
-        if (!mismatch && isLocked(files.key)) {
+        if (!mismatch && isKeyLocked(files.key)) {
             return inFile("the key is encrypted, and its passphrase was wrong or not given",
                           files.key);
         }
@@ -247,7 +247,7 @@ Result<TlsPtr> openTls(const TlsFiles& files)
             return there.error();
         }
     }
-    auto tls = std::make_shared<Tls>(Tls{ssl::context(ssl::context::tls), {}, {}, {}});
+    auto tls = std::make_shared<TlsContext>(TlsContext{ssl::context(ssl::context::tls), {}, {}, {}});
     auto* context = tls->context.native_handle();
     if (SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION) != 1) {
         return fail("this OpenSSL version does not support TLS 1.3: " + lastError());
@@ -279,15 +279,15 @@ Result<TlsPtr> openTls(const TlsFiles& files)
     return tls;
 }
 
-bool isLocked(const std::string& keyFile, const std::string& passphrase)
+bool isKeyLocked(const std::string& keyFile, const std::string& passphrase)
 {
-    struct Question
+    struct PassphrasePrompt
     {
         const std::string* answer;
         bool asked;
     } question{&passphrase, false};
     const auto answer = [](char* into, int size, int, void* data) {
-        auto& open = *static_cast<Question*>(data);
+        auto& open = *static_cast<PassphrasePrompt*>(data);
         open.asked = true;
         return static_cast<int>(open.answer->copy(into, static_cast<std::size_t>(size)));
     };
@@ -298,7 +298,7 @@ bool isLocked(const std::string& keyFile, const std::string& passphrase)
     return question.asked && !key;
 }
 
-std::string expiryWarning(const Tls& tls)
+std::string expiryWarning(const TlsContext& tls)
 {
     using namespace std::chrono;
     const auto left =
@@ -313,7 +313,7 @@ std::string expiryWarning(const Tls& tls)
                        when);
 }
 
-Result<Certified> certifiedBy(SSL* ssl)
+Result<CertifiedIdentity> peerIdentityOf(SSL* ssl)
 {
     const CertificatePtr certificate(SSL_get1_peer_certificate(ssl));
     if (!certificate) {
@@ -322,7 +322,7 @@ Result<Certified> certifiedBy(SSL* ssl)
     return certified(certificate.get());
 }
 
-bool isForeign(const Certified& other, const Tls& own)
+bool isFromOtherCluster(const CertifiedIdentity& other, const TlsContext& own)
 {
     return !other.clusterId.empty() && !own.clusterId.empty() && other.clusterId != own.clusterId;
 }

@@ -31,7 +31,7 @@ struct TlsFiles
 };
 
 /// The configuration for TLS handshakes, shared by all connections.
-struct Tls
+struct TlsContext
 {
     boost::asio::ssl::context context;
     Role role = Role::Peer; ///< of the own certificate
@@ -41,30 +41,30 @@ struct Tls
     std::vector<std::string> authorities{}; ///< fingerprints of the authorities' keys
     std::int64_t expires = 0; ///< the earliest end in its chain, in seconds since the Unix epoch
 };
-using TlsPtr = std::shared_ptr<Tls>;
+using TlsPtr = std::shared_ptr<TlsContext>;
 
 /// Reads the files and checks them: the key must fit the certificate, the authority must have
 /// signed it, it must not have expired, and it must name a role.
 Result<TlsPtr> openTls(const TlsFiles&);
 
 /// Whether the key file is encrypted and this passphrase does not open it.
-bool isLocked(const std::string& keyFile, const std::string& passphrase = {});
+bool isKeyLocked(const std::string& keyFile, const std::string& passphrase = {});
 
 /// Returns a warning from 30 days before the certificate expires, and an empty text before that.
-std::string expiryWarning(const Tls&);
+std::string expiryWarning(const TlsContext&);
 
 /// The identity in the other side's certificate. Call certifiedBy() after the handshake.
-struct Certified
+struct CertifiedIdentity
 {
     Role role = Role::Observer;
     std::string name;
     std::string cluster;
     std::string clusterId{}; ///< empty: it names none
 };
-Result<Certified> certifiedBy(SSL*);
+Result<CertifiedIdentity> peerIdentityOf(SSL*);
 
 /// Whether the other side's certificate names another cluster than ours.
-bool isForeign(const Certified&, const Tls&);
+bool isFromOtherCluster(const CertifiedIdentity&, const TlsContext&);
 
 /// Why a handshake failed, in one sentence about the other side.
 std::string whyHandshakeFailed(const boost::system::error_code&, SSL*);

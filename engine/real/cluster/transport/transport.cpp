@@ -58,7 +58,7 @@ bool isClosedByPeer(tcp::socket& socket)
 } // namespace
 
 /// State shared by a listener and the connections that it has not yet accepted.
-class Listener::Port final : public SocketWire::Owner, public std::enable_shared_from_this<Port>
+class Listener::Port final : public SocketConnection::Owner, public std::enable_shared_from_this<Port>
 {
 public:
     Port(const asio::any_io_executor& executor, Plan plan, Gatekeeper& gatekeeper, Log log)
@@ -113,7 +113,7 @@ public:
                     return;
                 }
                 if (error) {
-                    self->rest(error);
+                    self->pauseAccepting(error);
                     return;
                 }
                 self->admit(std::move(socket));
@@ -121,7 +121,7 @@ public:
             });
     }
 
-    Result<RemoteIdentity> onProved(const std::optional<Certified>& certified,
+    Result<RemoteIdentity> onAuthenticated(const std::optional<CertifiedIdentity>& certified,
                                     const std::string& address) override
     {
         RemoteIdentity visitor;
@@ -130,17 +130,17 @@ public:
             // Its token is checked before its Hello is.
             visitor.role = m_plan.roleWithoutTls;
             visitor.name = m_plan.token.empty() ? "" : "token";
-            visitor.proved = !m_plan.token.empty();
+            visitor.isAuthenticated = !m_plan.token.empty();
             return visitor;
         }
         visitor.role = certified->role;
         visitor.name = certified->name;
-        visitor.proved = true;
+        visitor.isAuthenticated = true;
         if (certified->cluster != m_plan.tls->cluster) {
             return fail("its certificate is of cluster '" + certified->cluster + "', not of '"
                         + m_plan.tls->cluster + "'");
         }
-        if (isForeign(*certified, *m_plan.tls)) {
+        if (isFromOtherCluster(*certified, *m_plan.tls)) {
             return fail("the other side's certificate is of another cluster '" + certified->cluster
                         + "': its id is " + certified->clusterId + ", not "
                         + m_plan.tls->clusterId);
@@ -164,7 +164,7 @@ public:
 
     ReceiverPtr onWelcome(const Welcome&, const ConnectionPtr&) override { return nullptr; }
 
-    void onUnborn(const LinkEnded& ended, const std::string& address) override
+    void onEndedBeforeOpen(const LinkEnded& ended, const std::string& address) override
     {
         // Two cases are not logged as problems: a connection that closes at once (a port scan, a
         // health check), and one that is rejected because the port is busy.
@@ -190,25 +190,25 @@ private:
             const auto maximum = count >= m_plan.settings.maxConnectionsPerAddress
                 ? std::to_string(count) + " connections from this address"
                 : std::to_string(m_total) + " connections";
-            onUnborn({"there are " + maximum + " already", {}}, host);
+            onEndedBeforeOpen({"there are " + maximum + " already", {}}, host);
             return;
         }
         ++count;
         ++m_total;
         const auto& settings = m_plan.settings;
-        auto* wire = new SocketWire(std::move(socket), m_plan.tls, settings, weak_from_this());
+        auto* wire = new SocketConnection(std::move(socket), m_plan.tls, settings, weak_from_this());
         // Counts as closed when the last reference to the connection is gone.
-        const std::shared_ptr<SocketWire> shared(wire,
-                                                 [weak = weak_from_this(), host](SocketWire* gone) {
+        const std::shared_ptr<SocketConnection> shared(wire,
+                                                 [weak = weak_from_this(), host](SocketConnection* gone) {
                                                      delete gone;
                                                      if (const auto port = weak.lock()) {
-                                                         port->leave(host);
+                                                         port->releaseSlot(host);
                                                      }
                                                  });
         shared->startAccepted();
     }
 
-    void leave(const std::string& host)
+    void releaseSlot(const std::string& host)
     {
         --m_total;
         const auto found = m_open.find(host);
@@ -218,7 +218,7 @@ private:
     }
 
     /// For example, no file descriptors are left: pause, then try again.
-    void rest(const error_code& error)
+    void pauseAccepting(const error_code& error)
     {
         m_log(LogLevel::Warning, "cannot accept a connection",
               {{"port", m_plan.name}, {"why", error.message()}});
@@ -286,7 +286,7 @@ Result<std::unique_ptr<Listener>> Listener::open(asio::any_io_executor executor,
     return std::unique_ptr<Listener>(new Listener(std::move(port)));
 }
 
-class Dial::Attempt final : public SocketWire::Owner, public std::enable_shared_from_this<Attempt>
+class Dial::Attempt final : public SocketConnection::Owner, public std::enable_shared_from_this<Attempt>
 {
 public:
     Attempt(const asio::any_io_executor& executor, Plan plan, OnOpen onOpen, OnFailed onFailed)
@@ -304,7 +304,7 @@ public:
         m_timer.expires_after(m_plan.settings.connect);
         m_timer.async_wait([self = shared_from_this()](const error_code& cancelled) {
             if (!cancelled && !self->m_wire) {
-                self->fails("no connection within " + toText(self->m_plan.settings.connect), {});
+                self->reportFailure("no connection within " + toText(self->m_plan.settings.connect), {});
             }
         });
         error_code notNumeric;
@@ -319,7 +319,7 @@ public:
             [self = shared_from_this()](const error_code& error,
                                         const tcp::resolver::results_type& found) {
                 if (error) {
-                    self->fails("cannot find the address of '" + self->m_plan.address.host
+                    self->reportFailure("cannot find the address of '" + self->m_plan.address.host
                                     + "': " + error.message(),
                                 {});
                     return;
@@ -332,7 +332,7 @@ public:
     }
 
     /// No callback follows.
-    void giveUp()
+    void cancel()
     {
         m_over = true;
         stop();
@@ -341,7 +341,7 @@ public:
         }
     }
 
-    Result<RemoteIdentity> onProved(const std::optional<Certified>& certified,
+    Result<RemoteIdentity> onAuthenticated(const std::optional<CertifiedIdentity>& certified,
                                     const std::string& address) override
     {
         RemoteIdentity visitor{Role::Peer, {}, address, false};
@@ -350,7 +350,7 @@ public:
         }
         visitor.role = certified->role;
         visitor.name = certified->name;
-        visitor.proved = true;
+        visitor.isAuthenticated = true;
         if (certified->role != Role::Peer) {
             return fail("the certificate of '" + certified->name + "' is not a node's: its role is "
                         + describe::nameOf(certified->role));
@@ -359,7 +359,7 @@ public:
             return fail("the certificate there is of cluster '" + certified->cluster + "', not of '"
                         + m_plan.tls->cluster + "'");
         }
-        if (isForeign(*certified, *m_plan.tls)) {
+        if (isFromOtherCluster(*certified, *m_plan.tls)) {
             return fail("the other side's certificate is of another cluster '" + certified->cluster
                         + "': its id is " + certified->clusterId + ", not "
                         + m_plan.tls->clusterId);
@@ -388,15 +388,15 @@ public:
         return std::exchange(m_onOpen, nullptr)(wire, welcome);
     }
 
-    void onUnborn(const LinkEnded& ended, const std::string&) override
+    void onEndedBeforeOpen(const LinkEnded& ended, const std::string&) override
     {
-        m_failedForGood = ended.rejected
+        m_failedPermanently = ended.rejected
             ? ended.rejected != Rejection::Busy && ended.rejected != Rejection::Stopping
             : ended.untrusted;
-        fails(ended.why, ended.rejected);
+        reportFailure(ended.why, ended.rejected);
     }
 
-    [[nodiscard]] bool hasFailedForGood() const { return m_failedForGood; }
+    [[nodiscard]] bool hasFailedPermanently() const { return m_failedPermanently; }
     [[nodiscard]] bool wasRefused() const { return m_refused; }
 
 private:
@@ -420,16 +420,16 @@ private:
         }
         if (error) {
             m_refused = error == asio::error::connection_refused;
-            fails(m_refused ? "no process listens there" : error.message(), {});
+            reportFailure(m_refused ? "no process listens there" : error.message(), {});
             return;
         }
         m_timer.cancel();
-        m_wire = std::make_shared<SocketWire>(std::move(m_socket), m_plan.tls, m_plan.settings,
+        m_wire = std::make_shared<SocketConnection>(std::move(m_socket), m_plan.tls, m_plan.settings,
                                               weak_from_this());
         m_wire->startDialed(m_plan.hello);
     }
 
-    void fails(const std::string& why, std::optional<Rejection> rejected)
+    void reportFailure(const std::string& why, std::optional<Rejection> rejected)
     {
         if (m_over) {
             return;
@@ -455,9 +455,9 @@ private:
     tcp::socket m_socket;
     asio::steady_timer m_timer;
     std::vector<tcp::endpoint> m_ends;
-    std::shared_ptr<SocketWire> m_wire;
+    std::shared_ptr<SocketConnection> m_wire;
     bool m_over = false;
-    bool m_failedForGood = false;
+    bool m_failedPermanently = false;
     bool m_refused = false;
 };
 
@@ -468,12 +468,12 @@ Dial::Dial(std::shared_ptr<Attempt> attempt)
 
 Dial::~Dial()
 {
-    m_attempt->giveUp();
+    m_attempt->cancel();
 }
 
-bool Dial::hasFailedForGood() const
+bool Dial::hasFailedPermanently() const
 {
-    return m_attempt->hasFailedForGood();
+    return m_attempt->hasFailedPermanently();
 }
 
 bool Dial::wasRefused() const

@@ -90,7 +90,7 @@ public:
     ~Dial();
 
     /// Whether it has failed, and another attempt would fail in the same way.
-    [[nodiscard]] bool hasFailedForGood() const;
+    [[nodiscard]] bool hasFailedPermanently() const;
 
     /// Whether it has failed, because the machine answers but no process listens.
     [[nodiscard]] bool wasRefused() const;

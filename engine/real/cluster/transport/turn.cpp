@@ -8,7 +8,7 @@
 namespace lightcone::real::cluster {
 
 /// Tasks keep sockets alive, so they are released together with the io_context.
-class Turn::Service final : public boost::asio::execution_context::service
+class DeferredTasks::Service final : public boost::asio::execution_context::service
 {
 public:
     using key_type = Service;
@@ -20,7 +20,7 @@ public:
     {
     }
 
-    std::shared_ptr<Turn> turn;
+    std::shared_ptr<DeferredTasks> turn;
 
 private:
     void shutdown() override
@@ -32,22 +32,22 @@ private:
     }
 };
 
-std::shared_ptr<Turn> Turn::of(const boost::asio::any_io_executor& executor)
+std::shared_ptr<DeferredTasks> DeferredTasks::forExecutor(const boost::asio::any_io_executor& executor)
 {
     namespace asio = boost::asio;
     auto& turn = asio::use_service<Service>(asio::query(executor, asio::execution::context)).turn;
     if (!turn) {
-        turn.reset(new Turn(executor));
+        turn.reset(new DeferredTasks(executor));
     }
     return turn;
 }
 
-Turn::Turn(boost::asio::any_io_executor executor)
+DeferredTasks::DeferredTasks(boost::asio::any_io_executor executor)
     : m_executor(std::move(executor))
 {
 }
 
-void Turn::later(std::function<void()> task)
+void DeferredTasks::defer(std::function<void()> task)
 {
     if (m_executor) {
         m_tasks.push_back(std::move(task));
@@ -55,7 +55,7 @@ void Turn::later(std::function<void()> task)
     }
 }
 
-void Turn::schedule()
+void DeferredTasks::schedule()
 {
     if (m_finishing != 0 || m_tasks.empty() || std::exchange(m_scheduled, true)) {
         return;
@@ -66,7 +66,7 @@ void Turn::schedule()
     });
 }
 
-void Turn::finish()
+void DeferredTasks::finish()
 {
     // A request needs five rounds in a Raft leader. Tasks that never end must not starve sockets.
     constexpr int maxRounds = 8;
@@ -75,7 +75,7 @@ void Turn::finish()
     }
 }
 
-void Turn::runTasks()
+void DeferredTasks::runTasks()
 {
     auto tasks = std::exchange(m_tasks, std::exchange(m_spare, {}));
     for (const auto& task : tasks) {
@@ -85,13 +85,13 @@ void Turn::runTasks()
     m_spare = std::move(tasks);
 }
 
-Turn::Finishing::Finishing(Turn& turn)
+DeferredTasks::FinishScope::FinishScope(DeferredTasks& turn)
     : m_turn(turn)
 {
     ++m_turn.m_finishing;
 }
 
-Turn::Finishing::~Finishing()
+DeferredTasks::FinishScope::~FinishScope()
 {
     --m_turn.m_finishing;
     m_turn.schedule();

@@ -12,21 +12,21 @@ namespace lightcone::real::cluster {
 /// messages to itself. So everything that has arrived together shares one write and one sync.
 ///
 /// All users of an io_context share one Turn. Only the executor's thread may use it.
-class Turn : public std::enable_shared_from_this<Turn>
+class DeferredTasks : public std::enable_shared_from_this<DeferredTasks>
 {
 public:
-    static std::shared_ptr<Turn> of(const boost::asio::any_io_executor&);
+    static std::shared_ptr<DeferredTasks> forExecutor(const boost::asio::any_io_executor&);
 
     /// Tasks run in the order in which they were added. If a task adds another, the executor reads
     /// its sockets before that one runs, except within finishAfter().
-    void later(std::function<void()> task);
+    void defer(std::function<void()> task);
 
     /// Calls the handler, then runs the tasks without reading sockets in between. That saves system
     /// calls when no other input is likely.
     template <class Handler>
     void finishAfter(Handler handler)
     {
-        const Finishing finishing(*this);
+        const FinishScope finishing(*this);
         handler();
         finish();
     }
@@ -35,19 +35,19 @@ private:
     class Service;
 
     /// While it exists, new tasks need no handler of the executor.
-    class Finishing
+    class FinishScope
     {
     public:
-        explicit Finishing(Turn&);
-        Finishing(const Finishing&) = delete;
-        Finishing& operator=(const Finishing&) = delete;
-        ~Finishing();
+        explicit FinishScope(DeferredTasks&);
+        FinishScope(const FinishScope&) = delete;
+        FinishScope& operator=(const FinishScope&) = delete;
+        ~FinishScope();
 
     private:
-        Turn& m_turn;
+        DeferredTasks& m_turn;
     };
 
-    explicit Turn(boost::asio::any_io_executor);
+    explicit DeferredTasks(boost::asio::any_io_executor);
     void schedule();
     void finish();
     void runTasks();

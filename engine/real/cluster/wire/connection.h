@@ -27,7 +27,7 @@ struct RemoteIdentity
     Role role = Role::Observer;
     std::string name{}; ///< from the certificate; "token", or empty where no proof was required
     std::string address{}; ///< "127.0.0.1:51234"
-    bool proved = false; ///< proved its identity by a certificate or token; otherwise it connected
+    bool isAuthenticated = false; ///< proved its identity by a certificate or token; otherwise it connected
                          ///< over loopback
 };
 
@@ -41,7 +41,7 @@ public:
     Connection& operator=(const Connection&) = delete;
     virtual ~Connection() = default;
 
-    [[nodiscard]] virtual const RemoteIdentity& visitor() const = 0;
+    [[nodiscard]] virtual const RemoteIdentity& remote() const = 0;
 
     /// Queues a frame. Returns false, without any effect, when the queue is full or the connection
     /// is closed.
@@ -69,13 +69,13 @@ public:
 using ConnectionPtr = std::shared_ptr<Connection>;
 
 /// Receives the frames of a connection.
-class Receiver
+class FrameReceiver
 {
 public:
-    Receiver() = default;
-    Receiver(const Receiver&) = delete;
-    Receiver& operator=(const Receiver&) = delete;
-    virtual ~Receiver() = default;
+    FrameReceiver() = default;
+    FrameReceiver(const FrameReceiver&) = delete;
+    FrameReceiver& operator=(const FrameReceiver&) = delete;
+    virtual ~FrameReceiver() = default;
 
     /// `body` is valid only during the call. An error closes the connection and is sent to the
     /// other side.
@@ -89,9 +89,9 @@ public:
 
     /// Asked before each frame. While it is false, frames wait until Connection::wake() is called,
     /// which slows the sender down.
-    [[nodiscard]] virtual bool takes() const { return true; }
+    [[nodiscard]] virtual bool acceptsFrames() const { return true; }
 };
-using ReceiverPtr = std::shared_ptr<Receiver>;
+using ReceiverPtr = std::shared_ptr<FrameReceiver>;
 
 /// Decides which connections a port accepts. Certificates and tokens have been checked before.
 class Gatekeeper

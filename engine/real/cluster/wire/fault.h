@@ -38,7 +38,7 @@ struct AdjustLink
     std::optional<double> loss{};
 
     /// The nearest that a node of an earlier wire understands.
-    [[nodiscard]] ChangeLink replacing() const
+    [[nodiscard]] ChangeLink toChangeLink() const
     {
         return {from, to, oneWay, latency.value_or(Duration()), jitter, loss.value_or(0)};
     }

@@ -56,7 +56,7 @@ bool isFrameKind(std::uint8_t number)
     return false;
 }
 
-std::span<char> FrameReader::space()
+std::span<char> FrameReader::receiveBuffer()
 {
     if (m_begin == m_end) {
         m_begin = m_end = 0;
@@ -78,7 +78,7 @@ std::span<char> FrameReader::space()
     return {m_buffer.data() + m_end, m_buffer.size() - m_end};
 }
 
-void FrameReader::arrived(std::size_t count)
+void FrameReader::onBytesReceived(std::size_t count)
 {
     check(count <= m_buffer.size() - m_end, "no more bytes than there was room for");
     m_end += count;

@@ -44,10 +44,10 @@ public:
 
     /// The buffer for the next received bytes; never empty. Invalidates the bodies of earlier
     /// frames.
-    std::span<char> space();
+    std::span<char> receiveBuffer();
 
     /// `count` bytes were written into space().
-    void arrived(std::size_t count);
+    void onBytesReceived(std::size_t count);
 
     /// The next complete frame; nothing until more bytes arrive. After an error every call returns
     /// the same error.

@@ -23,7 +23,7 @@ public:
         if (wall > m_last.physical) {
             m_last = {wall, 0};
         } else {
-            count();
+            incrementLogical();
         }
         return m_last;
     }
@@ -42,7 +42,7 @@ public:
     static constexpr std::int64_t maxAhead = std::int64_t{10} * 365 * 24 * 3600 * 1'000'000'000;
 
 private:
-    void count()
+    void incrementLogical()
     {
         if (m_last.logical == std::numeric_limits<std::uint32_t>::max()) {
             m_last = {m_last.physical + 1, 0};

@@ -24,7 +24,7 @@ std::string shortened(std::string_view text)
 
 } // namespace
 
-Link::Link(const LinkSettings& settings, Instant now, bool dialed)
+LinkStateMachine::LinkStateMachine(const LinkSettings& settings, Instant now, bool dialed)
     : m_settings(settings)
     , m_dialed(dialed)
     , m_reader(dialed ? settings.maxWelcomeBytes : settings.maxGreetingBytes)
@@ -34,28 +34,28 @@ Link::Link(const LinkSettings& settings, Instant now, bool dialed)
 {
 }
 
-Link Link::dialed(const LinkSettings& settings, Instant now, const Hello& hello)
+LinkStateMachine LinkStateMachine::dialed(const LinkSettings& settings, Instant now, const Hello& hello)
 {
-    Link link(settings, now, true);
+    LinkStateMachine link(settings, now, true);
     link.push(FrameKind::Hello, toBody(hello));
     link.m_asked = now;
     return link;
 }
 
-Link Link::accepted(const LinkSettings& settings, Instant now)
+LinkStateMachine LinkStateMachine::accepted(const LinkSettings& settings, Instant now)
 {
     return {settings, now, false};
 }
 
-void Link::arrived(Instant now, std::size_t count)
+void LinkStateMachine::onBytesReceived(Instant now, std::size_t count)
 {
     m_now = now;
     m_heard = now;
     m_pinged.reset();
-    m_reader.arrived(count);
+    m_reader.onBytesReceived(count);
 }
 
-std::optional<LinkEvent> Link::next()
+std::optional<LinkEvent> LinkStateMachine::next()
 {
     while (m_phase == Phase::Greeting || m_phase == Phase::Open) {
         auto frame = m_reader.next();
@@ -63,7 +63,7 @@ std::optional<LinkEvent> Link::next()
             if (m_phase == Phase::Greeting && !m_dialed) {
                 reject(m_now, {Rejection::Malformed, frame.error().message});
             } else {
-                part(m_now, frame.error().message);
+                beginClose(m_now, frame.error().message);
             }
             break;
         }
@@ -80,7 +80,7 @@ std::optional<LinkEvent> Link::next()
     return std::nullopt;
 }
 
-std::optional<LinkEvent> Link::onFrame(const Frame& frame)
+std::optional<LinkEvent> LinkStateMachine::onFrame(const Frame& frame)
 {
     if (m_phase == Phase::Greeting) {
         return onGreeting(frame);
@@ -93,7 +93,7 @@ std::optional<LinkEvent> Link::onFrame(const Frame& frame)
         }
         return std::nullopt;
     case FrameKind::Pong:
-        answered();
+        recordRoundTrip();
         return std::nullopt;
     case FrameKind::Goodbye:
         end("it said: " + shortened(frame.body));
@@ -101,14 +101,14 @@ std::optional<LinkEvent> Link::onFrame(const Frame& frame)
     case FrameKind::Hello:
     case FrameKind::Welcome:
     case FrameKind::Rejected:
-        part(m_now, "expected no second greeting");
+        beginClose(m_now, "expected no second greeting");
         return std::nullopt;
     default:
         return FrameReceived{frame};
     }
 }
 
-std::optional<LinkEvent> Link::onGreeting(const Frame& frame)
+std::optional<LinkEvent> LinkStateMachine::onGreeting(const Frame& frame)
 {
     if (!m_dialed) {
         return onHello(frame);
@@ -129,22 +129,22 @@ std::optional<LinkEvent> Link::onGreeting(const Frame& frame)
         ? readWelcome(frame.body)
         : Result<Welcome>(fail("expected a Welcome, found a frame of another kind"));
     if (!welcome) {
-        part(m_now, welcome.error().message);
+        beginClose(m_now, welcome.error().message);
         return std::nullopt;
     }
     if (welcome->version < oldestWire || welcome->version > newestWire) {
-        part(m_now,
+        beginClose(m_now,
              "expected a version of the wire that was offered, found "
                  + std::to_string(welcome->version));
         return std::nullopt;
     }
     m_version = welcome->version;
-    answered();
+    recordRoundTrip();
     open(m_now);
     return WelcomeReceived{std::move(*welcome)};
 }
 
-std::optional<LinkEvent> Link::onHello(const Frame& frame)
+std::optional<LinkEvent> LinkStateMachine::onHello(const Frame& frame)
 {
     auto hello = frame.kind == FrameKind::Hello
         ? readHello(frame.body)
@@ -166,9 +166,9 @@ std::optional<LinkEvent> Link::onHello(const Frame& frame)
     return HelloReceived{std::move(*hello)};
 }
 
-void Link::broke(std::string why)
+void LinkStateMachine::onSocketError(std::string why)
 {
-    if (m_phase == Phase::Parting) {
+    if (m_phase == Phase::Closing) {
         // An earlier reason explains more than the broken socket does.
         end(m_ended->why, m_ended->rejected);
     } else if (m_phase != Phase::Ended) {
@@ -176,7 +176,7 @@ void Link::broke(std::string why)
     }
 }
 
-void Link::setReading(Instant now, bool reading)
+void LinkStateMachine::setReading(Instant now, bool reading)
 {
     m_now = now;
     if (reading && !m_reading) {
@@ -187,7 +187,7 @@ void Link::setReading(Instant now, bool reading)
     m_reading = reading;
 }
 
-BytesView Link::toWrite()
+BytesView LinkStateMachine::toWrite()
 {
     if (m_phase == Phase::Ended) {
         return {};
@@ -199,7 +199,7 @@ BytesView Link::toWrite()
     return BytesView(m_writing).substr(m_at);
 }
 
-bool Link::written(Instant now, std::size_t count)
+bool LinkStateMachine::onBytesWritten(Instant now, std::size_t count)
 {
     m_now = now;
     check(count <= m_writing.size() - m_at, "no more written than there was");
@@ -217,13 +217,13 @@ bool Link::written(Instant now, std::size_t count)
     if (!m_filling.empty()) {
         return false;
     }
-    if (m_phase == Phase::Parting) {
+    if (m_phase == Phase::Closing) {
         end(m_ended->why, m_ended->rejected);
     }
     return true;
 }
 
-bool Link::send(FrameKind kind, BytesView head, BytesView rest)
+bool LinkStateMachine::send(FrameKind kind, BytesView head, BytesView rest)
 {
     const auto size = frameHeadBytes + head.size() + rest.size();
     if (m_phase != Phase::Open || size > m_settings.maxFrameBytes
@@ -234,7 +234,7 @@ bool Link::send(FrameKind kind, BytesView head, BytesView rest)
     return true;
 }
 
-void Link::welcome(Instant now, Welcome welcome)
+void LinkStateMachine::welcome(Instant now, Welcome welcome)
 {
     check(m_phase == Phase::HelloReceived, "somebody to welcome");
     welcome.version = m_version;
@@ -242,47 +242,47 @@ void Link::welcome(Instant now, Welcome welcome)
     open(now);
 }
 
-void Link::reject(Instant now, const Rejected& rejected)
+void LinkStateMachine::reject(Instant now, const Rejected& rejected)
 {
     check(!m_dialed && (m_phase == Phase::HelloReceived || m_phase == Phase::Greeting),
           "somebody to reject");
     Rejected reported = rejected;
     reported.reason = shortened(reported.reason);
     push(FrameKind::Rejected, toBody(reported));
-    m_phase = Phase::Parting;
+    m_phase = Phase::Closing;
     m_phaseSince = now;
     m_ended = LinkEnded{"refused: " + reported.reason, reported.code};
 }
 
-void Link::close(Instant now, const std::string& why)
+void LinkStateMachine::close(Instant now, const std::string& why)
 {
     if (m_phase == Phase::Open) {
-        part(now, shortened(why));
+        beginClose(now, shortened(why));
     } else if (m_phase == Phase::Greeting || m_phase == Phase::HelloReceived) {
         end(shortened(why));
     }
 }
 
-std::optional<Instant> Link::due() const
+std::optional<Instant> LinkStateMachine::due() const
 {
     switch (m_phase) {
     case Phase::Greeting:
     case Phase::HelloReceived:
-        return m_phaseSince + m_settings.greeting;
-    case Phase::Parting:
-        return m_phaseSince + m_settings.parting;
+        return m_phaseSince + m_settings.greetingTimeout;
+    case Phase::Closing:
+        return m_phaseSince + m_settings.closeTimeout;
     case Phase::Open:
         if (!m_reading) {
-            return m_keptAlive + m_settings.quiet / 2;
+            return m_keptAlive + m_settings.pingInterval / 2;
         }
-        return m_heard + (m_pinged ? m_settings.silence : m_settings.quiet);
+        return m_heard + (m_pinged ? m_settings.idleTimeout : m_settings.pingInterval);
     case Phase::Ended:
         return std::nullopt;
     }
     return std::nullopt;
 }
 
-void Link::tick(Instant now)
+void LinkStateMachine::tick(Instant now)
 {
     m_now = now;
     const auto at = due();
@@ -290,8 +290,8 @@ void Link::tick(Instant now)
         return;
     }
     if (m_phase == Phase::Greeting || m_phase == Phase::HelloReceived) {
-        end("no greeting within " + toText(m_settings.greeting));
-    } else if (m_phase == Phase::Parting) {
+        end("no greeting within " + toText(m_settings.greetingTimeout));
+    } else if (m_phase == Phase::Closing) {
         end(m_ended->why, m_ended->rejected);
     } else if (!m_reading) {
         if (queued() == 0) {
@@ -299,7 +299,7 @@ void Link::tick(Instant now)
         }
         m_keptAlive = now;
     } else if (m_pinged) {
-        end("silent for " + toText(m_settings.silence));
+        end("silent for " + toText(m_settings.idleTimeout));
     } else {
         push(FrameKind::Ping, {});
         m_pinged = now;
@@ -307,26 +307,26 @@ void Link::tick(Instant now)
     }
 }
 
-void Link::answered()
+void LinkStateMachine::recordRoundTrip()
 {
     if (const auto asked = std::exchange(m_asked, std::nullopt)) {
         m_roundTrips = {m_now - *asked, m_roundTrips[0], m_roundTrips[1]};
     }
 }
 
-Duration Link::roundTrip() const
+Duration LinkStateMachine::roundTrip() const
 {
     return std::ranges::min(m_roundTrips, {}, [](Duration each) {
         return each > Duration::zero() ? each : Duration::max();
     });
 }
 
-void Link::push(FrameKind kind, BytesView head, BytesView rest)
+void LinkStateMachine::push(FrameKind kind, BytesView head, BytesView rest)
 {
     appendFrame(kind, head, rest, m_filling);
 }
 
-void Link::open(Instant now)
+void LinkStateMachine::open(Instant now)
 {
     m_phase = Phase::Open;
     m_phaseSince = now;
@@ -335,27 +335,27 @@ void Link::open(Instant now)
 }
 
 /// Sends the last frames, then ends.
-void Link::part(Instant now, std::string why)
+void LinkStateMachine::beginClose(Instant now, std::string why)
 {
     push(FrameKind::Goodbye, why);
-    m_phase = Phase::Parting;
+    m_phase = Phase::Closing;
     m_phaseSince = now;
     m_ended = LinkEnded{std::move(why), {}};
 }
 
-void Link::end(std::string why, std::optional<Rejection> rejected)
+void LinkStateMachine::end(std::string why, std::optional<Rejection> rejected)
 {
     m_phase = Phase::Ended;
     m_ended = LinkEnded{std::move(why), rejected};
     m_filling.clear();
 }
 
-Duration Redial::failed(Dice& dice, bool wasRejected)
+Duration RedialBackoff::nextDelay(Dice& dice, bool wasRejected)
 {
     constexpr std::uint32_t maxDoublings = 20;
-    auto wait = m_settings.refused;
+    auto wait = m_settings.rejectedDelay;
     if (!wasRejected) {
-        wait = std::min(m_settings.first * (std::int64_t{1} << m_failures), m_settings.maxDelay);
+        wait = std::min(m_settings.initialDelay * (std::int64_t{1} << m_failures), m_settings.maxDelay);
         m_failures = std::min(m_failures + 1, maxDoublings);
     }
     return dice.between(wait / 2, wait);

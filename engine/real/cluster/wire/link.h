@@ -26,10 +26,10 @@ struct LinkSettings
     std::size_t maxWelcomeBytes = std::size_t{64} << 10; ///< the largest answer to a Hello
     std::size_t maxFrameBytes = std::size_t{32} << 20; ///< the largest frame afterwards
     std::size_t maxQueuedBytes = std::size_t{64} << 20; ///< the most bytes that may wait to be written
-    Duration greeting = std::chrono::seconds(5); ///< time for the greeting
-    Duration quiet = std::chrono::seconds(2); ///< idle time before it sends a Ping
-    Duration silence = std::chrono::seconds(8); ///< idle time before it gives up
-    Duration parting = std::chrono::seconds(1); ///< time to write the last frames
+    Duration greetingTimeout = std::chrono::seconds(5); ///< time for the greeting
+    Duration pingInterval = std::chrono::seconds(2); ///< idle time before it sends a Ping
+    Duration idleTimeout = std::chrono::seconds(8); ///< idle time before it gives up
+    Duration closeTimeout = std::chrono::seconds(1); ///< time to write the last frames
 };
 
 /// A client or peer connected and sent its Hello. Answer with welcome() or reject().
@@ -60,33 +60,33 @@ struct LinkEnded
 
 using LinkEvent = std::variant<HelloReceived, WelcomeReceived, FrameReceived, LinkEnded>;
 
-class Link
+class LinkStateMachine
 {
 public:
     enum class Phase : std::uint8_t {
         Greeting,
         HelloReceived, ///< a Hello arrived and needs an answer
         Open,
-        Parting, ///< writing the last frames
+        Closing, ///< writing the last frames
         Ended,
     };
 
     /// Call these when bytes can flow; with TLS, after the handshake.
-    static Link dialed(const LinkSettings&, Instant now, const Hello&);
-    static Link accepted(const LinkSettings&, Instant now);
+    static LinkStateMachine dialed(const LinkSettings&, Instant now, const Hello&);
+    static LinkStateMachine accepted(const LinkSettings&, Instant now);
 
     // Input
 
     /// The buffer for the next received bytes.
-    std::span<char> space() { return m_reader.space(); }
-    void arrived(Instant now, std::size_t count);
+    std::span<char> receiveBuffer() { return m_reader.receiveBuffer(); }
+    void onBytesReceived(Instant now, std::size_t count);
 
     /// The next event; nothing when there are no more. A FrameReceived is valid until the next call
     /// of space() or next().
     std::optional<LinkEvent> next();
 
     /// The socket failed.
-    void broke(std::string why);
+    void onSocketError(std::string why);
 
     /// While reading is suspended, idle time does not count. The link cannot see Pings then, so it
     /// sends Pongs unasked, and the other side keeps the connection.
@@ -98,7 +98,7 @@ public:
     BytesView toWrite();
 
     /// Returns true when the queue has become empty.
-    bool written(Instant now, std::size_t count);
+    bool onBytesWritten(Instant now, std::size_t count);
 
     [[nodiscard]] std::size_t queued() const { return m_filling.size() + m_writing.size() - m_at; }
 
@@ -125,15 +125,15 @@ public:
     [[nodiscard]] Duration roundTrip() const;
 
 private:
-    Link(const LinkSettings&, Instant now, bool dialed);
+    LinkStateMachine(const LinkSettings&, Instant now, bool dialed);
 
     std::optional<LinkEvent> onFrame(const Frame&);
     std::optional<LinkEvent> onGreeting(const Frame&);
     std::optional<LinkEvent> onHello(const Frame&);
     void push(FrameKind, BytesView head, BytesView rest = {});
     void open(Instant now);
-    void answered();
-    void part(Instant now, std::string why);
+    void recordRoundTrip();
+    void beginClose(Instant now, std::string why);
     void end(std::string why, std::optional<Rejection> rejected = std::nullopt);
 
     LinkSettings m_settings;
@@ -157,25 +157,25 @@ private:
 
 /// When to reconnect after a failure: quickly at first, then with growing, randomised pauses, and
 /// with a long pause after a rejection.
-class Redial
+class RedialBackoff
 {
 public:
     struct Settings
     {
-        Duration first = std::chrono::milliseconds(20);
+        Duration initialDelay = std::chrono::milliseconds(20);
         Duration maxDelay = std::chrono::seconds(1);
-        Duration refused = std::chrono::seconds(5); ///< after a rejection
+        Duration rejectedDelay = std::chrono::seconds(5); ///< after a rejection
     };
 
-    Redial() = default;
-    explicit Redial(const Settings& settings)
+    RedialBackoff() = default;
+    explicit RedialBackoff(const Settings& settings)
         : m_settings(settings)
     {
     }
 
     /// How long to wait before the next attempt.
-    Duration failed(Dice&, bool wasRejected);
-    void succeeded() { m_failures = 0; }
+    Duration nextDelay(Dice&, bool wasRejected);
+    void reset() { m_failures = 0; }
 
 private:
     Settings m_settings{};

@@ -17,12 +17,12 @@ constexpr BytesView magic = "LIGHTCONE";
 
 /// Nodes of release 0.1.0 announce a fingerprint that also covers private state and writes. This
 /// build announces the same number while its messages, requests and replies are unchanged.
-struct Released
+struct LegacyFingerprint
 {
     std::uint64_t exchanged; ///< the fingerprint of messages, requests and replies
     std::uint64_t announced; ///< what 0.1.0 announces for them
 };
-constexpr Released releasedShapes[] = {
+constexpr LegacyFingerprint releasedShapes[] = {
     {0xF48D7352239E9FE6ULL, 0xDFB35C5455F3A4EDULL}, // load_balancer
     {0x81158AF0A73D97AEULL, 0x7D5E13318A8BFF2CULL}, // partitioning
     {0x26F87225B1C34B6BULL, 0xE06DB04C86B9399EULL}, // paxos
@@ -80,11 +80,11 @@ Result<T> readGreeting(BytesView bytes, std::string_view what)
 }
 
 template <class Header>
-Result<Headed<Header>> readHeaded(BytesView body, std::string_view what,
+Result<HeaderAndBody<Header>> readHeaded(BytesView body, std::string_view what,
                                   [[maybe_unused]] bool isTimed = false)
 {
     ByteReader reader(body);
-    Headed<Header> read{describe::decode<Header>(reader), {}};
+    HeaderAndBody<Header> read{describe::decode<Header>(reader), {}};
     if constexpr (requires { read.header.timeLeft; }) {
         if (isTimed) {
             read.header.timeLeft = Duration(reader.zigzag());
@@ -156,7 +156,7 @@ std::uint64_t messageShapes(const node::Card& card)
 std::uint64_t exchangedShapes(const node::Card& card)
 {
     const auto* released =
-        std::ranges::find(releasedShapes, messageShapes(card), &Released::exchanged);
+        std::ranges::find(releasedShapes, messageShapes(card), &LegacyFingerprint::exchanged);
     return released == std::end(releasedShapes) ? watchedShapes(card) : released->announced;
 }
 
@@ -220,7 +220,7 @@ Result<Rejected> readRejected(BytesView body)
     return readOpenEnded<Rejected>(body, "a Rejected");
 }
 
-Result<Headed<PeerReport>> readReport(BytesView body)
+Result<HeaderAndBody<PeerReport>> readReport(BytesView body)
 {
     return readHeaded<PeerReport>(body, "a report");
 }
@@ -230,12 +230,12 @@ Result<Roster> readRoster(BytesView body)
     return readOpenEnded<Roster>(body, "a roster");
 }
 
-Result<Headed<MessageHeader>> readMessage(BytesView body, FrameKind kind)
+Result<HeaderAndBody<MessageHeader>> readMessage(BytesView body, FrameKind kind)
 {
     return readHeaded<MessageHeader>(body, "a message", kind == FrameKind::TimedMessage);
 }
 
-Result<Headed<RequestHeader>> readRequest(BytesView body, FrameKind kind)
+Result<HeaderAndBody<RequestHeader>> readRequest(BytesView body, FrameKind kind)
 {
     auto read = readHeaded<RequestHeader>(body, "a request", kind == FrameKind::TimedRequest);
     if (read && (!isClient(read->header.request.client) || read->header.request.sequence == 0)) {
@@ -245,7 +245,7 @@ Result<Headed<RequestHeader>> readRequest(BytesView body, FrameKind kind)
     return read;
 }
 
-Result<Headed<ReplyHeader>> readReply(BytesView body)
+Result<HeaderAndBody<ReplyHeader>> readReply(BytesView body)
 {
     return readHeaded<ReplyHeader>(body, "a reply");
 }

@@ -272,15 +272,15 @@ Result<Roster> readRoster(BytesView body);
 
 /// A header and the remaining bytes of the decoded body.
 template <class Header>
-struct Headed
+struct HeaderAndBody
 {
     Header header{};
     BytesView rest{};
 };
-Result<Headed<PeerReport>> readReport(BytesView body); ///< the rest: a DataReport, or nothing
-Result<Headed<MessageHeader>> readMessage(BytesView body, FrameKind = FrameKind::Message);
-Result<Headed<RequestHeader>> readRequest(BytesView body, FrameKind = FrameKind::Request);
-Result<Headed<ReplyHeader>> readReply(BytesView body);
+Result<HeaderAndBody<PeerReport>> readReport(BytesView body); ///< the rest: a DataReport, or nothing
+Result<HeaderAndBody<MessageHeader>> readMessage(BytesView body, FrameKind = FrameKind::Message);
+Result<HeaderAndBody<RequestHeader>> readRequest(BytesView body, FrameKind = FrameKind::Request);
+Result<HeaderAndBody<ReplyHeader>> readReply(BytesView body);
 void append(const ReplyHeader&, Bytes& out);
 
 // These leave out the durations that the wire's version lacks, and return the kind of the frame.

@@ -60,7 +60,7 @@ public:
     session::CaptureManager& captures() override { return m_recorder.captures(); }
     void close() override { m_closes = true; }
 
-    BackgroundWork tend(bool /*hasForks*/) override
+    BackgroundWork doBackgroundWork(bool /*hasForks*/) override
     {
         using namespace std::chrono_literals;
         const Duration clock = std::chrono::steady_clock::now().time_since_epoch();

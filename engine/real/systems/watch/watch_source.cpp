@@ -90,7 +90,7 @@ public:
     [[nodiscard]] Instant now() const override { return m_record.now(); }
     session::CaptureManager& captures() override { return m_record.captures(); }
 
-    BackgroundWork tend(bool /*hasForks*/) override
+    BackgroundWork doBackgroundWork(bool /*hasForks*/) override
     {
         if (realTime() >= m_nextAddresses) {
             noteAddresses();

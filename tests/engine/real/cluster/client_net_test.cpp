@@ -65,22 +65,22 @@ protected:
                                  *describe::parse(protocol.card().request, words));
     }
 
-    Answered ask(ClusterClient& client, const std::string& words, NodeId only = {})
+    OperationResult ask(ClusterClient& client, const std::string& words, NodeId only = {})
     {
         SCOPED_TRACE(words);
         return ask(client, request(words), only);
     }
 
-    Answered ask(ClusterClient& client, const node::PayloadPtr& body, NodeId only = {})
+    OperationResult ask(ClusterClient& client, const node::PayloadPtr& body, NodeId only = {})
     {
-        std::optional<Answered> answered;
+        std::optional<OperationResult> answered;
         client.submit(
-            client.addClient(), body, [&](const Answered& given) { answered = given; }, only);
+            client.addClient(), body, [&](const OperationResult& given) { answered = given; }, only);
         EXPECT_TRUE(cluster.runUntil([&] { return answered.has_value(); }));
-        return answered.value_or(Answered{});
+        return answered.value_or(OperationResult{});
     }
 
-    static std::string textOf(const Answered& answered)
+    static std::string textOf(const OperationResult& answered)
     {
         return answered.body ? describe::toText(answered.body->describe()) : "";
     }
@@ -148,7 +148,7 @@ TEST_F(ClientTest, ContinuesThroughALeaderCrashAndRestart)
     EXPECT_EQ(after.answer, node::Answer::Done);
     EXPECT_NE(after.by, leader);
     EXPECT_GT(after.tries, 1U);
-    EXPECT_GT(client->silences(), 0U);
+    EXPECT_GT(client->timedOutAttempts(), 0U);
     cluster.start(leader);
     EXPECT_EQ(ask(*client, "put x 3").answer, node::Answer::Done);
     cluster.stop(after.by);
@@ -175,7 +175,7 @@ TEST_F(ClientTest, NoCallbackFollowsItsDestruction)
 {
     auto client = opened(plan());
     bool reported = false;
-    client->submit(client->addClient(), request("put x 1"), [&](const Answered&) { reported = true; });
+    client->submit(client->addClient(), request("put x 1"), [&](const OperationResult&) { reported = true; });
     client.reset();
     cluster.runUntil([] { return false; }, std::chrono::milliseconds(50));
     EXPECT_FALSE(reported);
@@ -189,7 +189,7 @@ protected:
     LoadResult run(const LoadPlan& plan)
     {
         auto client = opened(this->plan());
-        auto load = Load::prepare(io.get_executor(), *client, plan);
+        auto load = LoadGenerator::prepare(io.get_executor(), *client, plan);
         EXPECT_TRUE(load) << load.error().text();
         std::optional<LoadResult> result;
         (*load)->onBegun = [&](const LoadOperation& each) {
@@ -242,7 +242,7 @@ TEST_F(LoadTest, ClosedLoopEndsAfterTheGivenOperations)
     EXPECT_LE(keys.size(), 20U);
     std::uint64_t sum = 0;
     for (const auto& kind : result.kinds) {
-        EXPECT_EQ(kind.done, kind.asked) << kind.name;
+        EXPECT_EQ(kind.done, kind.submitted) << kind.name;
         sum += kind.done;
     }
     EXPECT_EQ(result.kinds.front().name, "put");
@@ -292,7 +292,7 @@ TEST_F(LoadTest, ContradictoryPlansAreRejected)
 {
     auto client = opened(ClientTest::plan());
     const auto refusal = [&](const LoadPlan& plan) {
-        const auto load = Load::prepare(io.get_executor(), *client, plan);
+        const auto load = LoadGenerator::prepare(io.get_executor(), *client, plan);
         return load ? std::string() : load.error().message;
     };
     const auto good = planOf("put", 1);

@@ -50,12 +50,12 @@ TEST(Deadlines, TravelFromARealClientThroughItsNodeIntoTheInputLog)
     ASSERT_TRUE(cluster.runUntil([&] {
         if (std::exchange(isIdle, false)) {
             client.submit(
-                client.addClient(), forwardedRequest(), [&](const Answered&) { isIdle = true; },
+                client.addClient(), forwardedRequest(), [&](const OperationResult&) { isIdle = true; },
                 NodeId(1));
         }
         return timeLeftAt(host.node()) > Duration::zero();
     }));
-    const auto entries = entriesOf(host.feed().read(1, std::size_t{1} << 20)).value();
+    const auto entries = entriesOf(host.inputLog().read(1, std::size_t{1} << 20)).value();
     EXPECT_TRUE(std::ranges::any_of(entries, [&](const Entry& entry) {
         return timeLeftOf(entry.what) == timeLeftAt(host.node());
     }));

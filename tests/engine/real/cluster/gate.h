@@ -24,7 +24,7 @@ public:
     /// The size of the disk that available() reports; 0: not known.
     std::atomic<std::uint64_t> capacity = 0;
 
-    std::optional<std::uint64_t> available(const std::string& directory) override
+    std::optional<std::uint64_t> availableBytes(const std::string& directory) override
     {
         std::uint64_t left = capacity;
         if (left == 0) {

@@ -16,7 +16,7 @@ std::vector<std::string> problemsBesideALeader(const std::string& role, std::int
     health.members = {
         {.name = "n1", .status = {.role = "leader", .leads = true, .upSeconds = 9}},
         {.name = "n2", .status = {.role = role, .roleSeconds = seconds, .upSeconds = 9}}};
-    conclude(health);
+    evaluateHealth(health);
     return health.problems;
 }
 
@@ -33,7 +33,7 @@ TEST(Health, OnlyALogNeedsALeader)
     const auto problems = [](const std::string& role) {
         ClusterHealth health;
         health.members = {{.name = "n1", .status = {.role = role, .committed = 1, .upSeconds = 9}}};
-        conclude(health);
+        evaluateHealth(health);
         return health.problems;
     };
     EXPECT_THAT(problems("follower"), ElementsAre("no member leads"));
@@ -45,7 +45,7 @@ TEST(Health, ReplicasNeedAPrimaryAlsoBeforeTheFirstWrite)
     for (const auto* role : {"fenced", "backup", "follower"}) {
         ClusterHealth health;
         health.members = {{.name = "n1", .status = {.role = role, .committed = 0, .upSeconds = 9}}};
-        conclude(health);
+        evaluateHealth(health);
         EXPECT_THAT(health.problems, ElementsAre("no member leads")) << role;
     }
 }
@@ -58,7 +58,7 @@ std::vector<std::string> problemsOf(NodeStatus member, std::int64_t leaderBefore
         .leads = true, .committed = 90, .committedBefore = leaderBefore, .upSeconds = 9};
     ClusterHealth health;
     health.members = {{.name = "n1", .status = leader}, {.name = "n2", .status = member}};
-    conclude(health);
+    evaluateHealth(health);
     return health.problems;
 }
 
@@ -79,7 +79,7 @@ TEST(Health, AMemberAheadOfItsLeaderIsAProblem)
              .status =
                  {.leads = true, .roleSeconds = leaderSeconds, .committed = 5, .upSeconds = 9}},
             {.name = "n2", .status = {.committed = 9, .committedBefore = before, .upSeconds = 9}}};
-        conclude(health);
+        evaluateHealth(health);
         return health.problems;
     };
     EXPECT_THAT(problems(9, 2), ElementsAre(::testing::StartsWith("n2 is ahead of its leader n1")));
@@ -102,7 +102,7 @@ ClusterHealth compared(const std::vector<std::pair<std::string, std::vector<std:
              .status = {
                  .upSeconds = 9, .comparison = comparison, .equalTo = equalTo, .equalAt = 7}});
     }
-    conclude(health);
+    evaluateHealth(health);
     EXPECT_THAT(health.problems, IsEmpty());
     return health;
 }
@@ -163,7 +163,7 @@ TEST(Health, AnInjectedFaultAloneIsAWarning)
                                   .upSeconds = 9,
                                   .faults = faults,
                                   .cutFrom = {"n1"}}}};
-    conclude(health);
+    evaluateHealth(health);
     EXPECT_THAT(health.problems, IsEmpty());
     EXPECT_THAT(health.warnings,
                 ElementsAre(::testing::StartsWith("'isolate n2' was injected by ann"),
@@ -176,7 +176,7 @@ TEST(Health, ALostConnectionIsNamedIfBothEndsAnswer)
     health.members = {{.name = "n1", .status = {.unreached = {"n2", "n3"}, .upSeconds = 9}},
                       {.name = "n2", .status = {.role = "backup", .upSeconds = 9}},
                       {.name = "n3", .whyDown = "refused"}};
-    conclude(health);
+    evaluateHealth(health);
     EXPECT_THAT(health.problems,
                 ElementsAre("no member leads among those that answer", "n1 has no connection to n2",
                             "n3 is not reached: refused"));
@@ -189,7 +189,7 @@ TEST(Health, SenselessNeedsRaiseNothing)
           R"([1, {"among": 1, "count": 1}, {"among": ["n1", 2], "count": 9}])"}) {
         ClusterHealth health;
         health.members = {{.name = "n1", .status = {.upSeconds = 9, .cutFrom = {"n2"}}}};
-        conclude(health, boost::json::parse(text));
+        evaluateHealth(health, boost::json::parse(text));
         EXPECT_THAT(health.problems, IsEmpty()) << text;
     }
 }
@@ -208,7 +208,7 @@ TEST(Health, ConditionsReachTheStatusAndTheMetrics)
     ClusterHealth health;
     health.members = {{.name = "n1", .status = statusFrom(statusJson(status))},
                       {.name = "n2", .status = statusFrom(earlier)}};
-    conclude(health);
+    evaluateHealth(health);
     EXPECT_THAT(health.problems, ElementsAre("n1: it is parked", "n2: it is parked"));
     EXPECT_EQ(health.symptoms.front().name, "parked");
     EXPECT_THAT(health.symptoms.back().text, ::testing::EndsWith("on n2: that needs release 0.5"));

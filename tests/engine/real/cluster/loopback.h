@@ -278,7 +278,7 @@ public:
     Reply once(const std::string& address, const std::string& words, std::string& redirected,
                std::chrono::milliseconds timeout = std::chrono::seconds(2))
     {
-        struct Inbox final : Receiver
+        struct Inbox final : FrameReceiver
         {
             Result<void> onFrame(FrameKind, BytesView body) override
             {

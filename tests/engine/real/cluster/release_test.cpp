@@ -22,12 +22,12 @@ TEST(Release, ItsGreetingAndMessagesAreUnderstood)
     identity.clusterId = "drawn later";
     identity.shapes = exchangedShapes(raft.card());
     identity.self = NodeId(2);
-    auto link = Link::accepted({}, {});
+    auto link = LinkStateMachine::accepted({}, {});
     std::string heard;
     const auto stream = posixFilesystem().read(recorded / "peer-stream").value();
     for (const char byte : stream) {
-        link.space().front() = byte;
-        link.arrived({}, 1);
+        link.receiveBuffer().front() = byte;
+        link.onBytesReceived({}, 1);
         const auto event = link.next();
         if (!event) {
             continue;

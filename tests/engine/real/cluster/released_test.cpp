@@ -67,14 +67,14 @@ describe::ShapePtr releasedState(const node::Card& card)
 }
 
 /// How this build repeats a node of release 0.2 with these settings.
-Repetition repeated(const std::string& id, std::string_view settings)
+ReplayParameters repeated(const std::string& id, std::string_view settings)
 {
     const auto parameters = parametersOf(id, settings);
     Bytes bytes;
     for (std::size_t i = 0; i < pinnedOf(id).parameters; ++i) {
         describe::encode(parameters.children()[i], bytes);
     }
-    return repetitionOf(*node::findProtocol(id), pinnedOf(id).watched, bytes).value();
+    return replayParametersOf(*node::findProtocol(id), pinnedOf(id).watched, bytes).value();
 }
 
 TEST(Fingerprints, AreThoseOfTheRelease)
@@ -82,8 +82,8 @@ TEST(Fingerprints, AreThoseOfTheRelease)
     for (const auto& each : pinned) {
         const auto& protocol = *node::findProtocol(each.id);
         auto card = protocol.card();
-        EXPECT_TRUE(hasOurTypes(card, each.watched)) << each.id;
-        EXPECT_FALSE(hasOurTypes(card, each.watched + 1)) << each.id;
+        EXPECT_TRUE(hasCompatibleTypes(card, each.watched)) << each.id;
+        EXPECT_FALSE(hasCompatibleTypes(card, each.watched + 1)) << each.id;
         card.behaviour = each.behaviour;
         card.state = releasedState(card);
         EXPECT_EQ(messageShapes(card), each.exchanged) << each.id;
@@ -155,8 +155,8 @@ TEST(ReleasedSteps, OfRelease03AreRepeatedToo)
     for (std::size_t i = 0; i < 31; ++i) {
         describe::encode(parameters.children()[i], bytes);
     }
-    ASSERT_TRUE(hasOurTypes(protocol.card(), announced));
-    const auto repetition = repetitionOf(protocol, announced, bytes).value();
+    ASSERT_TRUE(hasCompatibleTypes(protocol.card(), announced));
+    const auto repetition = replayParametersOf(protocol, announced, bytes).value();
     EXPECT_TRUE(repetition.exact);
     EXPECT_TRUE(
         repetition.parameters
@@ -185,8 +185,8 @@ TEST(ReleasedSteps, OfRelease04AreRepeatedToo)
         for (std::size_t i = 0; i < count; ++i) {
             describe::encode(parameters.children()[i], bytes);
         }
-        ASSERT_TRUE(hasOurTypes(protocol.card(), announced)) << id;
-        EXPECT_TRUE(repetitionOf(protocol, announced, bytes).value().exact) << id;
+        ASSERT_TRUE(hasCompatibleTypes(protocol.card(), announced)) << id;
+        EXPECT_TRUE(replayParametersOf(protocol, announced, bytes).value().exact) << id;
     }
 }
 
@@ -210,16 +210,16 @@ TEST(ReleasedSteps, OfRelease05AreRepeatedToo)
         }
         EXPECT_NE(announcedShapes(protocol.card(), parameters), announced) << id;
         EXPECT_EQ(encodeParameters(protocol.card(), parameters), bytes) << id;
-        const auto repetition = repetitionOf(protocol, announced, bytes).value();
+        const auto repetition = replayParametersOf(protocol, announced, bytes).value();
         EXPECT_TRUE(repetition.exact && repetition.parameters == parametersOf(id, "release=0.5"))
             << id;
 
         // Explorers of that release can watch a node that takes its steps, and no other.
-        EXPECT_FALSE(releasedFormOf(protocol.card(), parameters)) << id;
-        const auto form = releasedFormOf(protocol.card(), repetition.parameters).value();
+        EXPECT_FALSE(legacyFormatOf(protocol.card(), parameters)) << id;
+        const auto form = legacyFormatOf(protocol.card(), repetition.parameters).value();
         EXPECT_EQ(form.shapes, announced) << id;
         EXPECT_EQ(form.parameters, bytes) << id;
-        KeptState kept;
+        UnencodedCheckpoint kept;
         kept.snapshot.node = protocol.makeNode(NodeId(1), protocol.setup(parameters).value());
         const auto state =
             decodeState(protocol.card(), kept.encode(form.addedFields).state).value();
@@ -242,14 +242,14 @@ TEST(ReleasedSteps, OfRelease06AreRepeatedToo)
     };
     for (const auto& [id, count, announced] : announcements) {
         const auto& protocol = *node::findProtocol(id);
-        ASSERT_TRUE(hasOurTypes(protocol.card(), announced)) << id;
+        ASSERT_TRUE(hasCompatibleTypes(protocol.card(), announced)) << id;
         const auto repeat = [&, shapes = announced](const describe::Value& parameters,
                                                     std::size_t encoded) {
             Bytes bytes;
             for (std::size_t i = 0; i < encoded; ++i) {
                 describe::encode(parameters.children()[i], bytes);
             }
-            return repetitionOf(protocol, shapes, bytes).value();
+            return replayParametersOf(protocol, shapes, bytes).value();
         };
         EXPECT_TRUE(repeat(parametersOf(id, ""), count).exact) << id;
 
@@ -267,7 +267,7 @@ TEST(ReleasedSteps, OfAQuorumStoreDifferFromRelease05)
     const std::uint64_t old = 0xF80A1D9F8C2B56E9;
     EXPECT_EQ(announcedShapes(card, quorum), watchedShapes(card));
     EXPECT_NE(old, watchedShapes(card));
-    const auto theirs = repetitionOf(protocol, old, encodeParameters(card, quorum)).value();
+    const auto theirs = replayParametersOf(protocol, old, encodeParameters(card, quorum)).value();
     EXPECT_TRUE(theirs.parameters == parametersOf(card.id, "strategy=quorum release=0.5"));
 
     // A mirror follows an upgrade in both directions.
@@ -285,7 +285,7 @@ TEST(ReleasedSteps, ThatANodeWasToldToTakeReachItsExplorers)
         const auto parameters = parametersOf(each.id, "release=0.3");
         const auto announced = announcedShapes(protocol.card(), parameters);
         const auto bytes = encodeParameters(protocol.card(), parameters);
-        EXPECT_TRUE(repetitionOf(protocol, announced, bytes).value().parameters == parameters)
+        EXPECT_TRUE(replayParametersOf(protocol, announced, bytes).value().parameters == parameters)
             << each.id;
     }
 }
@@ -312,7 +312,7 @@ TEST(ReleasedSteps, AreNotGuessedFromInvalidParameters)
     Bytes bytes;
     describe::encode(parametersOf("raft", ""), bytes);
     for (const auto& wrong : {Bytes(), bytes.substr(0, bytes.size() / 2), bytes + "more"}) {
-        EXPECT_FALSE(repetitionOf(*node::findProtocol("raft"), pinnedOf("raft").watched, wrong));
+        EXPECT_FALSE(replayParametersOf(*node::findProtocol("raft"), pinnedOf("raft").watched, wrong));
     }
 }
 

@@ -36,7 +36,7 @@ struct FarNodes : session::Nodes
     /// As soon as the first node has measured its round trip.
     ClusterHealth health()
     {
-        Admin admin({{cluster.members.front().control}, {}, explorersHello("test", {}, {})});
+        AdminClient admin({{cluster.members.front().control}, {}, explorersHello("test", {}, {})});
         Result<ClusterHealth> health = fail("");
         EXPECT_TRUE(testing::eventually([&] {
             health = admin.health();
@@ -75,17 +75,17 @@ TEST_P(FarApartProtocols, ServeAClientThatFitsItsTimes)
     plan.addresses = {parseAddress(nodes.cluster.members.front().peer).value()};
     plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
     plan.settings.timeout = 1ms;
-    plan.fitsTimeout = plan.adaptsDeadline = true;
+    plan.adaptsTimeout = plan.adaptsDeadline = true;
     boost::asio::io_context io;
     const auto client = openCluster(io, plan).value();
     EXPECT_EQ(client->welcome().roundTrip, 500ms);
     const auto request =
         scenario::parser::requestOf(scenario::parser::SourceText{GetParam().request},
                                     client->protocol(), namesOf(client->welcome()));
-    const auto answered = askAndWait(io, *client, request.value());
+    const auto answered = submitAndWait(io, *client, request.value());
     ASSERT_EQ(answered.answer, node::Answer::Done);
     EXPECT_THAT(describe::toText(answered.body->describe()), HasSubstr(GetParam().answer));
-    EXPECT_EQ(client->silences(), 0U);
+    EXPECT_EQ(client->timedOutAttempts(), 0U);
 }
 
 INSTANTIATE_TEST_SUITE_P(All, FarApartProtocols,

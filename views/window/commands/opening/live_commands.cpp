@@ -130,7 +130,7 @@ void LiveCommands::connectTo(real::cluster::ConnectPlan plan, const QString& tit
     }
     const auto remember = [this, &plan] {
         m_shared.settings.lastCluster = plan;
-        m_shared.settings.lastCluster->keeper = nullptr; // the processes end with the run
+        m_shared.settings.lastCluster->supervisor = nullptr; // the processes end with the run
         refresh();
     };
     const auto offerHealth = [&](const Error& error) {

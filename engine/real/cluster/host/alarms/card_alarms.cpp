@@ -35,7 +35,7 @@ CardAlarms::CardAlarms(const node::Card& card, const node::Setup& setup)
         if (!meaningOf(row, "alarm").empty()
             && trace::CardScope(m_about, &setup.parameters).holds(row.when)) {
             const auto after = parseDuration(meaningOf(row, "after"));
-            m_rows.push_back({row, after ? *after : Duration::zero()});
+            m_rules.push_back({row, after ? *after : Duration::zero()});
         }
     }
 }
@@ -47,8 +47,8 @@ void CardAlarms::tick(const node::Node& node, Instant now)
     }
     const auto begun = steadyNow();
     m_found.clear();
-    for (auto& row : m_rows) {
-        read(row, node, now);
+    for (auto& row : m_rules) {
+        evaluateRule(row, node, now);
     }
     m_next = now
         + std::clamp<Duration>(100 * (steadyNow() - begun), std::chrono::milliseconds(450),
@@ -56,7 +56,7 @@ void CardAlarms::tick(const node::Node& node, Instant now)
 }
 
 /// A row raises one alarm, about the first of its cases that has lasted long enough.
-void CardAlarms::read(Row& row, const node::Node& node, Instant now)
+void CardAlarms::evaluateRule(AlarmRule& row, const node::Node& node, Instant now)
 {
     const auto& card = row.card;
     const auto before = std::exchange(row.since, {});

@@ -19,17 +19,17 @@ public:
     void addTo(NodeStatus&) const;
 
 private:
-    struct Row
+    struct AlarmRule
     {
         node::EpisodeCard card;
         Duration after{};
         std::map<std::string, Instant> since{}; ///< by what tells its cases apart
     };
 
-    void read(Row&, const node::Node&, Instant now);
+    void evaluateRule(AlarmRule&, const node::Node&, Instant now);
 
     trace::About m_about;
-    std::vector<Row> m_rows;
+    std::vector<AlarmRule> m_rules;
     std::vector<trace::Symptom> m_found;
     Instant m_next{};
 };

@@ -8,7 +8,7 @@
 
 namespace lightcone::real::cluster {
 
-boost::json::array needsJson(const node::Card& card, const node::Setup& setup)
+boost::json::array quorumRequirementsJson(const node::Card& card, const node::Setup& setup)
 {
     trace::About about;
     about.members = setup.members;

@@ -8,6 +8,6 @@ namespace lightcone::real::cluster {
 
 /// The members without which a cluster cannot serve, by the rows of its card. Each object has
 /// `among`, their names, and `count`. A member of the first must reach that many of each.
-boost::json::array needsJson(const node::Card&, const node::Setup&);
+boost::json::array quorumRequirementsJson(const node::Card&, const node::Setup&);
 
 } // namespace lightcone::real::cluster

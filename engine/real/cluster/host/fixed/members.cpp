@@ -29,7 +29,7 @@ std::string membershipChangeHint(const node::Protocol& protocol, const FolderMem
     if (requested.voters.empty()) {
         return "'lightcone-node reconfigure' accepts the new members";
     }
-    return changesMembers(protocol.card())
+    return supportsMembershipChanges(protocol.card())
         ? "'lightcone-cli member' changes the members of a running cluster, and if the other "
           "members are permanently lost, 'lightcone-node recover --alone' continues without them"
         : "if the other members are permanently lost, 'lightcone-node recover' restarts the "
@@ -102,7 +102,7 @@ Result<void> checkMembers(Filesystem& files, const std::string& directory,
         || (!*stored
             && (status.lineage != 0 || !hasMetAnotherMajority(requested, *setup, *roster, met)));
     if (fits) {
-        return keepMembers(files, directory, requested);
+        return saveMembers(files, directory, requested);
     }
     return fail(fmt::format("{} belongs to a cluster of {}, but the configuration has {}, which "
                             "can lose acknowledged writes: restore the member list; {}",

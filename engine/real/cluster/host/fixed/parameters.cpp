@@ -75,7 +75,7 @@ Result<void> checkParameters(Filesystem& files, const std::string& directory,
     }
     const auto changes = harmfulChanges(protocol, disk, *stored, requested);
     if (changes.empty() || footing->value_or(FolderFooting{}).footing == node::Footing::Blank) {
-        return keepParameters(files, directory, requested);
+        return saveParameters(files, directory, requested);
     }
     return fail(fmt::format(
         "{} is incompatible with {}: restore the previous value{}", directory, changes.front().text,

@@ -10,7 +10,7 @@
 namespace lightcone::real::cluster {
 
 /// Fills the row of a new fault, and takes what it sets from the older rows.
-struct FaultLedger::Entering
+struct FaultLedger::FaultRecorder
 {
     using Kind = Setting::Kind;
     using Direction = trace::Direction;
@@ -18,11 +18,11 @@ struct FaultLedger::Entering
     FaultLedger& ledger;
     const faults::network::Network& network;
     const node::Setup& setup;
-    Row row;
+    ActiveFault row;
 
     void set(const Setting& setting, bool harms)
     {
-        for (auto& older : ledger.m_rows) {
+        for (auto& older : ledger.m_activeFaults) {
             std::erase(older.settings, setting);
         }
         if (harms) {
@@ -104,7 +104,7 @@ struct FaultLedger::Entering
     void operator()(const ChangeLink& link)
     {
         if (!link.from) {
-            std::erase_if(ledger.m_rows, [](const Row& each) {
+            std::erase_if(ledger.m_activeFaults, [](const ActiveFault& each) {
                 return std::holds_alternative<ChangeLink>(each.end);
             });
         }
@@ -132,17 +132,17 @@ struct FaultLedger::Entering
     }
 };
 
-void FaultLedger::enter(const Fault& fault, FaultInForce reported,
+void FaultLedger::recordFault(const Fault& fault, FaultInForce reported,
                         const faults::network::Network& network, const node::Setup& setup)
 {
     constexpr std::size_t longestLine = 2000; // all of them must fit into the frame of a status
     reported.line = printable(reported.line.empty()
                               ? "a fault without a line"
                               : describe::asUtf8(describe::utf8Prefix(reported.line, longestLine)));
-    Entering entering{*this, network, setup, {std::move(reported)}};
+    FaultRecorder entering{*this, network, setup, {std::move(reported)}};
     std::visit(entering, fault);
-    m_rows.push_back(std::move(entering.row));
-    std::erase_if(m_rows, [&](const Row& row) {
+    m_activeFaults.push_back(std::move(entering.row));
+    std::erase_if(m_activeFaults, [&](const ActiveFault& row) {
         return row.settings.empty()
             && std::ranges::count(network.rules(), row.reported.rule,
                                   &faults::network::Network::ActiveRule::name)
@@ -150,11 +150,11 @@ void FaultLedger::enter(const Fault& fault, FaultInForce reported,
     });
 }
 
-std::optional<Fault> FaultLedger::endOf(const std::string& line) const
+std::optional<Fault> FaultLedger::undoFaultFor(const std::string& line) const
 {
     const auto found = std::ranges::find_if(
-        m_rows, [&](const Row& row) { return row.reported.rule.empty() && row.reported.line == line; });
-    return found != m_rows.end() ? std::optional(found->end) : std::nullopt;
+        m_activeFaults, [&](const ActiveFault& row) { return row.reported.rule.empty() && row.reported.line == line; });
+    return found != m_activeFaults.end() ? std::optional(found->end) : std::nullopt;
 }
 
 std::vector<std::pair<faults::network::Heal, std::string>>
@@ -163,7 +163,7 @@ FaultLedger::healsOf(const std::string& line, const node::Setup& setup) const
     describe::NodeNames names;
     names.name = [&](NodeId id) { return setup.member(id)->name; };
     std::vector<std::pair<faults::network::Heal, std::string>> heals;
-    for (const auto& row : m_rows) {
+    for (const auto& row : m_activeFaults) {
         for (const auto& [kind, from, to] : row.settings) {
             const bool isBoth = std::ranges::count(row.settings, Setting{kind, to, from}) > 0;
             // Both ends must write the same line, so that observers see one act.
@@ -181,7 +181,7 @@ FaultLedger::healsOf(const std::string& line, const node::Setup& setup) const
 void FaultLedger::addTo(NodeStatus& status, const faults::network::Network& network,
                         const node::Setup& setup) const
 {
-    for (std::size_t rules = 0; const auto& row : m_rows) {
+    for (std::size_t rules = 0; const auto& row : m_activeFaults) {
         auto& reported = status.faults.emplace_back(row.reported);
         if (!reported.rule.empty()) {
             reported.ending = sim::toLine(faults::network::RemoveRule{std::to_string(++rules)}, {}, {});

@@ -23,11 +23,11 @@ public:
     }
 
     /// The node has applied this fault, and its network is now as given. `told` has no ending yet.
-    void enter(const Fault&, FaultInForce reported, const faults::network::Network&,
+    void recordFault(const Fault&, FaultInForce reported, const faults::network::Network&,
                const node::Setup&);
 
     /// What ends the fault that has this line, unless it is a message rule.
-    [[nodiscard]] std::optional<Fault> endOf(const std::string& line) const;
+    [[nodiscard]] std::optional<Fault> undoFaultFor(const std::string& line) const;
 
     /// What heals only the links that this fault still cuts here, each with its line.
     [[nodiscard]] std::vector<std::pair<faults::network::Heal, std::string>>
@@ -46,16 +46,16 @@ private:
         friend bool operator==(const Setting&, const Setting&) = default;
     };
 
-    struct Row
+    struct ActiveFault
     {
         FaultInForce reported;
         Fault end{};
         std::vector<Setting> settings{};
     };
-    struct Entering;
+    struct FaultRecorder;
 
     NodeId m_self;
-    std::vector<Row> m_rows;
+    std::vector<ActiveFault> m_activeFaults;
 };
 
 } // namespace lightcone::real::cluster

@@ -15,13 +15,13 @@ TEST(ArmedTimers, FireInOrder)
     alarms.arm({1, 0}, Instant(30ms));
     alarms.arm({2, 0}, Instant(10ms));
     alarms.arm({1, 7}, Instant(20ms));
-    EXPECT_EQ(alarms.due(), Instant(10ms));
-    EXPECT_FALSE(alarms.take(Instant(9ms)));
-    EXPECT_EQ(alarms.take(Instant(25ms)), (node::TimerId{2, 0}));
-    EXPECT_EQ(alarms.take(Instant(25ms)), (node::TimerId{1, 7}));
-    EXPECT_FALSE(alarms.take(Instant(25ms)));
-    EXPECT_EQ(alarms.take(Instant(30ms)), (node::TimerId{1, 0}));
-    EXPECT_FALSE(alarms.due());
+    EXPECT_EQ(alarms.nextDue(), Instant(10ms));
+    EXPECT_FALSE(alarms.popDue(Instant(9ms)));
+    EXPECT_EQ(alarms.popDue(Instant(25ms)), (node::TimerId{2, 0}));
+    EXPECT_EQ(alarms.popDue(Instant(25ms)), (node::TimerId{1, 7}));
+    EXPECT_FALSE(alarms.popDue(Instant(25ms)));
+    EXPECT_EQ(alarms.popDue(Instant(30ms)), (node::TimerId{1, 0}));
+    EXPECT_FALSE(alarms.nextDue());
 }
 
 TEST(ArmedTimers, CanBeMovedAndDisarmed)
@@ -29,10 +29,10 @@ TEST(ArmedTimers, CanBeMovedAndDisarmed)
     ArmedTimers alarms;
     alarms.arm({1, 0}, Instant(10ms));
     alarms.arm({1, 0}, Instant(50ms));
-    EXPECT_FALSE(alarms.take(Instant(10ms)));
+    EXPECT_FALSE(alarms.popDue(Instant(10ms)));
     alarms.disarm({1, 0});
     alarms.disarm({1, 0});
-    EXPECT_FALSE(alarms.take(Instant(1h)));
+    EXPECT_FALSE(alarms.popDue(Instant(1h)));
 }
 
 TEST(ArmedTimers, FireEarlierOnAFasterClock)
@@ -40,8 +40,8 @@ TEST(ArmedTimers, FireEarlierOnAFasterClock)
     ArmedTimers alarms;
     alarms.arm({1, 0}, Instant(100ms));
     alarms.rescale(Instant(20ms), 0.5);
-    EXPECT_EQ(alarms.due(), Instant(60ms));
-    EXPECT_EQ(alarms.left(Instant(50ms)).front().left, Duration(10ms));
+    EXPECT_EQ(alarms.nextDue(), Instant(60ms));
+    EXPECT_EQ(alarms.remaining(Instant(50ms)).front().left, Duration(10ms));
 }
 
 TEST(SkewedClock, IsSetAndRunsAtItsOwnRate)
@@ -53,8 +53,8 @@ TEST(SkewedClock, IsSetAndRunsAtItsOwnRate)
     clock.set(Instant(10s), std::nullopt, 2.0);
     EXPECT_EQ(clock.local(Instant(10s)), Instant(12s));
     EXPECT_EQ(clock.local(Instant(11s)), Instant(14s));
-    EXPECT_EQ(clock.real(100ms), Duration(50ms));
-    EXPECT_EQ(clock.passed(50ms), Duration(100ms));
+    EXPECT_EQ(clock.toRealDuration(100ms), Duration(50ms));
+    EXPECT_EQ(clock.toLocalDuration(50ms), Duration(100ms));
     clock.set(Instant(12s), -1s, 1.0);
     EXPECT_EQ(clock.local(Instant(13s)), Instant(12s));
 }

@@ -65,7 +65,7 @@ TEST(Peers, LogAMessageThatIsTooLargeOnce)
     Bytes body;
     describe::encode(put.value(), body);
     auto& host = cluster.daemons.at(leader)->host();
-    ASSERT_TRUE(host.askAnytime({clientId(1), 1}, body, [](node::Answer, const Bytes&) {}));
+    ASSERT_TRUE(host.submitOrQueue({clientId(1), 1}, body, [](node::Answer, const Bytes&) {}));
     const auto& journal = cluster.journals[leader];
     const std::string error = "a message is too large to be sent";
     ASSERT_TRUE(cluster.runUntil([&] { return journal.text().find(error) != std::string::npos; }));
@@ -257,8 +257,8 @@ TEST_F(Faulty, APausedNodeKeepsItsConnectionsAndTheirMessages)
     ASSERT_TRUE(cluster.daemons.at(paused)->host().injectFault(faults::network::Pause{paused},
                                                                "test", "pause"));
     io.restart();
-    io.run_for(LinkSettings().quiet + std::chrono::seconds(1));
-    const auto& feed = cluster.daemons.at(leader)->host().feed();
+    io.run_for(LinkSettings().pingInterval + std::chrono::seconds(1));
+    const auto& feed = cluster.daemons.at(leader)->host().inputLog();
     const auto entries = entriesOf(feed.read(feed.oldest(), feed.size())).value();
     for (const auto& entry : entries) {
         if (const auto* contact = std::get_if<ContactChanged>(&entry.what)) {
@@ -276,7 +276,7 @@ TEST_F(Faulty, MessagesOfOneTypeAreDroppedInOneDirection)
     // It hears nothing and begins an election, but the others hear a leader and do not vote
     // (checkQuorum).
     ASSERT_EQ(client.ask(addressesBut(deaf), "put x 1").answer, node::Answer::Done);
-    const auto& feed = cluster.daemons.at(leader)->host().feed();
+    const auto& feed = cluster.daemons.at(leader)->host().inputLog();
     std::size_t dropped = 0;
     for (const auto& entry : entriesOf(feed.read(feed.oldest(), feed.size())).value()) {
         const auto* drop = std::get_if<MessageDropped>(&entry.what);

@@ -16,7 +16,7 @@ const NodeId first(1);
 const NodeId second(2);
 const NodeId third(3);
 
-Faults faultsOf(NodeId self)
+LinkFaults faultsOf(NodeId self)
 {
     return {self, {first, second, third}, 42};
 }
@@ -24,7 +24,7 @@ Faults faultsOf(NodeId self)
 TEST(Faults, ChangeNothingByDefault)
 {
     auto faults = faultsOf(first);
-    EXPECT_TRUE(faults.none());
+    EXPECT_TRUE(faults.isEmpty());
     const auto outcome = faults.deliveryOutcomeOf(second, "Vote");
     EXPECT_FALSE(outcome.lost || outcome.heldBy != 0 || outcome.isDuplicated);
     EXPECT_EQ(outcome.due, Instant());
@@ -40,22 +40,22 @@ TEST(Faults, CutLinkDropsMessagesInItsDirection)
     }
     EXPECT_EQ(sender.deliveryOutcomeOf(second, "Vote").lost, DropReason::Cut);
     EXPECT_FALSE(sender.deliveryOutcomeOf(third, "Vote").lost);
-    EXPECT_FALSE(sender.isDeaf(second));
-    EXPECT_TRUE(receiver.isDeaf(first));
+    EXPECT_FALSE(sender.dropsMessagesFrom(second));
+    EXPECT_TRUE(receiver.dropsMessagesFrom(first));
     EXPECT_FALSE(receiver.deliveryOutcomeOf(first, "Vote").lost);
-    EXPECT_FALSE(other.isDeaf(first) || other.deliveryOutcomeOf(second, "Vote").lost);
+    EXPECT_FALSE(other.dropsMessagesFrom(first) || other.deliveryOutcomeOf(second, "Vote").lost);
     ASSERT_TRUE(sender.apply(faults::network::Heal{first, second, trace::Direction::OneWay}));
-    EXPECT_TRUE(sender.none());
+    EXPECT_TRUE(sender.isEmpty());
 }
 
 TEST(Faults, CutIsBidirectionalByDefault)
 {
     auto faults = faultsOf(second);
     ASSERT_TRUE(faults.apply(faults::network::Cut{first, second}));
-    EXPECT_TRUE(faults.isDeaf(first));
+    EXPECT_TRUE(faults.dropsMessagesFrom(first));
     EXPECT_EQ(faults.deliveryOutcomeOf(first, "Vote").lost, DropReason::Cut);
     ASSERT_TRUE(faults.apply(faults::network::Heal{second, first}));
-    EXPECT_TRUE(faults.none());
+    EXPECT_TRUE(faults.isEmpty());
 }
 
 TEST(Faults, APartitionCutsBetweenAndHealsWithinItsGroups)
@@ -65,9 +65,9 @@ TEST(Faults, APartitionCutsBetweenAndHealsWithinItsGroups)
     ASSERT_TRUE(faults.apply(faults::network::Partition{{{first, second}}}));
     EXPECT_FALSE(faults.deliveryOutcomeOf(second, "Vote").lost);
     EXPECT_EQ(faults.deliveryOutcomeOf(third, "Vote").lost, DropReason::Cut);
-    EXPECT_TRUE(faults.isDeaf(third));
+    EXPECT_TRUE(faults.dropsMessagesFrom(third));
     ASSERT_TRUE(faults.apply(faults::network::HealAll{}));
-    EXPECT_TRUE(faults.none());
+    EXPECT_TRUE(faults.isEmpty());
 }
 
 TEST(Faults, AnIsolatedNodeReachesNobody)
@@ -82,7 +82,7 @@ TEST(Faults, AnIsolatedNodeReachesNobody)
     EXPECT_EQ(outside.deliveryOutcomeOf(first, "Vote").lost, DropReason::Cut);
     EXPECT_FALSE(outside.deliveryOutcomeOf(third, "Vote").lost);
     ASSERT_TRUE(outside.apply(faults::network::Rejoin{first}));
-    EXPECT_TRUE(outside.none());
+    EXPECT_TRUE(outside.isEmpty());
 }
 
 TEST(Faults, TheFirstRuleThatMatchesDecides)
@@ -105,7 +105,7 @@ TEST(Faults, TheFirstRuleThatMatchesDecides)
     EXPECT_EQ(gone->size(), 1u);
     EXPECT_FALSE(faults.deliveryOutcomeOf(third, "Vote").heldBy);
     EXPECT_EQ(faults.apply(faults::network::ClearRules{})->size(), 3u);
-    EXPECT_TRUE(faults.none());
+    EXPECT_TRUE(faults.isEmpty());
 }
 
 TEST(Faults, RuleStopsAtItsLimit)
@@ -135,7 +135,7 @@ TEST(Faults, ChancesHaveTheGivenProbability)
     }
     EXPECT_NEAR(lost, 2500, 200);
     ASSERT_TRUE(faults.apply(ChangeLink{first, second, false, {}, {}, 0, true}));
-    EXPECT_TRUE(faults.none());
+    EXPECT_TRUE(faults.isEmpty());
 }
 
 TEST(Faults, NetworkChangeAffectsAllLinks)
@@ -176,7 +176,7 @@ TEST(Faults, InvalidFaultsChangeNothing)
                 {faults::network::RuleAction::Drop, "", {}, {}, -1, {}, 0}, ""}),
             "chance");
     refused(faults.apply(faults::network::RemoveRule{"nobody"}), "no rule 'nobody'");
-    EXPECT_TRUE(faults.none());
+    EXPECT_TRUE(faults.isEmpty());
     ASSERT_TRUE(faults.apply(
         faults::network::AddRule{{faults::network::RuleAction::Drop, "", {}, {}, 1, {}, 0}, "a"}));
     refused(faults.apply(faults::network::AddRule{

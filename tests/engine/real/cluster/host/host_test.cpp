@@ -90,7 +90,7 @@ protected:
     {
         Bytes body;
         node::makePayload(Puppet::Request(test::puppet::Do{script}))->encode(body);
-        ASSERT_TRUE(host->ask({clientId(client), ++sequence}, body, answers));
+        ASSERT_TRUE(host->handleRequest({clientId(client), ++sequence}, body, answers));
     }
 
     void tell(NodeId from, const std::string& text, HybridTime time = {})
@@ -115,7 +115,7 @@ protected:
     [[nodiscard]] std::vector<std::string> log() const
     {
         std::vector<std::string> out;
-        const auto& feed = host->feed();
+        const auto& feed = host->inputLog();
         for (const auto& entry :
              entriesOf(feed.read(feed.oldest(), std::size_t{1} << 20)).value()) {
             out.push_back(std::visit(
@@ -294,7 +294,7 @@ TEST_F(HostTest, RejectsInvalidMessagesAndRequests)
     const auto message = host->deliver(n2, 1, {1, 0, {}}, "\xFF\xFF");
     ASSERT_FALSE(message);
     EXPECT_THAT(message.error().message, HasSubstr("expected a message of puppet"));
-    const auto request = host->ask({clientId(1), 1}, "\x09", answers);
+    const auto request = host->handleRequest({clientId(1), 1}, "\x09", answers);
     ASSERT_FALSE(request);
     EXPECT_THAT(request.error().message, HasSubstr("expected a request of puppet"));
     EXPECT_THAT(log(), ElementsAre("Booted"));
@@ -330,7 +330,7 @@ TEST_F(HostTest, UndeliverableMessageIsRecordedAsDropped)
     ask("say 2 lost; arm 500");
     EXPECT_THAT(log(), ElementsAre("Booted", "RequestReceived", "MessageDropped"));
     // The log is notified after the step, so a checkpoint contains the step's timer.
-    EXPECT_EQ(host->feed().state().encode().alarms.size(), 1u);
+    EXPECT_EQ(host->inputLog().state().encode().alarms.size(), 1u);
 }
 
 TEST_F(HostTest, PauseDelaysAllInput)
@@ -344,7 +344,7 @@ TEST_F(HostTest, PauseDelaysAllInput)
     std::vector<std::string> answered;
     Bytes body;
     node::makePayload(Puppet::Request(test::puppet::Do{"reply waited"}))->encode(body);
-    ASSERT_TRUE(host->askAnytime({clientId(9), 1}, body,
+    ASSERT_TRUE(host->submitOrQueue({clientId(9), 1}, body,
                                  [&](node::Answer, Bytes) { answered.emplace_back("answered"); }));
     disk.open();
     rest(40ms);
@@ -366,11 +366,11 @@ TEST_F(HostTest, UnansweredRequestsDoNotBlockOthers)
     int answers = 0;
     const auto count = [&](node::Answer, Bytes) { ++answers; };
     for (std::uint32_t i = 1; i <= 5000; ++i) {
-        ASSERT_TRUE(host->askAnytime({clientId(8), i}, silent, count));
+        ASSERT_TRUE(host->submitOrQueue({clientId(8), i}, silent, count));
     }
     Bytes body;
     node::makePayload(Puppet::Request(test::puppet::Do{"reply here"}))->encode(body);
-    ASSERT_TRUE(host->askAnytime({clientId(9), 1}, body, count));
+    ASSERT_TRUE(host->submitOrQueue({clientId(9), 1}, body, count));
     EXPECT_EQ(answers, 1);
 }
 
@@ -497,7 +497,7 @@ TEST_F(HostTest, CheckpointHasTheCurrentState)
 {
     disk.shut();
     ask("write a; arm 5000; say 2 x");
-    const auto checkpoint = host->feed().state().encode();
+    const auto checkpoint = host->inputLog().state().encode();
     EXPECT_EQ(checkpoint.entry, 2u);
     EXPECT_EQ(checkpoint.synced, 0u);
     ASSERT_EQ(checkpoint.unsynced.size(), 1u);
@@ -509,7 +509,7 @@ TEST_F(HostTest, CheckpointHasTheCurrentState)
     EXPECT_EQ(describe::fromBytes<test::puppet::Durable>(checkpoint.disk)->kept.size(), 0u);
     disk.open();
     ASSERT_TRUE(until([&] { return log().back() == "WritesSynced"; }));
-    const auto later = host->feed().state().encode();
+    const auto later = host->inputLog().state().encode();
     EXPECT_EQ(later.synced, 1u);
     EXPECT_THAT(later.unsynced, IsEmpty());
     EXPECT_THAT(describe::fromBytes<test::puppet::Durable>(later.disk)->kept, ElementsAre("a"));

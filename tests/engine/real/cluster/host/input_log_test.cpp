@@ -21,7 +21,7 @@ struct Machine
         status.disk = protocol->makeDisk();
         status.dice = dice;
         status.synced = stands;
-        status.alarms = {{1, 2, std::chrono::milliseconds(3)}};
+        status.timers = {{1, 2, std::chrono::milliseconds(3)}};
         status.paused = true;
         return status;
     }

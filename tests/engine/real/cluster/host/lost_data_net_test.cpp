@@ -52,9 +52,9 @@ protected:
     std::string whyItStops(Daemon& daemon)
     {
         std::string why;
-        daemon.onDisowned = [&](const Error& error) { why = error.text(); };
+        daemon.onExcluded = [&](const Error& error) { why = error.text(); };
         EXPECT_TRUE(cluster.runUntil([&] { return !why.empty(); }));
-        daemon.onDisowned = nullptr;
+        daemon.onExcluded = nullptr;
         return why;
     }
 

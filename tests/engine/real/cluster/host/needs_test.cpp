@@ -18,7 +18,7 @@ struct HarmedCluster
     {
         const auto plan =
             scenario::parser::prepare(scenario::parser::parseScenario(lines).value()).value();
-        needs = needsJson(plan->protocol->card(), *plan->setup);
+        needs = quorumRequirementsJson(plan->protocol->card(), *plan->setup);
         for (const auto& member : plan->setup->members) {
             health.members.push_back({.name = member.name, .status = {.upSeconds = 9}});
             if (cluster.starts_with("raft")) {
@@ -42,7 +42,7 @@ struct HarmedCluster
     [[nodiscard]] std::string alarm() const
     {
         auto all = health;
-        conclude(all, needs);
+        evaluateHealth(all, needs);
         const auto found = std::ranges::find(all.symptoms, "tooFewLeft", &trace::Symptom::name);
         return found != all.symptoms.end() ? found->text : "";
     }
@@ -134,7 +134,7 @@ TEST(Needs, AGridIsNotCounted)
 {
     HarmedCluster grid("paxos nodes=4 quorums=grid columns=2");
     grid.pause(0);
-    conclude(grid.health, grid.needs);
+    evaluateHealth(grid.health, grid.needs);
     EXPECT_THAT(grid.health.symptoms,
                 ::testing::ElementsAre(::testing::Field(&trace::Symptom::name, "unknownNeeds")));
 }

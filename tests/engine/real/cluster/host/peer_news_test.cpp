@@ -30,25 +30,25 @@ protected:
 
 TEST_F(NewsOfADisk, MakesAWitnessOnlyWhenItIsStored)
 {
-    ASSERT_TRUE(fresh.hear(n2, witness.after({})));
+    ASSERT_TRUE(fresh.handleUpdate(n2, witness.appendTo({})));
     EXPECT_THAT(fresh.distrusted(), ElementsAre(::testing::Pair(n2, Host::Distrust::Votes)));
-    EXPECT_THAT(witness.meet(helloOf(n1, 7)), ElementsAre(n1));
-    ASSERT_TRUE(fresh.hear(n2, witness.after({})));
+    EXPECT_THAT(witness.onPeerConnected(helloOf(n1, 7)), ElementsAre(n1));
+    ASSERT_TRUE(fresh.handleUpdate(n2, witness.appendTo({})));
     EXPECT_THAT(fresh.distrusted(), IsEmpty());
     EXPECT_TRUE(fresh.isUninformed(n2));
     const PeerGossip restarted(n2, 0, *witness.unstored(), {});
-    ASSERT_TRUE(fresh.hear(n2, restarted.after({})));
+    ASSERT_TRUE(fresh.handleUpdate(n2, restarted.appendTo({})));
     EXPECT_FALSE(fresh.isUninformed(n2));
 }
 
 TEST_F(NewsOfADisk, IsPassedOnAndSilencesTheOldDisk)
 {
-    candidate.meet(helloOf(n1, 0));
-    witness.meet(helloOf(n1, 7));
-    EXPECT_THAT(candidate.hear(n2, witness.after({})).value(), ElementsAre(n1));
-    EXPECT_THAT(candidate.hear(n2, witness.after({})).value(), IsEmpty());
+    candidate.onPeerConnected(helloOf(n1, 0));
+    witness.onPeerConnected(helloOf(n1, 7));
+    EXPECT_THAT(candidate.handleUpdate(n2, witness.appendTo({})).value(), ElementsAre(n1));
+    EXPECT_THAT(candidate.handleUpdate(n2, witness.appendTo({})).value(), IsEmpty());
     EXPECT_THAT(candidate.distrusted(), ElementsAre(::testing::Pair(n1, Host::Distrust::Messages)));
-    candidate.meet(helloOf(n1, 7));
+    candidate.onPeerConnected(helloOf(n1, 7));
     EXPECT_THAT(candidate.distrusted(), IsEmpty());
 }
 
@@ -56,20 +56,20 @@ TEST_F(NewsOfADisk, DoesNotReachAnEarlierRelease)
 {
     const auto digests = describe::toBytes(Digests{1, {{4, 1, 99}}});
     for (const auto& earlier : {Bytes(), digests}) {
-        ASSERT_TRUE(witness.hear(n3, candidate.after(earlier)));
-        ASSERT_TRUE(fresh.hear(n2, witness.after({})));
+        ASSERT_TRUE(witness.handleUpdate(n3, candidate.appendTo(earlier)));
+        ASSERT_TRUE(fresh.handleUpdate(n2, witness.appendTo({})));
         EXPECT_FALSE(fresh.isUninformed(n3));
-        ASSERT_TRUE(witness.hear(n3, earlier));
-        ASSERT_TRUE(fresh.hear(n2, witness.after({})));
+        ASSERT_TRUE(witness.handleUpdate(n3, earlier));
+        ASSERT_TRUE(fresh.handleUpdate(n2, witness.appendTo({})));
         EXPECT_TRUE(fresh.isUninformed(n3));
     }
 }
 
 TEST_F(NewsOfADisk, IsRefusedIfItIsCutShort)
 {
-    const auto whole = fresh.after({});
+    const auto whole = fresh.appendTo({});
     for (auto size = describe::toBytes(Digests{0}).size() + 1; size < whole.size(); ++size) {
-        EXPECT_FALSE(witness.hear(n1, whole.substr(0, size))) << size;
+        EXPECT_FALSE(witness.handleUpdate(n1, whole.substr(0, size))) << size;
     }
 }
 

@@ -54,10 +54,10 @@ public:
         }));
     }
 
-    void meet(const CheckedReplica& peer) { m_check.meet(peer.m_member.id, *m_node); }
+    void meet(const CheckedReplica& peer) { m_check.onPeerConnected(peer.m_member.id, *m_node); }
     Result<void> hear(const CheckedReplica& peer, BytesView bytes)
     {
-        return m_check.hear(peer.m_member, bytes);
+        return m_check.compareDigests(peer.m_member, bytes);
     }
     [[nodiscard]] Bytes digests() const { return m_check.digests(); }
     [[nodiscard]] std::string whyOutvoted() const { return m_check.whyOutvoted(*m_node); }

@@ -194,7 +194,7 @@ TEST(LiveChecksOfAChain, ReturningNodeMayHoldUnreportedWrites)
     goOn(50);
     put();
     goOn(50);
-    ASSERT_TRUE(watcher.world.seesAll());
+    ASSERT_TRUE(watcher.world.isConsistentCut());
 
     for (std::size_t i = 0; i < cluster.nodes.size(); ++i) {
         watcher.setConnected(i, false);
@@ -208,13 +208,13 @@ TEST(LiveChecksOfAChain, ReturningNodeMayHoldUnreportedWrites)
     watcher.setConnected(2, true);
     goOn(80); // the merge first waits whether the others return too
     EXPECT_EQ(watcher.world.life(NodeId(3)), trace::Life::Up);
-    EXPECT_FALSE(watcher.world.seesAll());
+    EXPECT_FALSE(watcher.world.isConsistentCut());
 
     for (std::size_t i = 0; i < cluster.nodes.size(); ++i) {
         watcher.setConnected(i, true);
     }
     goOn(100);
-    EXPECT_TRUE(watcher.world.seesAll());
+    EXPECT_TRUE(watcher.world.isConsistentCut());
     for (const auto& each : watcher.world.monitor().checks()) {
         EXPECT_FALSE(each.verdict.isViolated()) << each.card.name << ": " << each.verdict.text;
     }

@@ -240,14 +240,14 @@ TEST_F(LateInputs, ALaterPartIsRewoundAtMostToItsBeginning)
     const auto first = run.watcher.inputs.size();
     run.pass(3s);
     for (const auto& input : std::span(run.watcher.inputs).subspan(first)) {
-        part.take(input);
+        part.applyInput(input);
     }
     for (const auto time : {1s, 4s}) {
         std::deque<Input> undone;
         const auto again = part.rewound(Instant(time), undone);
         EXPECT_GE(undone.at(0).at, std::max(Instant(time), part.origin() + 1ns));
         for (const auto& input : undone) {
-            again->take(input);
+            again->applyInput(input);
         }
         EXPECT_EQ(trace::traceHash(*again->trace()), trace::traceHash(*part.trace()));
         EXPECT_EQ(again->view().frameAt(part.world().last())->world.fingerprint(NodeId(1)),

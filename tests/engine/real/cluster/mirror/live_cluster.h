@@ -114,7 +114,7 @@ private:
     std::unique_ptr<node::Disk> m_disk;
     Dice m_dice;
     std::map<node::TimerId, Duration> m_alarms; ///< when they fire
-    std::deque<cluster::NodeSnapshot::Waiting> m_writes;
+    std::deque<cluster::NodeSnapshot::UnsyncedWrite> m_writes;
     std::uint64_t m_synced = 0;
     std::uint64_t m_forced = 0;
     std::optional<Duration> m_syncDue;
@@ -212,10 +212,10 @@ inline cluster::NodeSnapshot ClusterNode::stand() const
     status.disk = m_disk->clone();
     status.dice = m_dice;
     for (const auto& [id, due] : m_alarms) {
-        status.alarms.push_back({id.kind, id.about, due - m_cluster->now});
+        status.timers.push_back({id.kind, id.about, due - m_cluster->now});
     }
     status.synced = m_synced;
-    status.waiting = {m_writes.begin(), m_writes.end()};
+    status.unsynced = {m_writes.begin(), m_writes.end()};
     status.paused = m_paused;
     return status;
 }

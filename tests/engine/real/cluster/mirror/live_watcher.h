@@ -56,9 +56,9 @@ public:
 
     void take(Input input)
     {
-        world.take(input, trace.get());
+        world.applyInput(input, trace.get());
         if (record != nullptr) {
-            record->take(input);
+            record->applyInput(input);
         }
         inputs.push_back(std::move(input));
     }
@@ -73,10 +73,10 @@ public:
     void setMuted(std::size_t place, bool muted) { m_talks[place]->muted = muted; }
 
     void act(UserActed acted) { m_merge.add(std::move(acted)); }
-    [[nodiscard]] std::size_t waiting() const { return m_merge.waiting(); }
+    [[nodiscard]] std::size_t waiting() const { return m_merge.pendingCount(); }
     [[nodiscard]] Instant quietUntil() const { return m_merge.quietUntil(world, m_cluster->now); }
 
-    World world;
+    ClusterMirror world;
     std::shared_ptr<trace::Trace> trace;
     std::vector<Input> inputs;
     cluster::LiveRecord* record = nullptr; ///< gets the same inputs
@@ -101,7 +101,7 @@ private:
         {
             return {};
         }
-        Result<void> submit(RequestId, BytesView, Answered) override { return {}; }
+        Result<void> submit(RequestId, BytesView, OnResponse) override { return {}; }
 
     private:
         ClusterNode* m_node;
@@ -110,7 +110,7 @@ private:
     class Wire final : public cluster::Connection
     {
     public:
-        [[nodiscard]] const cluster::RemoteIdentity& visitor() const override { return m_visitor; }
+        [[nodiscard]] const cluster::RemoteIdentity& remote() const override { return m_visitor; }
         bool send(cluster::FrameKind, BytesView body) override
         {
             words.push_back(cluster::readNodeMessage(body).value());
@@ -165,12 +165,12 @@ private:
         const auto first = std::ranges::lower_bound(inputs, time, {}, &Input::at);
         auto undone = record != nullptr ? record->rewind(time) : std::deque(first, inputs.end());
         inputs.erase(first, inputs.end());
-        world = World(world.sharedPlan());
+        world = ClusterMirror(world.sharedPlan());
         for (const auto& input : inputs) {
-            world.take(input, nullptr);
+            world.applyInput(input, nullptr);
         }
         trace = trace->fork(world.last(), trace->about());
-        m_merge.takeBack(std::move(undone), world, m_cluster->now);
+        m_merge.requeue(std::move(undone), world, m_cluster->now);
     }
 
     void listen(Subscription& talk)
@@ -191,9 +191,9 @@ private:
         if (talk.wire && (!talk.wanted || !same)) {
             talk.control.reset();
             talk.wire.reset();
-            talk.subscription->end("the connection broke", now);
+            talk.subscription->onDisconnected("the connection broke", now);
             if (!talk.node->up() && !talk.isTunnelled) {
-                talk.subscription->gone("", now);
+                talk.subscription->onProcessEnded("", now);
             }
         }
         if (!talk.wire && talk.wanted && talk.node->up()) {
@@ -201,10 +201,10 @@ private:
             talk.port = std::make_unique<Port>(*talk.node);
             talk.control = std::make_unique<cluster::ControlPort>(*talk.port);
             talk.wire = std::make_shared<Wire>();
-            talk.receiver = talk.control->enter(talk.wire);
+            talk.receiver = talk.control->addConnection(talk.wire);
             cluster::Welcome welcome;
             welcome.version = wire;
-            const auto watch = talk.subscription->begin(now, welcome);
+            const auto watch = talk.subscription->onConnected(now, welcome);
             (void)talk.receiver->onFrame(cluster::FrameKind::Control,
                                          cluster::toBody(cluster::ExplorerMessage(watch)));
         }
@@ -215,7 +215,7 @@ private:
         for (auto& word : std::exchange(talk.wire->words, {})) {
             talk.heard = now;
             m_merge.setSilent(talk.subscription->node(), false, now);
-            const auto heard = talk.subscription->hear(word, now, m_cluster->wall());
+            const auto heard = talk.subscription->handleMessage(word, now, m_cluster->wall());
             ASSERT_TRUE(heard) << heard.error().text();
         }
     }

@@ -47,7 +47,7 @@ TEST(LiveLosses, StandBesideTheEventsOfTheirPart)
     MirroredRun run(plan);
     std::vector<trace::Loss> losses;
     for (const auto& input : watcher.inputs) {
-        run.take(input);
+        run.applyInput(input);
         losses = run.view().trace->losses().upTo(run.world().last());
     }
     ASSERT_EQ(losses.size(), 1U);

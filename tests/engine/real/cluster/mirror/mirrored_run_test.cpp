@@ -38,7 +38,7 @@ protected:
             liveWatcher.poll();
         }
         for (const auto& input : liveWatcher.inputs) {
-            mirrored.take(input);
+            mirrored.applyInput(input);
         }
     }
 

@@ -69,10 +69,10 @@ TEST(InputMerge, SaysHowFarItIsBehind)
                               cluster::TimerFired{}};
     };
     InputMerge merge({NodeId(1)}, {});
-    merge.opened(NodeId(1), {});
-    EXPECT_EQ(merge.behind(seconds(1)), Duration::zero());
+    merge.onConnected(NodeId(1), {});
+    EXPECT_EQ(merge.backlogAge(seconds(1)), Duration::zero());
     merge.addEntries(NodeId(1), {at(0), at(40)}, seconds(1));
-    EXPECT_EQ(merge.behind(seconds(3)), seconds(42));
+    EXPECT_EQ(merge.backlogAge(seconds(3)), seconds(42));
     EXPECT_FALSE(merge.hasCaughtUp());
 }
 
@@ -168,7 +168,7 @@ TEST_P(ReplacedBeforeTheWatch, ThePastWaitsForNoStepOfTheNewProcess)
     for (const auto& violation : eventsOf(*watcher->trace, Kind::Violation)) {
         EXPECT_GE(violation.at, Instant(3s));
     }
-    EXPECT_TRUE(watcher->world.seesAll());
+    EXPECT_TRUE(watcher->world.isConsistentCut());
 }
 
 TEST_P(ReplacedBeforeTheWatch, NoMessageToTheEarlierProcessStaysInFlight)

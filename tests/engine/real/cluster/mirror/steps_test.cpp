@@ -44,7 +44,7 @@ TEST(Steps, OfRealNodesAreShownToInvariantsOnce)
     EXPECT_GT(verdict.verdict.event.value, 50U);
     auto again = copy;
     for (auto i = taken; i < watcher.inputs.size(); ++i) {
-        again.take(watcher.inputs[i], nullptr);
+        again.applyInput(watcher.inputs[i], nullptr);
     }
     EXPECT_EQ(again.monitor().checkAt(0).verdict.text, verdict.verdict.text);
 }

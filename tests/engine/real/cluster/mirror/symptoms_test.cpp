@@ -14,7 +14,7 @@ TEST_F(FromOutside, TheEndOfAProcessIsNotTheActThatCutItsLink)
     cluster.nodes[1]->disturbed("crash n2");
     watch(std::chrono::seconds(1));
     for (const auto node : {1U, 2U}) {
-        watcher->world.take(
+        watcher->world.applyInput(
             {.node = NodeId(node), .at = watcher->world.inputTime(), .what = ProcessEnded{}},
             watcher->trace.get());
     }
@@ -27,12 +27,12 @@ TEST_F(FromOutside, ALostConnectionIsDrawnAsACutAlsoInLaterParts)
 {
     trace::SymptomNote note{{trace::disconnectedSymptom, "n1", "n3"}};
     MirroredRun run(plan);
-    run.take({.what = Remarked{note.text()}});
+    run.applyInput({.what = Remarked{note.text()}});
     MirroredRun part(run.world());
     EXPECT_TRUE(part.world().state().links.at(0).cut);
     EXPECT_TRUE(notesOf(*part.trace()).ends_with(note.text() + "\n"));
     note.status = trace::SymptomNote::Status::Over;
-    part.take({.what = Remarked{note.text()}});
+    part.applyInput({.what = Remarked{note.text()}});
     EXPECT_TRUE(part.world().state().links.empty());
 }
 

@@ -32,7 +32,7 @@ protected:
     {
         MirroredRun run(plan);
         for (const auto& input : watcher->inputs) {
-            run.take(input);
+            run.applyInput(input);
         }
         return explain::episodes::episodeLogOf(run.trace(), nullptr, EventId(run.trace()->size()), {});
     }

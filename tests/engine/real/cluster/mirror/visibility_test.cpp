@@ -75,7 +75,7 @@ protected:
     {
         watcher->take({.node = NodeId(id),
                        .at = watcher->world.inputTime(),
-                       .what = Hint{Hint::Kind::Removed}.stored()});
+                       .what = NodeHint{NodeHint::Kind::Removed}.toRemark()});
     }
 
     /// All nodes are killed after the request, and these return with their disks from before it.
@@ -121,7 +121,7 @@ protected:
     {
         run = std::make_unique<MirroredRun>(plan);
         for (const auto& input : watcher->inputs) {
-            run->take(input);
+            run->applyInput(input);
         }
         return storyIn(run->trace());
     }
@@ -170,7 +170,7 @@ TEST_F(PartlySeen, AMemberThatCameAndWentBeforeTheWatchBreaksNoCheck)
     ask("removeServer n4");
     member(4).crash();
     watch();
-    EXPECT_FALSE(watcher->world.seesAll());
+    EXPECT_FALSE(watcher->world.isConsistentCut());
     EXPECT_THAT(explain::episodes::formatClusterStatus(story(), plan->about, {}),
                 Contains("n4 is not seen."));
 
@@ -195,13 +195,13 @@ TEST_F(PartlySeen, AMemberThatStopsForItsRemovalIsNotDownInAnyPart)
     EXPECT_EQ(found(EpisodeType::Stop) + found(EpisodeType::Crash) + found(EpisodeType::Silence), 0);
     EXPECT_EQ(found(EpisodeType::Removed), 1);
     expectRemoved(run->trace(), NodeId(3));
-    EXPECT_TRUE(watcher->world.seesAll());
+    EXPECT_TRUE(watcher->world.isConsistentCut());
 
     expectRemoved(MirroredRun(run->world()).trace(), NodeId(3));
     MirroredRun stored(plan);
-    stored.take(run->world().image());
-    for (const auto& input : run->world().silences()) {
-        stored.take(input);
+    stored.applyInput(run->world().partStartWithStates());
+    for (const auto& input : run->world().carriedOverInputs()) {
+        stored.applyInput(input);
     }
     expectRemoved(stored.trace(), NodeId(3));
 }

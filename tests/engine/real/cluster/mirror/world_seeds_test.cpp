@@ -116,7 +116,7 @@ private:
             auto& node = *m_cluster.nodes[i];
             const auto id = m_plan->setup->members[i].id;
             const auto& world = m_watcher.world;
-            const bool level = node.up() && world.follows(id)
+            const bool level = node.up() && world.isFollowing(id)
                 && world.incarnation(id) == node.incarnation()
                 && world.entry(id) == node.feed()->last();
             if (level && world.fingerprint(id) != node.fingerprint()) {
@@ -130,7 +130,7 @@ private:
         }
         // At the end a node may be a few entries ahead, but must be known.
         for (const auto& member : m_plan->setup->members) {
-            if (!m_watcher.world.follows(member.id)) {
+            if (!m_watcher.world.isFollowing(member.id)) {
                 return member.name + " is not followed at the end";
             }
         }
@@ -191,14 +191,14 @@ private:
     std::optional<std::string> repeat()
     {
         const auto half = m_watcher.inputs.size() / 2;
-        World first(m_plan);
+        ClusterMirror first(m_plan);
         for (std::size_t i = 0; i < half; ++i) {
-            first.take(m_watcher.inputs[i], nullptr);
+            first.applyInput(m_watcher.inputs[i], nullptr);
         }
         auto copy = first;
         auto again = m_watcher.trace->fork(copy.last(), "again");
         for (auto i = half; i < m_watcher.inputs.size(); ++i) {
-            copy.take(m_watcher.inputs[i], again.get());
+            copy.applyInput(m_watcher.inputs[i], again.get());
         }
         return trace::traceHash(*again) == trace::traceHash(*m_watcher.trace)
             ? std::nullopt

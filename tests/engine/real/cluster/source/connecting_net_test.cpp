@@ -154,7 +154,7 @@ TEST_F(Connecting, TheNextOperatorSeesAndEndsEachFault)
     EXPECT_TRUE(comes([&] { return state().links.empty() && state().rules.empty(); }));
     nodes->run([&] {
         for (const auto& each : nodes->cluster.daemons) {
-            EXPECT_TRUE(each.second->host().injected().none() && !each.second->host().paused());
+            EXPECT_TRUE(each.second->host().linkFaults().isEmpty() && !each.second->host().paused());
         }
     });
 }
@@ -224,7 +224,7 @@ TEST_F(Connecting, ALargeStateFollowsTheStatusAndIsDrawnInPart)
     const auto status = nodes->run([&] { return nodes->cluster.daemons.at(NodeId(1))->status(); });
     EXPECT_NEAR(static_cast<double>(status.stateBytes), 20e6, 2e6) << "the log and the store";
     const real::cluster::ClusterHealth health{.members = {{.status = status}}};
-    EXPECT_EQ(real::cluster::followingFor(health, plan.maxStateBytes, false).kind,
+    EXPECT_EQ(real::cluster::chooseFollowMode(health, plan.maxStateBytes, false).kind,
               Follows::PollsFirst);
     watch();
     act("request put x 1");
@@ -251,9 +251,9 @@ TEST_F(Connecting, ALargeStateFollowsTheStatusAndIsDrawnInPart)
 TEST_F(Connecting, ALargeNodeOfTheLastReleaseIsOnlyPolled)
 {
     real::cluster::ClusterHealth health{.members = {{.status = {.dataBytes = 35'000'000}}}};
-    EXPECT_EQ(real::cluster::followingFor(health, plan.maxStateBytes, true).kind, Follows::Steps);
+    EXPECT_EQ(real::cluster::chooseFollowMode(health, plan.maxStateBytes, true).kind, Follows::Steps);
     health.members[0].status.dataBytes *= 3;
-    EXPECT_EQ(real::cluster::followingFor(health, plan.maxStateBytes, true).kind,
+    EXPECT_EQ(real::cluster::chooseFollowMode(health, plan.maxStateBytes, true).kind,
               Follows::PollsOnly);
 }
 
@@ -264,10 +264,10 @@ TEST_F(Connecting, AStateThatIsSlowToCopyIsOnlyPolled)
         store[key].resize(400);
     }
     const auto bytes = real::cluster::estimatedBytes(
-        {&describe::layoutOf<decltype(store)>(), &store}, real::cluster::SizeOf::Copy);
+        {&describe::layoutOf<decltype(store)>(), &store}, real::cluster::SizeMeasure::Copy);
     const real::cluster::ClusterHealth health{
         .members = {{.status = {.copiedBytes = static_cast<std::int64_t>(bytes)}}}};
-    EXPECT_EQ(real::cluster::followingFor(health, plan.maxStateBytes, true).kind,
+    EXPECT_EQ(real::cluster::chooseFollowMode(health, plan.maxStateBytes, true).kind,
               Follows::PollsOnly);
 }
 
@@ -309,7 +309,7 @@ public:
     }
     void request(std::string) override { }
     [[nodiscard]] std::uint64_t round() const override { return m_real->round(); }
-    void hurry() override { }
+    void pollNow() override { }
     Result<void> endFaults(const std::vector<std::string>&) override { return {}; }
 
     std::atomic<bool> alarms = false;
@@ -426,7 +426,7 @@ TEST_F(Connecting, GivenAddressesWinOverThoseThatNodesName)
                                       describe::parse(protocol.card().request, "get x").value());
     for (const auto id : opened->servers()) {
         EXPECT_TRUE(comes(
-            [&] { return real::cluster::askAndWait(io, *opened, get.value(), id).by == id; }));
+            [&] { return real::cluster::submitAndWait(io, *opened, get.value(), id).by == id; }));
     }
 
     nodes->run([&] { nodes->cluster.stop(NodeId(3)); });
@@ -446,8 +446,8 @@ TEST(LiveSession, SaysWhyItCannotConnect)
                 testing::HasSubstr("127.0.0.1:1: "));
     plan.addresses = {"nonsense"};
     EXPECT_FALSE(real::cluster::connect(plan, {}));
-    EXPECT_NE(real::cluster::wrongAddress("nonsense"), "");
-    EXPECT_EQ(real::cluster::wrongAddress("127.0.0.1:7201"), "");
+    EXPECT_NE(real::cluster::addressError("nonsense"), "");
+    EXPECT_EQ(real::cluster::addressError("127.0.0.1:7201"), "");
 }
 
 } // namespace

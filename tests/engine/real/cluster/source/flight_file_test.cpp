@@ -56,7 +56,7 @@ protected:
         std::filesystem::remove_all(settings.folder);
         record.emplace(plan, settings, "demo");
         for (std::size_t count = 0; const auto& input : watcher->inputs) {
-            record->take(input);
+            record->applyInput(input);
             if (++count % 100 == 0) {
                 record->flush({});
             }
@@ -207,7 +207,7 @@ protected:
         EXPECT_TRUE(real::cluster::testing::eventually(
             [&] {
                 watch(10ms); // other threads encode the checkpoints
-                return watcher->world.seesAll();
+                return watcher->world.isConsistentCut();
             },
             60s));
         watch(600ms, true);
@@ -218,7 +218,7 @@ protected:
     void recordFrom(std::size_t first, std::uint64_t maxBacklog = UINT64_MAX)
     {
         std::filesystem::create_directories(settings.folder / "demo");
-        real::cluster::mirror::World world(plan);
+        real::cluster::mirror::ClusterMirror world(plan);
         std::optional<real::cluster::FlightFile> file;
         for (std::size_t i = 0; i < watcher->inputs.size(); ++i) {
             if (i == first) {
@@ -227,7 +227,7 @@ protected:
                            settings.folder / "demo" / flightPartName(1), world, false, maxBacklog)
                            .value();
             }
-            world.take(watcher->inputs[i], nullptr);
+            world.applyInput(watcher->inputs[i], nullptr);
             if (file) {
                 file->append(watcher->inputs[i], world);
                 timesFull += file->isFull() ? 1U : 0U;
@@ -311,7 +311,7 @@ TEST_F(LargeFlight, APartBeyondTheLimitIsCompletedWhileTheNextOneGrows)
     settings.maxBytes = 100'000;
     record.emplace(plan, settings, "demo");
     for (const auto& input : watcher->inputs) {
-        record->take(input);
+        record->applyInput(input);
         record->flush({});
     }
     record.reset();

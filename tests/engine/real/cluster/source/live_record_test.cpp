@@ -37,8 +37,8 @@ protected:
     void feed(real::cluster::LiveRecord& record, bool needed = false)
     {
         for (const auto& input : watcher->inputs) {
-            record.take(input);
-            record.shorten(needed);
+            record.applyInput(input);
+            record.dropOldEvents(needed);
             record.flush({});
             longest = std::max(longest, record.mirrored().trace()->size());
         }
@@ -133,10 +133,10 @@ TEST_F(LongRun, KeepsItsEventsAndItsRecordingWhenAMemberIsAdded)
             real::cluster::LiveRecord record(plan, settings, "demo");
             record.mirrored().trace()->annotations().put(trace::Annotation{EventId(5), {}, "look"});
             for (std::size_t i = 0; i < watcher->inputs.size(); ++i) {
-                record.take(watcher->inputs[i]);
-                record.shorten(false);
+                record.applyInput(watcher->inputs[i]);
+                record.dropOldEvents(false);
                 if (i + 50 == watcher->inputs.size()) {
-                    EXPECT_EQ(record.grow(grown), shortened);
+                    EXPECT_EQ(record.addMembers(grown), shortened);
                 }
             }
             const auto& run = record.mirrored();

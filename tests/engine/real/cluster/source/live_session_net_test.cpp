@@ -220,9 +220,9 @@ TEST_F(CrowdedSession, TheExplorerRenewsItsSessionAndStaysOneClient)
 
 TEST_F(CrowdedSession, AnotherClientsWriteInAnExpiredSessionIsNotShownAsDone)
 {
-    const auto first = real::cluster::askAndWait(io, *others, bodyOf("put x 1")).request;
+    const auto first = real::cluster::submitAndWait(io, *others, bodyOf("put x 1")).request;
     crowdOut();
-    const auto second = real::cluster::askAndWait(io, *others, bodyOf("put x 2")).request;
+    const auto second = real::cluster::submitAndWait(io, *others, bodyOf("put x 2")).request;
     ASSERT_EQ(second.client, first.client);
     const auto endedAs = [&](node::Answer answer) {
         return saw(*run, [&](const trace::Event& event) {
@@ -375,7 +375,7 @@ TEST(LiveSession, NodesAndWindowAgreeOnTheSettingsOfLinks)
     const auto added = [&](std::uint32_t peer) {
         return nodes.run([&] {
             const auto& host = nodes.cluster.daemons.at(NodeId(1))->host();
-            return host.injected().addedRoundTrip(NodeId(peer));
+            return host.linkFaults().addedRoundTrip(NodeId(peer));
         });
     };
     EXPECT_TRUE(eventually([&] { return added(3) == milliseconds(4); }));

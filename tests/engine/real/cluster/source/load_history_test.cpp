@@ -32,7 +32,7 @@ protected:
         operation.number = ++numbers;
         operation.body = std::move(body);
         operation.begun = ++now;
-        history.begun(operation);
+        history.recordInvocation(operation);
         return operation;
     }
 
@@ -48,7 +48,7 @@ protected:
             operation.answered.body =
                 node::makePayload(std::variant<kv::Result>(std::move(result)));
         }
-        history.ended(operation);
+        history.recordCompletion(operation);
     }
 
     struct Ticking
@@ -69,7 +69,7 @@ TEST_F(LoadHistoryTest, AWriteInAnExpiredSessionIsUnknown)
     auto write = begin(put("5"), 0);
     write.ended = ++now;
     write.answered.body = node::makePayload(node::Refusal{std::string(node::lostSession)});
-    history.ended(write);
+    history.recordCompletion(write);
     std::ostringstream text;
     analysis::history::writeJepsen(text, history.history());
     EXPECT_THAT(text.str(), testing::AllOf(HasSubstr(":type :info"), HasSubstr(":error :expired")));
@@ -132,7 +132,7 @@ TEST_F(LoadHistoryTest, ProcessHasOneOperationAtATime)
         end(begin(put("3"), 0), node::Answer::Done);
         EXPECT_NE(last().process, retired);
     }
-    history.mark(++now, "kill n1");
+    history.recordFault(++now, "kill n1");
     std::ostringstream out;
     analysis::history::writeJepsen(out, history.history());
     const auto read = analysis::history::readJepsen(out.str());

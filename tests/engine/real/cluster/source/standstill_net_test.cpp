@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 
 std::vector<Entry> wholeInputLogOf(const Host& host)
 {
-    return entriesOf(host.feed().read(1, host.feed().size())).value();
+    return entriesOf(host.inputLog().read(1, host.inputLog().size())).value();
 }
 
 void runLoopFor(boost::asio::io_context& io, std::chrono::milliseconds time)
@@ -45,7 +45,7 @@ TEST(Standstills, ReachTheTraceWithTheRequestThatWaited)
         const auto value = describe::parse(protocol.card().request, "put x 1").value();
         client.submit(client.addClient(),
                       protocol.payload(node::PayloadRole::Request, value).value(),
-                      [&](const Answered&) { isDone = true; });
+                      [&](const OperationResult&) { isDone = true; });
     };
     client.open([&](const Result<void>& opened) { isDone = opened.has_value(); });
     ASSERT_TRUE(finish());
@@ -105,8 +105,8 @@ protected:
     {
         plan.protocol = &test::puppet::protocol();
         plan.setup = testing::setupOf(*plan.protocol, {});
-        plan.transport.link.quiet = plan.transport.link.parting = 100ms;
-        plan.transport.link.silence = 1s;
+        plan.transport.link.pingInterval = plan.transport.link.closeTimeout = 100ms;
+        plan.transport.link.idleTimeout = 1s;
     }
 
     void SetUp() override
@@ -126,7 +126,7 @@ protected:
         Bytes body;
         node::makePayload(test::puppet::Puppet::Request(test::puppet::Do{"say 2 hi"}))
             ->encode(body);
-        ASSERT_TRUE(host(from).askAnytime({clientId(1), ++sent}, body, [](node::Answer, Bytes) {}));
+        ASSERT_TRUE(host(from).submitOrQueue({clientId(1), ++sent}, body, [](node::Answer, Bytes) {}));
         runLoopFor(io, 100ms);
     }
 

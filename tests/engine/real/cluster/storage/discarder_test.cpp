@@ -34,7 +34,7 @@ TEST(Discarder, FreesOnAnotherThreadWhileTheCallerGoesOn)
     const auto going = wentOn.get_future();
     std::promise<std::thread::id> freedBy;
     auto freed = freedBy.get_future();
-    Discarder discarder;
+    BackgroundDeleter discarder;
     discarder.discard(std::shared_ptr<const void>(nullptr, [&](const void*) {
         going.wait();
         countFrees(2 * FreePacer::portion);
@@ -48,7 +48,7 @@ TEST(Discarder, FreesEverythingBeforeItEnds)
 {
     int freed = 0;
     {
-        Discarder discarder;
+        BackgroundDeleter discarder;
         for (int i = 0; i < 5; ++i) {
             discarder.discard(std::shared_ptr<const void>(nullptr, [&](const void*) {
                 countFrees(100 * FreePacer::portion);

@@ -106,7 +106,7 @@ private:
         if (storage.wantsSegment() && m_dice.chance(0.6) && !storage.prepareSegment()) {
             return false;
         }
-        if (m_dice.chance(0.1) && !storage.mark()) {
+        if (m_dice.chance(0.1) && !storage.writeMarkRecord()) {
             return false;
         }
         if (!storage.wantsCheckpoint()) {

@@ -29,7 +29,7 @@ class StorageTest : public ::testing::Test
 {
 protected:
     Result<std::unique_ptr<Storage>> open(const node::Protocol& protocol = notebook(),
-                                          const Identity& identity = {"library", NodeId(1)})
+                                          const StorageIdentity& identity = {"library", NodeId(1)})
     {
         return Storage::open(home, protocol, identity, smallSegments, files);
     }
@@ -82,7 +82,7 @@ TEST_F(StorageTest, CommittedRecordsSurviveAClose)
 {
     auto storage = opened();
     commit(*storage, {"one"});
-    ASSERT_TRUE(storage->mark());
+    ASSERT_TRUE(storage->writeMarkRecord());
     commit(*storage, {"two"});
     ASSERT_TRUE(storage->close());
     storage.reset();
@@ -295,7 +295,7 @@ TEST_F(StorageTest, ALogWithoutItsWitnessOpensOnlyOnceItsEndIsAccepted)
     for (const bool isMissing : {false, true}) {
         files.become({});
         auto storage = opened();
-        ASSERT_TRUE(keepMembers(files, home, {}));
+        ASSERT_TRUE(saveMembers(files, home, {}));
         commit(*storage, {"one"});
         const auto shorter = files.bytes(home + "/" + segmentName(1));
         commit(*storage, {"acknowledged"});
@@ -310,7 +310,7 @@ TEST_F(StorageTest, ALogWithoutItsWitnessOpensOnlyOnceItsEndIsAccepted)
         const Owner owner{"library", notebook().card().id, NodeId(1)};
         const auto rest = salvage(files, home, notebook(), owner, 0);
         ASSERT_TRUE(rest && rest->unprovenEnd && !rest->damage);
-        ASSERT_TRUE(acceptEnd(files, home, rest->recovered));
+        ASSERT_TRUE(acceptLogEnd(files, home, rest->recovered));
         EXPECT_THAT(linesOn(opened()->disk()), ElementsAre("one"));
     }
 }
@@ -335,7 +335,7 @@ TEST_F(StorageTest, ReportsAFlippedBitInADurableRecord)
     commit(*storage, {"two", "three"});
     const auto path = home + "/" + segmentName(1);
     const auto end = files.bytes(path).find_last_not_of('\0') + 1;
-    ASSERT_TRUE(storage->mark());
+    ASSERT_TRUE(storage->writeMarkRecord());
     storage.reset();
     const auto whole = files.image();
     for (auto byte = segmentHeadBytes; byte < end; ++byte) {
@@ -483,7 +483,7 @@ void live(Life& life, MemoryFilesystem& files, const std::string& prefix)
         }
         life.durable.push_back(text);
         life.refused = ((*storage)->wantsSegment() && !(*storage)->prepareSegment())
-            || (round % 5 == 4 && !(*storage)->mark());
+            || (round % 5 == 4 && !(*storage)->writeMarkRecord());
         if (!life.refused && (*storage)->wantsCheckpoint()) {
             const auto plan = (*storage)->beginCheckpoint();
             const test::Lines lines{life.durable};

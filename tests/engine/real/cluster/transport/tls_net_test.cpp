@@ -29,10 +29,10 @@ class Wallet
 public:
     Wallet() { authority = makeAuthority("test").value(); }
 
-    TlsFiles files(const Subject& subject, const Validity& validity = {},
+    TlsFiles files(const CertificateSubject& subject, const Validity& validity = {},
                    const Credentials* by = nullptr)
     {
-        const auto credentials = certify(by == nullptr ? authority : *by, subject, validity);
+        const auto credentials = issueCertificate(by == nullptr ? authority : *by, subject, validity);
         const auto base = directory.path / std::to_string(++m_count);
         const auto write = [&](const char* end, const std::string& text) {
             const auto path = base.string() + end;
@@ -48,7 +48,7 @@ public:
     TlsPtr unchecked(const TlsFiles& files)
     {
         namespace ssl = boost::asio::ssl;
-        auto tls = std::make_shared<Tls>(Tls{ssl::context(ssl::context::tls), {}, {}, "test"});
+        auto tls = std::make_shared<TlsContext>(TlsContext{ssl::context(ssl::context::tls), {}, {}, "test"});
         tls->context.load_verify_file(files.authority);
         tls->context.use_certificate_chain_file(files.certificate);
         tls->context.use_private_key_file(files.key, ssl::context::pem);
@@ -71,7 +71,7 @@ public:
                                               const ConnectionPtr& connection) override
     {
         ++hellos;
-        visitor = connection->visitor();
+        visitor = connection->remote();
         if (hello.purpose == Purpose::Control && visitor.role == Role::Client) {
             return Rejected{Rejection::Role, "not for clients"};
         }
@@ -82,7 +82,7 @@ public:
     RemoteIdentity visitor;
 
 private:
-    class Back final : public Receiver
+    class Back final : public FrameReceiver
     {
     public:
         explicit Back(ConnectionPtr connection)
@@ -132,7 +132,7 @@ protected:
     TlsVisit visit(const TlsPtr& tls, const std::string& say = "hello", Hello hello = clientHello(),
                    const std::string& name = {})
     {
-        struct Inbox final : Receiver
+        struct Inbox final : FrameReceiver
         {
             Result<void> onFrame(FrameKind, BytesView body) override
             {
@@ -218,7 +218,7 @@ TEST_F(Port, AcceptsCertificatesOfTheClustersAuthority)
         EXPECT_EQ(visit(tls).echo, "hello");
         EXPECT_EQ(echo.visitor.role, role);
         EXPECT_EQ(echo.visitor.name, "somebody");
-        EXPECT_TRUE(echo.visitor.proved);
+        EXPECT_TRUE(echo.visitor.isAuthenticated);
     }
 }
 
@@ -252,7 +252,7 @@ TEST_F(Port, RejectsConnectionsWithoutACertificate)
 {
     open(serverTls());
     namespace ssl = boost::asio::ssl;
-    auto tls = std::make_shared<Tls>(Tls{ssl::context(ssl::context::tls), {}, {}, "test"});
+    auto tls = std::make_shared<TlsContext>(TlsContext{ssl::context(ssl::context::tls), {}, {}, "test"});
     tls->context.set_verify_mode(ssl::verify_none);
     EXPECT_THAT(visit(tls).why, HasSubstr("requires a certificate"));
     EXPECT_TRUE(journal.has("it sent no certificate")) << journal.text();
@@ -377,7 +377,7 @@ TEST_F(Port, GarbageClosesOnlyItsConnection)
 TEST_F(Port, SilentConnectionsTimeOut)
 {
     TransportSettings settings;
-    settings.link.greeting = 50ms;
+    settings.link.greetingTimeout = 50ms;
     settings.handshake = 50ms;
     open(nullptr, {}, settings);
     EXPECT_EQ(talk(std::string("\x40\0\0", 3)), "");
@@ -465,9 +465,9 @@ cat n1.pem team.pem > chain.pem)";
     EXPECT_THAT(expiryWarning(*open("root.pem", "chain.pem", "secret").value()),
                 HasSubstr("in 5 days"));
     EXPECT_THAT(open("team.pem", "n1.pem", "wrong").error().message, HasSubstr("passphrase"));
-    EXPECT_TRUE(isLocked(key));
-    EXPECT_FALSE(isLocked(key, "secret"));
-    EXPECT_FALSE(isLocked(directory.path / "root.key"));
+    EXPECT_TRUE(isKeyLocked(key));
+    EXPECT_FALSE(isKeyLocked(key, "secret"));
+    EXPECT_FALSE(isKeyLocked(directory.path / "root.key"));
 }
 
 } // namespace

@@ -14,12 +14,12 @@ namespace {
 TEST(Turn, TasksFollowTheHandlersThatAreReady)
 {
     boost::asio::io_context io(1);
-    const auto turn = Turn::of(io.get_executor());
-    EXPECT_EQ(turn, Turn::of(io.get_executor()));
+    const auto turn = DeferredTasks::forExecutor(io.get_executor());
+    EXPECT_EQ(turn, DeferredTasks::forExecutor(io.get_executor()));
     std::string order;
     boost::asio::post(io, [&] {
-        turn->later([&] {
-            turn->later([&] { order += "commit "; });
+        turn->defer([&] {
+            turn->defer([&] { order += "commit "; });
             order += "send ";
         });
         order += "read ";
@@ -32,12 +32,12 @@ TEST(Turn, TasksFollowTheHandlersThatAreReady)
 TEST(Turn, FinishesAtOnceAndKeepsTheOrder)
 {
     boost::asio::io_context io(1);
-    const auto turn = Turn::of(io.get_executor());
+    const auto turn = DeferredTasks::forExecutor(io.get_executor());
     std::string order;
-    turn->later([&] { order += "older "; });
+    turn->defer([&] { order += "older "; });
     turn->finishAfter([&] {
-        turn->later([&] {
-            turn->later([&] { order += "commit "; });
+        turn->defer([&] {
+            turn->defer([&] { order += "commit "; });
             order += "send ";
         });
         order += "read ";
@@ -50,14 +50,14 @@ TEST(Turn, FinishesAtOnceAndKeepsTheOrder)
 TEST(Turn, TasksWithoutAnEndLetOtherHandlersRun)
 {
     boost::asio::io_context io(1);
-    const auto turn = Turn::of(io.get_executor());
+    const auto turn = DeferredTasks::forExecutor(io.get_executor());
     int left = 100;
     std::function<void()> again = [&] {
         if (--left > 0) {
-            turn->later(again);
+            turn->defer(again);
         }
     };
-    turn->finishAfter([&] { turn->later(again); });
+    turn->finishAfter([&] { turn->defer(again); });
     EXPECT_GT(left, 0);
     io.run();
     EXPECT_EQ(left, 0);
@@ -66,13 +66,13 @@ TEST(Turn, TasksWithoutAnEndLetOtherHandlersRun)
 TEST(Turn, ReleasesItsTasksWithTheContext)
 {
     const auto held = std::make_shared<int>();
-    std::shared_ptr<Turn> turn;
+    std::shared_ptr<DeferredTasks> turn;
     {
         boost::asio::io_context io(1);
-        turn = Turn::of(io.get_executor());
-        turn->later([held] {});
+        turn = DeferredTasks::forExecutor(io.get_executor());
+        turn->defer([held] {});
     }
-    turn->later([held] {});
+    turn->defer([held] {});
     EXPECT_EQ(held.use_count(), 1);
 }
 

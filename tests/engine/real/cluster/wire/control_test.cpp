@@ -27,7 +27,7 @@ public:
     std::size_t maximum = std::size_t{64} << 20;
     std::optional<std::string> closed;
 
-    [[nodiscard]] const RemoteIdentity& visitor() const override { return who; }
+    [[nodiscard]] const RemoteIdentity& remote() const override { return who; }
     bool send(FrameKind kind, BytesView body) override
     {
         EXPECT_EQ(kind, FrameKind::Control);
@@ -88,7 +88,7 @@ public:
     {
         NodeSnapshot status;
         status.disk = disk ? disk : node::findProtocol("raft")->makeDisk();
-        status.alarms.resize(alarms);
+        status.timers.resize(alarms);
         return status;
     }
 
@@ -114,7 +114,7 @@ public:
         disturbed.push_back(by + ": " + line);
         return {};
     }
-    Result<void> submit(RequestId request, BytesView body, Answered done) override
+    Result<void> submit(RequestId request, BytesView body, OnResponse done) override
     {
         if (body != "put") {
             return fail("the body is no request");
@@ -124,16 +124,16 @@ public:
         return {};
     }
 
-    [[nodiscard]] std::optional<ReleasedForm> releasedForm() const override { return form; }
+    [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormat() const override { return form; }
 
-    std::optional<ReleasedForm> form;
+    std::optional<LegacyNodeFormat> form;
     std::int64_t time = 0;
     std::size_t alarms = 0;
     std::shared_ptr<const node::Disk> disk; ///< a large one
     bool faults = true;
     std::vector<std::string> disturbed;
     RequestId asked{};
-    Answered answer;
+    OnResponse answer;
     InputLog log;
 };
 
@@ -146,7 +146,7 @@ struct Visit
     {
         connection->who.role = role;
         connection->who.name = "ann";
-        receiver = port.enter(connection, wire);
+        receiver = port.addConnection(connection, wire);
     }
 
     void say(const ExplorerMessage& expected)
@@ -172,7 +172,7 @@ TEST(ControlPort, SendsTermsFirst)
     const auto operators = std::get<Terms>(operates.connection->words.at(0));
     EXPECT_EQ(operators.whyNoFaults, "");
     EXPECT_EQ(operators.whyNoRequests, "");
-    EXPECT_EQ(port.explorers(), 2u);
+    EXPECT_EQ(port.explorerCount(), 2u);
 }
 
 TEST(ControlPort, LeavesOutDeadlinesForOlderExplorers)
@@ -197,7 +197,7 @@ TEST(ControlPort, LeavesOutDeadlinesForOlderExplorers)
 TEST(ControlPort, ShowsOnlyOlderExplorersTheFormOfTheirRelease)
 {
     FakeNode node;
-    node.form = ReleasedForm{5, "fewer"};
+    node.form = LegacyNodeFormat{5, "fewer"};
     ControlPort port(node);
     const Visit older(port, Role::Observer, deadlineWire - 1);
     const Visit newer(port, Role::Observer);
@@ -208,10 +208,10 @@ TEST(ControlPort, ShowsOnlyOlderExplorersTheFormOfTheirRelease)
 
 TEST(ControlPort, RejectsPeersAndClients)
 {
-    EXPECT_EQ(ControlPort::whyNot(Role::Observer), "");
-    EXPECT_EQ(ControlPort::whyNot(Role::Operator), "");
-    EXPECT_THAT(ControlPort::whyNot(Role::Peer), HasSubstr("observers and operators"));
-    EXPECT_NE(ControlPort::whyNot(Role::Client), "");
+    EXPECT_EQ(ControlPort::whyRoleIsRejected(Role::Observer), "");
+    EXPECT_EQ(ControlPort::whyRoleIsRejected(Role::Operator), "");
+    EXPECT_THAT(ControlPort::whyRoleIsRejected(Role::Peer), HasSubstr("observers and operators"));
+    EXPECT_NE(ControlPort::whyRoleIsRejected(Role::Client), "");
 }
 
 TEST(ControlPort, SubscriptionFromNowBeginsWithTheCurrentState)
@@ -408,7 +408,7 @@ TEST(ControlPort, DisconnectsAnExplorerThatReadsNothing)
     EXPECT_LT(slow.connection->waiting, 100'000u) << "no more is queued than the window";
     EXPECT_FALSE(quick.connection->closed);
     EXPECT_EQ(quick.connection->entries().size(), 500u);
-    EXPECT_EQ(port.explorers(), 1u);
+    EXPECT_EQ(port.explorerCount(), 1u);
 }
 
 TEST(ControlPort, LateExplorerIsNotDisconnected)

@@ -31,10 +31,10 @@ Outcome readAll(BytesView stream, std::size_t piece, std::size_t maximum)
     FrameReader reader(maximum);
     Outcome outcome;
     while (!stream.empty()) {
-        const auto space = reader.space();
+        const auto space = reader.receiveBuffer();
         const auto count = std::min({piece, stream.size(), space.size()});
         std::memcpy(space.data(), stream.data(), count);
-        reader.arrived(count);
+        reader.onBytesReceived(count);
         stream.remove_prefix(count);
         while (true) {
             auto frame = reader.next();
@@ -98,12 +98,12 @@ TEST(Frame, AcceptsExactlyTheLimit)
 TEST(Frame, ClaimedLengthAllocatesNothing)
 {
     FrameReader reader(std::size_t{32} << 20);
-    const auto space = reader.space();
+    const auto space = reader.receiveBuffer();
     const char claim[] = {0, 0, 0, 1, 16};
     std::memcpy(space.data(), claim, sizeof claim);
-    reader.arrived(sizeof claim);
+    reader.onBytesReceived(sizeof claim);
     ASSERT_TRUE(reader.next().has_value());
-    EXPECT_LT(reader.space().size(), std::size_t{1} << 20);
+    EXPECT_LT(reader.receiveBuffer().size(), std::size_t{1} << 20);
 }
 
 TEST(Frame, NamesOtherProtocols)
@@ -119,9 +119,9 @@ TEST(Frame, NamesOtherProtocols)
 TEST(Frame, AnErrorStays)
 {
     FrameReader reader(10);
-    const auto space = reader.space();
+    const auto space = reader.receiveBuffer();
     std::memcpy(space.data(), "\xFF\xFF\xFF\xFF", 4);
-    reader.arrived(4);
+    reader.onBytesReceived(4);
     EXPECT_FALSE(reader.next().has_value());
     EXPECT_FALSE(reader.next().has_value());
 }

@@ -20,7 +20,7 @@ using ::testing::HasSubstr;
 /// One end of a pair, and its events.
 struct End
 {
-    Link link;
+    LinkStateMachine link;
     std::vector<std::string> heard{};
     std::optional<LinkEnded> ended{};
     std::optional<Hello> hello{};
@@ -41,8 +41,8 @@ class Pair
 public:
     explicit Pair(LinkSettings settings = {}, std::size_t piece = 1'000'000)
         : m_piece(piece)
-        , dialer{Link::dialed(settings, now, helloOf())}
-        , accepter{Link::accepted(settings, now)}
+        , dialer{LinkStateMachine::dialed(settings, now, helloOf())}
+        , accepter{LinkStateMachine::accepted(settings, now)}
     {
     }
 
@@ -91,24 +91,24 @@ private:
         if (fails()) {
             return hangUp(from, to, "the write failed");
         }
-        const auto space = to.link.space();
+        const auto space = to.link.receiveBuffer();
         const auto count = std::min({bytes.size(), m_piece, space.size()});
-        const bool hears = to.link.phase() != Link::Phase::Ended;
+        const bool hears = to.link.phase() != LinkStateMachine::Phase::Ended;
         if (hears) {
             std::memcpy(space.data(), bytes.data(), count);
         }
-        from.link.written(now, count);
+        from.link.onBytesWritten(now, count);
         events(from);
         if (hears && fails()) {
             return hangUp(to, from, "the read failed");
         }
         if (hears) {
-            to.link.arrived(now, count);
+            to.link.onBytesReceived(now, count);
             events(to);
         }
         // An end that has finished closes its socket.
-        if (from.link.phase() == Link::Phase::Ended) {
-            to.link.broke("it closed the connection");
+        if (from.link.phase() == LinkStateMachine::Phase::Ended) {
+            to.link.onSocketError("it closed the connection");
             events(to);
         }
         return true;
@@ -116,8 +116,8 @@ private:
 
     bool hangUp(End& failing, End& other, const std::string& why)
     {
-        failing.link.broke(why);
-        other.link.broke("it closed the connection");
+        failing.link.onSocketError(why);
+        other.link.onSocketError("it closed the connection");
         events(failing);
         events(other);
         return false;
@@ -146,13 +146,13 @@ private:
 };
 
 /// Sends bytes one by one to a link that has accepted the connection.
-std::optional<LinkEvent> say(Link& link, Instant now, BytesView bytes)
+std::optional<LinkEvent> say(LinkStateMachine& link, Instant now, BytesView bytes)
 {
     while (!bytes.empty()) {
-        const auto space = link.space();
+        const auto space = link.receiveBuffer();
         const auto count = std::min(space.size(), bytes.size());
         std::memcpy(space.data(), bytes.data(), count);
-        link.arrived(now, count);
+        link.onBytesReceived(now, count);
         bytes.remove_prefix(count);
     }
     return link.next();
@@ -254,7 +254,7 @@ TEST(Link, GoodbyeArrivesAfterAllEarlierFrames)
 
 TEST(Link, AgreesOnAVersionOrGivesTheReason)
 {
-    Link newer = Link::accepted({}, {});
+    LinkStateMachine newer = LinkStateMachine::accepted({}, {});
     auto hello = helloOf();
     hello.oldest = newestWire;
     hello.newest = newestWire + 5;
@@ -262,10 +262,10 @@ TEST(Link, AgreesOnAVersionOrGivesTheReason)
     ASSERT_TRUE(event && std::holds_alternative<HelloReceived>(*event));
     EXPECT_EQ(newer.version(), newestWire);
 
-    Link strange = Link::accepted({}, {});
+    LinkStateMachine strange = LinkStateMachine::accepted({}, {});
     hello.oldest = newestWire + 1;
     EXPECT_FALSE(say(strange, {}, frameOf(FrameKind::Hello, toBody(hello))));
-    EXPECT_EQ(strange.phase(), Link::Phase::Parting);
+    EXPECT_EQ(strange.phase(), LinkStateMachine::Phase::Closing);
     const auto answer = strange.toWrite();
     const auto rejected = readRejected(answer.substr(frameHeadBytes));
     ASSERT_TRUE(rejected);
@@ -275,9 +275,9 @@ TEST(Link, AgreesOnAVersionOrGivesTheReason)
 
 TEST(Link, FramesAreShortBeforeTheGreeting)
 {
-    Link link = Link::accepted({}, {});
+    LinkStateMachine link = LinkStateMachine::accepted({}, {});
     EXPECT_FALSE(say(link, {}, frameOf(FrameKind::Hello, Bytes(1024, 'x')).substr(0, 4)));
-    EXPECT_EQ(link.phase(), Link::Phase::Parting);
+    EXPECT_EQ(link.phase(), LinkStateMachine::Phase::Closing);
     EXPECT_THAT(std::string(link.toWrite()), HasSubstr("at most 1024 bytes, found one of 1025"));
 }
 
@@ -286,9 +286,9 @@ TEST(Link, OnlyAHelloBegins)
     for (const auto& first :
          {frameOf(FrameKind::Message, "x"), frameOf(FrameKind::Ping, {}),
           frameOf(FrameKind::Hello, "not a hello"), frameOf(FrameKind::Hello, "LIGHTCONE")}) {
-        Link link = Link::accepted({}, {});
+        LinkStateMachine link = LinkStateMachine::accepted({}, {});
         EXPECT_FALSE(say(link, {}, first));
-        EXPECT_EQ(link.phase(), Link::Phase::Parting);
+        EXPECT_EQ(link.phase(), LinkStateMachine::Phase::Closing);
         EXPECT_THAT(std::string(link.toWrite()), HasSubstr("expected a Hello"));
     }
 }
@@ -296,8 +296,8 @@ TEST(Link, OnlyAHelloBegins)
 TEST(Link, GreetingHasATimeout)
 {
     LinkSettings settings;
-    settings.greeting = 5s;
-    Link link = Link::accepted(settings, {});
+    settings.greetingTimeout = 5s;
+    LinkStateMachine link = LinkStateMachine::accepted(settings, {});
     ASSERT_EQ(link.due(), Instant(5s));
     // A greeting with one byte per second is too slow.
     const auto slow = frameOf(FrameKind::Hello, Bytes(100, 'x'));
@@ -313,8 +313,8 @@ TEST(Link, GreetingHasATimeout)
 TEST(Link, PingsAfterIdleTimeAndThenEnds)
 {
     LinkSettings settings;
-    settings.quiet = 2s;
-    settings.silence = 8s;
+    settings.pingInterval = 2s;
+    settings.idleTimeout = 8s;
     Pair pair(settings);
     pair.settle();
     // The connection stays open as long as the other side answers.
@@ -324,14 +324,14 @@ TEST(Link, PingsAfterIdleTimeAndThenEnds)
     EXPECT_FALSE(pair.dialer.ended);
     EXPECT_TRUE(pair.dialer.heard.empty());
 
-    Link alone = Link::dialed(settings, {}, helloOf());
-    alone.written({}, alone.toWrite().size());
+    LinkStateMachine alone = LinkStateMachine::dialed(settings, {}, helloOf());
+    alone.onBytesWritten({}, alone.toWrite().size());
     (void)say(alone, {}, frameOf(FrameKind::Welcome, toBody(Welcome{})));
     alone.tick(Instant(2s));
     EXPECT_EQ(alone.toWrite(), frameOf(FrameKind::Ping, {}));
-    alone.written(Instant(2s), alone.toWrite().size());
+    alone.onBytesWritten(Instant(2s), alone.toWrite().size());
     alone.tick(Instant(7s));
-    EXPECT_EQ(alone.phase(), Link::Phase::Open);
+    EXPECT_EQ(alone.phase(), LinkStateMachine::Phase::Open);
     alone.tick(Instant(8s));
     const auto event = alone.next();
     ASSERT_TRUE(event && std::holds_alternative<LinkEnded>(*event));
@@ -340,7 +340,7 @@ TEST(Link, PingsAfterIdleTimeAndThenEnds)
 
 TEST(Link, ItsRoundTripIsTheShortestOfTheLastThree)
 {
-    Link link = Link::dialed({}, {}, helloOf());
+    LinkStateMachine link = LinkStateMachine::dialed({}, {}, helloOf());
     EXPECT_EQ(link.roundTrip(), 0ms);
     Instant now(40ms);
     (void)say(link, now, frameOf(FrameKind::Welcome, toBody(Welcome{})));
@@ -360,7 +360,7 @@ TEST(Link, IdleTimeDoesNotCountWhileReadingIsSuspended)
     auto& link = pair.accepter.link;
     link.setReading(pair.now, false);
     link.tick(Instant(1h));
-    EXPECT_EQ(link.phase(), Link::Phase::Open);
+    EXPECT_EQ(link.phase(), LinkStateMachine::Phase::Open);
     link.setReading(Instant(1h), true);
     ASSERT_TRUE(link.due());
     EXPECT_GT(*link.due(), Instant(1h));
@@ -377,7 +377,7 @@ TEST(Link, KeepsTheOtherSideWaitingWhileReadingIsSuspended)
         ASSERT_LT(pair.now, pair.dialer.link.due().value()) << "it need not even ping";
         pair.pass({});
     }
-    EXPECT_EQ(pair.dialer.link.phase(), Link::Phase::Open);
+    EXPECT_EQ(pair.dialer.link.phase(), LinkStateMachine::Phase::Open);
 }
 
 TEST(Link, FullQueueRejectsFrames)
@@ -424,7 +424,7 @@ TEST(Link, ASecondGreetingEndsIt)
     Pair pair;
     pair.settle();
     EXPECT_FALSE(say(pair.accepter.link, {}, frameOf(FrameKind::Hello, toBody(helloOf()))));
-    EXPECT_EQ(pair.accepter.link.phase(), Link::Phase::Parting);
+    EXPECT_EQ(pair.accepter.link.phase(), LinkStateMachine::Phase::Closing);
 }
 
 TEST(Link, ReasonsAreShortAndPrintable)
@@ -439,23 +439,23 @@ TEST(Link, ReasonsAreShortAndPrintable)
 
 TEST(Redial, PausesGrowToALimitWithJitter)
 {
-    Redial redial({20ms, 1s, 5s});
+    RedialBackoff redial({20ms, 1s, 5s});
     Dice dice(1);
     Duration maximum{};
     for (int i = 0; i < 40; ++i) {
         const auto usual = std::min<Duration>(20ms * (std::int64_t{1} << std::min(i, 20)), 1s);
-        const auto wait = redial.failed(dice, false);
+        const auto wait = redial.nextDelay(dice, false);
         EXPECT_GE(wait, usual / 2);
         EXPECT_LE(wait, usual);
         maximum = std::max(maximum, wait);
     }
     EXPECT_GT(maximum, 800ms);
-    EXPECT_GE(redial.failed(dice, true), 2500ms);
-    redial.succeeded();
-    EXPECT_LE(redial.failed(dice, false), 20ms);
+    EXPECT_GE(redial.nextDelay(dice, true), 2500ms);
+    redial.reset();
+    EXPECT_LE(redial.nextDelay(dice, false), 20ms);
     Dice other(2);
-    Redial second({20ms, 1s, 5s});
-    EXPECT_NE(second.failed(other, true), Redial({20ms, 1s, 5s}).failed(dice, true));
+    RedialBackoff second({20ms, 1s, 5s});
+    EXPECT_NE(second.nextDelay(other, true), RedialBackoff({20ms, 1s, 5s}).nextDelay(dice, true));
 }
 
 } // namespace

@@ -22,7 +22,7 @@ bool isNamedAsOurs(const std::string& path)
 }
 
 /// A pipe can be read only once, so its first byte decides.
-std::variant<std::vector<real::logs::Input>, session::Recording> logsOrRun(const std::string& path)
+std::variant<std::vector<real::logs::InputFile>, session::Recording> logsOrRun(const std::string& path)
 {
     std::error_code ignored;
     if (std::filesystem::is_directory(path, ignored)) {
@@ -48,7 +48,7 @@ std::variant<std::vector<real::logs::Input>, session::Recording> logsOrRun(const
     if (isOurs) {
         return recordingIn(std::move(bytes), path);
     }
-    return std::vector{required(real::logs::inputOf(path, std::move(bytes)))};
+    return std::vector{required(real::logs::makeInput(path, std::move(bytes)))};
 }
 
 } // namespace
@@ -109,7 +109,7 @@ session::Recording openAnyRun(const std::string& path, const Options& given,
         }
     }
     auto opened = logsOrRun(path);
-    if (const auto* inputs = std::get_if<std::vector<real::logs::Input>>(&opened)) {
+    if (const auto* inputs = std::get_if<std::vector<real::logs::InputFile>>(&opened)) {
         const auto run = chosenRun(*inputs, given);
         return {run.trace, run.states};
     }

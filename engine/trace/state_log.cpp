@@ -252,7 +252,7 @@ void LoggedStates::tellNode(EventId event, NodeId node, StateRecorder& recorder)
     const auto& shape = m_trace->about().card.state;
     const bool hasState =
         !bytes.empty() || (condition.life != Life::NotStarted && shape && shape->fields.empty());
-    recorder.node(event, condition, hasState ? shape : nullptr, bytes);
+    recorder.recordNode(event, condition, hasState ? shape : nullptr, bytes);
 }
 
 void LoggedStates::tell(EventId first, EventId last, StateRecorder& recorder) const
@@ -306,14 +306,14 @@ void LoggedStates::tell(EventId first, EventId last, StateRecorder& recorder) co
     for (const auto& [event, what, which] : changes) {
         if (const NodeId node(static_cast<std::uint32_t>(which));
             what == What::Node && isClient(node)) {
-            recorder.node(event, {node, Life::Up}, nullptr, {});
+            recorder.recordNode(event, {node, Life::Up}, nullptr, {});
         } else if (what == What::Node) {
             tellNode(event, node, recorder);
         } else if (what == What::Arrival) {
-            recorder.flight(event, arrivals[which].message, arrivals[which].due,
+            recorder.recordFlight(event, arrivals[which].message, arrivals[which].due,
                             arrivals[which].held);
         } else {
-            recorder.links(event, linksAt(event));
+            recorder.recordLinks(event, linksAt(event));
             recorder.rules(event, rules.at(event));
         }
     }

@@ -40,7 +40,7 @@ private:
 void StateRecorder::patched(EventId id, const NodeState& condition, const describe::ShapePtr& shape,
                             BytesView state, describe::Pieces)
 {
-    node(id, condition, shape, state);
+    recordNode(id, condition, shape, state);
 }
 
 void StateRecorder::machine(EventId id, const NodeState& condition, const describe::ShapePtr& shape,
@@ -49,7 +49,7 @@ void StateRecorder::machine(EventId id, const NodeState& condition, const descri
     Bytes bytes;
     ByteWriter writer(bytes);
     describe::encode(*state.layout, state.address, writer);
-    node(id, condition, shape, bytes);
+    recordNode(id, condition, shape, bytes);
 }
 
 void StateRecorder::cluster(const ClusterState& state)
@@ -60,12 +60,12 @@ void StateRecorder::cluster(const ClusterState& state)
         if (each.state.exists()) {
             describe::encode(each.state, bytes);
         }
-        node(state.event, each, each.state.shape(), bytes);
+        recordNode(state.event, each, each.state.shape(), bytes);
     }
     for (const auto& each : state.flights) {
-        flight(state.event, each.message, each.due, each.held);
+        recordFlight(state.event, each.message, each.due, each.held);
     }
-    links(state.event, state.links);
+    recordLinks(state.event, state.links);
     rules(state.event, state.rules);
 }
 

@@ -30,7 +30,7 @@ public:
 
     /// The current condition of a node. Its `state` and `lastStep` are ignored: the state is passed
     /// as the bytes of node::Node::encode() with the card's shape (nullptr: it has no state yet).
-    virtual void node(EventId, const NodeState&, const describe::ShapePtr&, BytesView state) = 0;
+    virtual void recordNode(EventId, const NodeState&, const describe::ShapePtr&, BytesView state) = 0;
 
     /// Like node(), for a source that knows how the state follows from the node's previous one.
     virtual void patched(EventId, const NodeState&, const describe::ShapePtr&, BytesView state,
@@ -42,9 +42,9 @@ public:
 
     /// When a message under way is expected to arrive, and whether it is held. Without a call, a
     /// message arrives when the trace says so.
-    virtual void flight(EventId, EventId message, Instant due, bool held) = 0;
+    virtual void recordFlight(EventId, EventId message, Instant due, bool held) = 0;
 
-    virtual void links(EventId, const std::vector<LinkState>&) = 0;
+    virtual void recordLinks(EventId, const std::vector<LinkState>&) = 0;
     virtual void rules(EventId, const std::vector<std::string>&) = 0;
 
     /// Reports the complete, described state: simple, but slow for large states.

@@ -77,13 +77,13 @@ std::string outputOf(const std::string& command)
     return pipe != nullptr && pclose(pipe) == 0 ? output : "";
 }
 
-std::size_t importFile(const std::string& path, const Options& options)
+std::size_t importFile(const std::string& path, const ImportOptions& options)
 {
     return importRuns(readInputs({path}).value(), options).value().front().trace->size();
 }
 
 /// A process of its own has a peak of its own.
-double peakBytesOf(const std::string& path, const Options& options)
+double peakBytesOf(const std::string& path, const ImportOptions& options)
 {
     const auto child = fork();
     if (child == 0) {
@@ -99,7 +99,7 @@ double peakBytesOf(const std::string& path, const Options& options)
 void importLog(benchmark::State& state, const std::string& mapping)
 {
     const auto path = writeLog(state.range(0)).string();
-    Options options;
+    ImportOptions options;
     options.mapping = mapping.empty() ? std::nullopt : std::optional(parseMapping(mapping).value());
     state.counters["bytesPerLine"] =
         peakBytesOf(path, options) / static_cast<double>(state.range(0));

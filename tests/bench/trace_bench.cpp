@@ -37,7 +37,7 @@ Bytes makeFile(std::uint64_t events)
             known.id = node;
             known.life = made.members().at(node).life;
             known.timers = {made.members().at(node).timer};
-            writer.states().node(id, known, describe::shapeOf<synthetic::State>(), state);
+            writer.states().recordNode(id, known, describe::shapeOf<synthetic::State>(), state);
         }
         if (id.value % 4096 == 0) {
             writer.advance(id);

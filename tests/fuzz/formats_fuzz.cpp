@@ -15,19 +15,19 @@ using namespace lightcone;
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     constexpr std::size_t longestText = 8192;
-    const auto input = real::logs::inputOf(
+    const auto input = real::logs::makeInput(
         "fuzzed", {reinterpret_cast<const char*>(data), std::min(size, longestText)}, longestText);
     if (!input || input->binary) {
         return 0;
     }
     for (const auto& importer : real::logs::importers()) {
-        if (importer.id == "text" || importer.recognise(*input) == real::logs::Fit::No) {
+        if (importer.id == "text" || importer.recognise(*input) == real::logs::FormatMatch::No) {
             continue;
         }
         const Progress progress;
         const auto runs = importer.read({{&*input, 1}, progress});
         check(runs ? !runs->empty() : !runs.error().message.empty(), "a run, or an error");
-        for (const auto& run : runs ? *runs : std::vector<real::logs::Run>()) {
+        for (const auto& run : runs ? *runs : std::vector<real::logs::ImportedRun>()) {
             check(run.report.notUnderstood <= run.report.lines, "lines that are counted once");
             std::ostringstream out;
             check(trace::formats::writeJson({run.trace.get()}, out).has_value(),

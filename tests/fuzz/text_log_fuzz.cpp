@@ -21,7 +21,7 @@ constexpr std::uint64_t maxUnpacked = 1 << 16;
 /// Ends a mapping that stands before the log.
 constexpr std::string_view mappingEnd = "\n%%\n";
 
-void checkRun(const Run& run, const Input& input)
+void checkRun(const ImportedRun& run, const InputFile& input)
 {
     const auto lines = static_cast<std::uint64_t>(std::ranges::count(input.text, '\n')) + 1;
     check(run.report.notUnderstood <= run.report.lines && run.report.lines <= lines,
@@ -40,19 +40,19 @@ void checkRun(const Run& run, const Input& input)
     check(opened->states->at(last).nodes.size() == run.states->at(last).nodes.size(), "all nodes");
 }
 
-void checkMarking(std::span<const Input> inputs, const Mapping& mapping, std::size_t choice)
+void checkMarking(std::span<const InputFile> inputs, const Mapping& mapping, std::size_t choice)
 {
-    const auto found = samples(inputs, mapping, 3);
+    const auto found = sampleLines(inputs, mapping, 3);
     const auto all = meanings();
-    for (const auto& sample : found ? *found : std::vector<Sample>()) {
+    for (const auto& sample : found ? *found : std::vector<SampleLine>()) {
         for (const auto& word : sample.words) {
             check(word.begin < word.end && word.end <= sample.text.size(), "a word of its line");
         }
         const auto begin = choice % (sample.text.size() + 1);
         const auto marked =
-            markWord(mapping, sample.text,
+            assignWordMeaning(mapping, sample.text,
                      {std::string(all[choice % all.size()].name), begin, begin + 1 + choice % 5});
-        check(!marked || samples(inputs, *marked, 1).has_value(),
+        check(!marked || sampleLines(inputs, *marked, 1).has_value(),
               "a marked word that gives a mapping");
     }
 }
@@ -67,7 +67,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const auto plan = parseFollowPlan(text, "/");
     check(plan ? plan->paths.size() + plan->commands.size() > 0 : !plan.error().message.empty(),
           "a list of logs, or an error");
-    Options options{.format = "text"};
+    ImportOptions options{.format = "text"};
     if (const auto end = text.find(mappingEnd); end != std::string_view::npos) {
         const auto mapping = parseMapping(text.substr(0, end));
         if (!mapping) {
@@ -79,7 +79,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         options.mapping = *mapping;
         text.remove_prefix(end + mappingEnd.size());
     }
-    const auto input = inputOf("a.log", std::string(text), maxUnpacked);
+    const auto input = makeInput("a.log", std::string(text), maxUnpacked);
     if (!input) {
         return 0;
     }

@@ -77,7 +77,7 @@ public:
         const auto tell = [&](std::uint64_t event, std::uint32_t number) {
             node.id = NodeId(number);
             node.life = trace::Life::Up;
-            writer.states().node(EventId(event), node, describe::shapeOf<State>(),
+            writer.states().recordNode(EventId(event), node, describe::shapeOf<State>(),
                                  describe::toBytes(state));
         };
         tell(2, 1);
@@ -92,8 +92,8 @@ public:
         tell(16, 1);
         state.committed = 1;
         tell(18, 1);
-        writer.states().links(EventId(23), {{NodeId(1), NodeId(2), true}});
-        writer.states().flight(EventId(37), EventId(37), Instant(Duration(3'900'000)), true);
+        writer.states().recordLinks(EventId(23), {{NodeId(1), NodeId(2), true}});
+        writer.states().recordFlight(EventId(37), EventId(37), Instant(Duration(3'900'000)), true);
         const auto finished = writer.finish(EventId(m_trace->size()));
         EXPECT_TRUE(finished);
         return out.str();

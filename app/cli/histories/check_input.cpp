@@ -148,7 +148,7 @@ CheckInput ofLogs(const std::string& path, const Options& given,
     for (const auto& input : inputs) {
         if (isHistory && folder / "jepsen.log" == input.name && !options.isolation
             && options.workload.empty()) {
-            options.isolation = real::logs::askedOfMaelstrom(input.head()).isolation;
+            options.isolation = real::logs::maelstromOptionsOf(input.head()).isolation;
         }
     }
     for (const auto* name : {"history.edn", "history.txt", "jepsen.log", ""}) {
@@ -180,17 +180,17 @@ bool isForeignToCheck(const std::string& path)
     std::ifstream in(std::filesystem::is_regular_file(path) ? path : "", std::ios::binary);
     std::string head(1 << 16, '\0');
     head.resize(static_cast<std::size_t>(in.read(head.data(), 1 << 16).gcount()));
-    const auto input = real::logs::inputOf(path, head);
+    const auto input = real::logs::makeInput(path, head);
     if (!input || input->text.empty()) {
         return false;
     }
-    using Is = real::logs::Recognition::Is;
+    using Is = real::logs::DetectedFormat::Status;
     const auto found = real::logs::recognise({&*input, 1});
     if (found.format == "jepsen") {
         return head.starts_with("\x1f\x8b") || head.find('\0') != std::string::npos;
     }
-    return found.is == Is::Known
-        || (found.is == Is::Unreadable && !real::logs::mayBeHistory(*input));
+    return found.status == Is::Known
+        || (found.status == Is::Unreadable && !real::logs::mayBeHistory(*input));
 }
 
 /// Parses a value from the command line as EDN. Any other input is taken as a string.

@@ -172,7 +172,7 @@ void printFinding(const LogFinding& finding)
 
 std::string shiftText(Duration shift)
 {
-    return shift % real::logs::Quarters(1) == Duration::zero()
+    return shift % real::logs::QuarterHours(1) == Duration::zero()
         ? fmt::format("{:g} h", std::chrono::duration<double, std::ratio<3600>>(shift).count())
         : toText(shift);
 }
@@ -310,7 +310,7 @@ void writeWorstLog(const std::vector<CheckedLog>& logs, const std::string& path,
     }
 }
 
-int checkLogs(std::span<const real::logs::Input> inputs, const Options& given)
+int checkLogs(std::span<const real::logs::InputFile> inputs, const Options& given)
 {
     const auto expectations = expectationsOf(given);
     std::vector<CheckedLog> logs;
@@ -391,7 +391,7 @@ int importLogs(const Arguments& arguments)
         std::cout << real::logs::mappingText(real::logs::proposeMapping(inputs));
         return exitSuccess;
     }
-    return required(real::logs::withinMemory(
+    return required(real::logs::catchOutOfMemory(
         inputs.front().name, [&]() -> Result<int> { return checkLogs(inputs, given); }));
 }
 

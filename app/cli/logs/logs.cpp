@@ -14,7 +14,7 @@
 namespace lightcone::cli {
 namespace {
 
-void remarkOnLogs(std::span<const real::logs::Input> inputs, const std::string& text)
+void remarkOnLogs(std::span<const real::logs::InputFile> inputs, const std::string& text)
 {
     warnOfFile(describe::printableLine(inputs.front().name) + (inputs.size() > 1 ? " …" : ""),
                describe::printableLine(text));
@@ -33,9 +33,9 @@ void addLogOptions(Options& given)
                          "for logs with several runs: the run's number, or part of its name");
 }
 
-real::logs::Options importOptionsOf(const Options& given)
+real::logs::ImportOptions importOptionsOf(const Options& given)
 {
-    real::logs::Options options;
+    real::logs::ImportOptions options;
     if (given.has("mapping") && given.has("format")) {
         refuse("expected either --mapping or --format");
     }
@@ -51,13 +51,13 @@ bool hasLogOptions(const Options& given)
     return given.has("mapping") || given.has("format") || given.has("run");
 }
 
-std::vector<NumberedRun> runsOfLogs(std::span<const real::logs::Input> inputs, const Options& given)
+std::vector<NumberedRun> runsOfLogs(std::span<const real::logs::InputFile> inputs, const Options& given)
 {
     const auto options = importOptionsOf(given);
     auto runs =
         required(real::logs::importRuns(inputs, options, ProgressLine(inputs.front().name).progress()));
     if (!options.mapping && options.format.empty()
-        && real::logs::recognise(inputs).is == real::logs::Recognition::Is::Unknown) {
+        && real::logs::recognise(inputs).status == real::logs::DetectedFormat::Status::Unknown) {
         remarkOnLogs(
             inputs, "the log format was guessed; 'import --propose' prints the guess as a mapping");
     }
@@ -80,7 +80,7 @@ std::vector<NumberedRun> runsOfLogs(std::span<const real::logs::Input> inputs, c
     return chosen;
 }
 
-real::logs::Run chosenRun(std::span<const real::logs::Input> inputs, const Options& given)
+real::logs::ImportedRun chosenRun(std::span<const real::logs::InputFile> inputs, const Options& given)
 {
     auto runs = runsOfLogs(inputs, given);
     auto& first = runs.front();

@@ -149,7 +149,7 @@ public:
     {
     }
 
-    void node(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
+    void recordNode(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
               BytesView state) override
     {
         patched(event, node, shape, state, {});
@@ -178,8 +178,8 @@ public:
         return m_cluster.wants(field);
     }
     [[nodiscard]] bool needsDetails() const override { return false; }
-    void flight(EventId, EventId, Instant, bool) override { }
-    void links(EventId, const std::vector<trace::LinkState>&) override { }
+    void recordFlight(EventId, EventId, Instant, bool) override { }
+    void recordLinks(EventId, const std::vector<trace::LinkState>&) override { }
     void rules(EventId, const std::vector<std::string>&) override { }
 
 protected:

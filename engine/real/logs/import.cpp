@@ -17,25 +17,25 @@ constexpr std::string_view textFormat = "text";
 constexpr std::size_t maxFilesNamed = 5;
 
 /// An importer, and how well each input fits it.
-struct Choice
+struct ImporterMatch
 {
     const Importer* importer = nullptr;
-    std::vector<Fit> fits{};
-    Fit best = Fit::No;
+    std::vector<FormatMatch> fits{};
+    FormatMatch best = FormatMatch::No;
 };
 
-bool isBlankInput(const Input& input)
+bool isBlankInput(const InputFile& input)
 {
     return input.text.find_first_not_of(" \t\n") == std::string::npos;
 }
 
-Choice choiceOf(const Importer& importer, std::span<const Input> inputs)
+ImporterMatch choiceOf(const Importer& importer, std::span<const InputFile> inputs)
 {
-    Choice choice{&importer};
+    ImporterMatch choice{&importer};
     for (const auto& input : inputs) {
-        auto fit = input.binary ? Fit::No : importer.recognise(input);
-        if (fit == Fit::Possible && !unreadableFormatOf(input).title.empty()) {
-            fit = Fit::No;
+        auto fit = input.binary ? FormatMatch::No : importer.recognise(input);
+        if (fit == FormatMatch::Possible && !unreadableFormatOf(input).title.empty()) {
+            fit = FormatMatch::No;
         }
         choice.fits.push_back(fit);
         choice.best = std::max(choice.best, fit);
@@ -44,11 +44,11 @@ Choice choiceOf(const Importer& importer, std::span<const Input> inputs)
 }
 
 /// Without an importer if nothing reads the inputs.
-Choice bestChoice(std::span<const Input> inputs)
+ImporterMatch bestChoice(std::span<const InputFile> inputs)
 {
-    Choice best{.best = Fit::Beside};
+    ImporterMatch best{.best = FormatMatch::Companion};
     for (const auto& importer : importers()) {
-        if (best.best == Fit::Sure) {
+        if (best.best == FormatMatch::Sure) {
             break;
         }
         if (auto choice = choiceOf(importer, inputs); choice.best > best.best) {
@@ -66,21 +66,21 @@ const Importer* importerNamed(std::string_view id)
 }
 
 /// For a format that the caller names: the files that fit it, or else all that are text.
-Choice forcedChoice(const Importer& importer, std::span<const Input> inputs)
+ImporterMatch forcedChoice(const Importer& importer, std::span<const InputFile> inputs)
 {
-    auto choice = importer.id == textFormat ? Choice{&importer} : choiceOf(importer, inputs);
+    auto choice = importer.id == textFormat ? ImporterMatch{&importer} : choiceOf(importer, inputs);
     choice.fits.resize(inputs.size());
     for (std::size_t i = 0; i < inputs.size(); ++i) {
         const bool isLog = !inputs[i].inFolder
-            || (choice.best <= Fit::Beside && !inputs[i].name.ends_with(".mapping"));
+            || (choice.best <= FormatMatch::Companion && !inputs[i].name.ends_with(".mapping"));
         if (isLog && !inputs[i].binary && !isBlankInput(inputs[i])) {
-            choice.fits[i] = std::max(choice.fits[i], Fit::Possible);
+            choice.fits[i] = std::max(choice.fits[i], FormatMatch::Possible);
         }
     }
     return choice;
 }
 
-Error refusalOf(std::span<const Input> inputs)
+Error refusalOf(std::span<const InputFile> inputs)
 {
     if (inputs.empty()) {
         return fail("expected at least one log");
@@ -96,12 +96,12 @@ Error refusalOf(std::span<const Input> inputs)
                  input->name};
 }
 
-Result<std::vector<Run>> readChoice(const Choice& choice, std::span<const Input> inputs,
+Result<std::vector<ImportedRun>> readChoice(const ImporterMatch& choice, std::span<const InputFile> inputs,
                                     const Mapping* mapping, const Progress& progress)
 {
     std::vector<std::string_view> leftOut;
     for (std::size_t i = 0; i < choice.fits.size(); ++i) {
-        if (choice.fits[i] == Fit::No) {
+        if (choice.fits[i] == FormatMatch::No) {
             leftOut.push_back(inputs[i].name);
         }
     }
@@ -111,9 +111,9 @@ Result<std::vector<Run>> readChoice(const Choice& choice, std::span<const Input>
     if (leftOut.empty()) {
         return choice.importer->read({inputs, progress, mapping});
     }
-    std::vector<Input> fitting;
+    std::vector<InputFile> fitting;
     for (std::size_t i = 0; i < inputs.size(); ++i) {
-        if (choice.fits[i] != Fit::No) {
+        if (choice.fits[i] != FormatMatch::No) {
             fitting.push_back(inputs[i]);
         }
     }
@@ -126,14 +126,14 @@ Result<std::vector<Run>> readChoice(const Choice& choice, std::span<const Input>
 }
 
 /// One journal may have both etcd and a user of hashicorp/raft.
-Result<std::vector<Run>> readByContent(std::span<const Input> inputs, const Progress& progress)
+Result<std::vector<ImportedRun>> readByContent(std::span<const InputFile> inputs, const Progress& progress)
 {
     const auto choice = bestChoice(inputs);
     auto runs = readChoice(choice, inputs, nullptr, progress);
     const auto other = runs && choice.importer->id == "etcd"
         ? choiceOf(*importerNamed("hashicorp"), inputs)
-        : Choice{};
-    if (other.best != Fit::Sure) {
+        : ImporterMatch{};
+    if (other.best != FormatMatch::Sure) {
         return runs;
     }
     auto more = readChoice(other, inputs, nullptr, progress);
@@ -144,7 +144,7 @@ Result<std::vector<Run>> readByContent(std::span<const Input> inputs, const Prog
     return runs;
 }
 
-Result<std::vector<Run>> readByOptions(std::span<const Input> inputs, const Options& options,
+Result<std::vector<ImportedRun>> readByOptions(std::span<const InputFile> inputs, const ImportOptions& options,
                                        const Progress& progress)
 {
     const auto mapping = options.mapping ? options.mapping : presetNamed(options.format, inputs);
@@ -162,7 +162,7 @@ Result<std::vector<Run>> readByOptions(std::span<const Input> inputs, const Opti
 
 } // namespace
 
-bool Job::goesOn(std::size_t input, std::size_t offset) const
+bool ImportJob::reportProgress(std::size_t input, std::size_t offset) const
 {
     double all = 1;
     double done = static_cast<double>(offset);
@@ -174,7 +174,7 @@ bool Job::goesOn(std::size_t input, std::size_t offset) const
     return !progress.cancelled();
 }
 
-Progress Job::finishing() const
+Progress ImportJob::finishProgress() const
 {
     auto half = progress;
     half.report = [whole = progress.report](double share) { whole(0.5 + share / 2); };
@@ -191,9 +191,9 @@ std::vector<std::string> formatNames()
     return names;
 }
 
-Recognition recognise(std::span<const Input> inputs)
+DetectedFormat recognise(std::span<const InputFile> inputs)
 {
-    using Is = Recognition::Is;
+    using Is = DetectedFormat::Status;
     const auto choice = bestChoice(inputs);
     if (choice.importer == nullptr) {
         return {Is::Unreadable,
@@ -204,28 +204,28 @@ Recognition recognise(std::span<const Input> inputs)
     if (id != textFormat) {
         return {Is::Known, id, std::string(choice.importer->title)};
     }
-    if (const auto preset = choice.best > Fit::Possible ? presetFor(inputs) : std::nullopt) {
+    if (const auto preset = choice.best > FormatMatch::Possible ? presetFor(inputs) : std::nullopt) {
         return {Is::Known, id, titleOf(*preset)};
     }
     const auto mapping = proposeMapping(inputs);
     const bool isInferred = std::ranges::any_of(mapping.rules, &MappingRule::isGuess)
-        || std::ranges::any_of(mapping.fields, &Assignment::isGuess);
-    return {choice.best > Fit::Possible || isInferred ? Is::Known : Is::Unknown, id,
+        || std::ranges::any_of(mapping.fields, &MeaningAssignment::isGuess);
+    return {choice.best > FormatMatch::Possible || isInferred ? Is::Known : Is::Unknown, id,
             titleOf(mapping)};
 }
 
-Result<std::vector<Run>> importRuns(std::span<const Input> inputs, const Options& options,
+Result<std::vector<ImportedRun>> importRuns(std::span<const InputFile> inputs, const ImportOptions& options,
                                     const Progress& progress)
 {
     const auto largest =
-        std::ranges::max_element(inputs, {}, [](const Input& each) { return each.text.size(); });
-    return withinMemory(inputs.empty() ? "" : largest->name,
+        std::ranges::max_element(inputs, {}, [](const InputFile& each) { return each.text.size(); });
+    return catchOutOfMemory(inputs.empty() ? "" : largest->name,
                         [&] { return readByOptions(inputs, options, progress); });
 }
 
-Result<Run> preview(std::span<const Input> inputs, const Mapping& mapping, std::size_t lines)
+Result<ImportedRun> preview(std::span<const InputFile> inputs, const Mapping& mapping, std::size_t lines)
 {
-    std::vector<Input> beginnings;
+    std::vector<InputFile> beginnings;
     for (const auto& input : inputs) {
         std::size_t end = 0;
         for (std::size_t i = 0; i < lines && end < input.text.size(); ++i) {
@@ -235,7 +235,7 @@ Result<Run> preview(std::span<const Input> inputs, const Mapping& mapping, std::
             {input.name, input.text.substr(0, end), input.binary, false, input.inFolder});
     }
     auto runs = importRuns(beginnings, {mapping});
-    return runs ? Result<Run>(std::move(runs->front())) : runs.error();
+    return runs ? Result<ImportedRun>(std::move(runs->front())) : runs.error();
 }
 
 } // namespace lightcone::real::logs

@@ -11,22 +11,22 @@
 
 namespace lightcone::real::logs {
 
-struct Recognition
+struct DetectedFormat
 {
-    enum class Is : std::uint8_t {
+    enum class Status : std::uint8_t {
         Known, ///< importRuns() reads it
         Unknown, ///< text of which only the form is guessed: importRuns() takes that, so ask first
         Unreadable, ///< `title` still names it, if anything does
     };
-    Is is = Is::Unreadable;
+    Status status = Status::Unreadable;
     std::string format{}; ///< Importer::id; "text" takes a mapping
     std::string title{}; ///< after "this is": "a Zipkin trace"
 };
 
 /// The format that fits the inputs best.
-Recognition recognise(std::span<const Input>);
+DetectedFormat recognise(std::span<const InputFile>);
 
-struct Options
+struct ImportOptions
 {
     std::optional<Mapping> mapping{}; ///< reads all inputs by it, whatever their format
     std::string format{}; ///< an Importer::id or a preset; empty: by content
@@ -37,21 +37,21 @@ std::vector<std::string> formatNames();
 
 /// All runs of the inputs, at least one; ImportReport::name tells them apart. The error is
 /// "cancelled" if the work was.
-Result<std::vector<Run>> importRuns(std::span<const Input>, const Options& = {},
+Result<std::vector<ImportedRun>> importRuns(std::span<const InputFile>, const ImportOptions& = {},
                                     const Progress& = {});
 
 /// The first run of the first `lines` lines of each input; some milliseconds for 2,000.
-Result<Run> preview(std::span<const Input>, const Mapping&, std::size_t lines);
+Result<ImportedRun> preview(std::span<const InputFile>, const Mapping&, std::size_t lines);
 
 /// The mappings that are built in.
 std::vector<Mapping> presets();
 
 /// The preset that reads the inputs, or else a guess of time, node, topic and text. In a log of
 /// Raft, it infers what that leaves unread.
-Mapping proposeMapping(std::span<const Input>);
+Mapping proposeMapping(std::span<const InputFile>);
 
 /// A word of a line, and what it means. Offsets are bytes of Sample::text.
-struct Marked
+struct WordMeaning
 {
     std::string meaning;
     std::size_t begin = 0;
@@ -59,20 +59,20 @@ struct Marked
 };
 
 /// A line, and how a mapping reads it.
-struct Sample
+struct SampleLine
 {
     std::string file;
     std::uint64_t line = 0;
     std::string text{}; ///< without a prefix of journalctl, docker compose or kubectl
     bool understood = false;
-    std::vector<Marked> words{};
+    std::vector<WordMeaning> words{};
     std::uint64_t alike = 1; ///< lines that differ from it only in numbers
 };
 
 /// One line of each kind among the first few thousand, in their order.
-Result<std::vector<Sample>> samples(std::span<const Input>, const Mapping&, std::size_t maximum);
+Result<std::vector<SampleLine>> sampleLines(std::span<const InputFile>, const Mapping&, std::size_t maximum);
 
 /// The mapping that also knows what this word of the line means, there and in lines like it.
-Result<Mapping> markWord(const Mapping&, std::string_view line, const Marked&);
+Result<Mapping> assignWordMeaning(const Mapping&, std::string_view line, const WordMeaning&);
 
 } // namespace lightcone::real::logs

@@ -10,26 +10,26 @@
 namespace lightcone::real::logs {
 
 /// How well an input fits a format.
-enum class Fit : std::uint8_t {
+enum class FormatMatch : std::uint8_t {
     No,
-    Beside, ///< it is read together with files that fit better: `results.edn`
+    Companion, ///< it is read together with files that fit better: `results.edn`
     Possible, ///< any text, for patterns
     Likely, ///< a preset of patterns reads it
     Sure,
 };
 
-struct Job
+struct ImportJob
 {
-    std::span<const Input> inputs; ///< those that fit the format, at least one
+    std::span<const InputFile> inputs; ///< those that fit the format, at least one
     const Progress& progress; ///< from 0 to 1 for this job
     const Mapping* mapping = nullptr; ///< only for the importer of patterns
 
     /// Call this every few thousand lines. Reports the first half of the progress, and returns
     /// false if the work was cancelled: then return cancelled().
-    [[nodiscard]] bool goesOn(std::size_t input, std::size_t offset) const;
+    [[nodiscard]] bool reportProgress(std::size_t input, std::size_t offset) const;
 
     /// For Builder::finish(): the second half.
-    [[nodiscard]] Progress finishing() const;
+    [[nodiscard]] Progress finishProgress() const;
 };
 
 inline Error cancelled()
@@ -44,10 +44,10 @@ struct Importer
     std::string_view title; ///< after "this is": "a log of etcd"
 
     /// Looks at the content, mostly at Input::head(). It is not asked about binary inputs.
-    Fit (*recognise)(const Input&);
+    FormatMatch (*recognise)(const InputFile&);
 
     /// At least one run.
-    Result<std::vector<Run>> (*read)(const Job&);
+    Result<std::vector<ImportedRun>> (*read)(const ImportJob&);
 };
 
 /// Of those that fit equally well, the first is taken.

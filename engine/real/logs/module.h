@@ -13,15 +13,15 @@ struct Module
     static constexpr const char* name = "logs";
 
     decltype(&logs::readInputs) readInputs; ///< files and folders
-    decltype(&logs::inputOf) inputOf; ///< pasted text
+    decltype(&logs::makeInput) makeInput; ///< pasted text
     decltype(&logs::recognise) recognise;
     decltype(&logs::importRuns) importRuns;
 
     decltype(&logs::presets) presets;
     decltype(&logs::meanings) meanings;
     decltype(&logs::proposeMapping) proposeMapping;
-    decltype(&logs::samples) samples;
-    decltype(&logs::markWord) markWord;
+    decltype(&logs::sampleLines) sampleLines;
+    decltype(&logs::assignWordMeaning) assignWordMeaning;
     decltype(&logs::preview) preview;
 
     decltype(&logs::parseMapping) parseMapping;

@@ -114,7 +114,7 @@ void BranchingSession::stateAt(BranchId branch, EventId event, std::function<voi
     m_stateWorker.ask(
         [this, branch, event,
          seen = m_seen ? m_seen->viewOf(branch) : nullptr](const IsStale& stale) {
-            const auto view = seen && seen->has(event) ? seen : viewWith(branch, event, seen);
+            const auto view = seen && seen->hasEvent(event) ? seen : viewWith(branch, event, seen);
             return view ? view->stateAt(event, stale) : nullptr;
         },
         std::move(done));
@@ -129,9 +129,9 @@ SourceViewPtr BranchingSession::viewWith(BranchId branch, EventId event, const S
     m_publishedMore.wait_for(lock, std::chrono::seconds(1), [&] {
         view = m_published->viewOf(branch);
         view = view && seen && view->trace != seen->trace ? nullptr : view;
-        return m_quit || !view || view->has(event);
+        return m_quit || !view || view->hasEvent(event);
     });
-    return view && view->has(event) ? view : nullptr;
+    return view && view->hasEvent(event) ? view : nullptr;
 }
 
 std::optional<std::string> BranchingSession::whyNot(std::string_view line) const

@@ -56,11 +56,11 @@ private:
             }
             m_bytes.clear();
             const auto shape = run.world().encodeState(node, m_bytes);
-            m_recorder->node(shown, run.world().conditionOf(node), shape, m_bytes);
+            m_recorder->recordNode(shown, run.world().conditionOf(node), shape, m_bytes);
         }
         if (m_network) {
             const auto state = run.world().networkState();
-            m_recorder->links(shown, state.links);
+            m_recorder->recordLinks(shown, state.links);
             m_recorder->rules(shown, state.rules);
             tellFlights(state.flights, shown, last);
         }
@@ -71,12 +71,12 @@ private:
     {
         for (const auto& flight : flights) {
             if (flight.message <= shown) {
-                m_recorder->flight(shown, flight.message, flight.due, flight.held);
+                m_recorder->recordFlight(shown, flight.message, flight.due, flight.held);
             }
         }
         for (const auto& flight : flights) {
             if (flight.message > shown && flight.message <= last) {
-                m_recorder->flight(last, flight.message, flight.due, flight.held);
+                m_recorder->recordFlight(last, flight.message, flight.due, flight.held);
             }
         }
     }
@@ -223,7 +223,7 @@ void SimulationStates::tell(EventId first, EventId last, trace::StateRecorder& r
     // The trace does not contain the arrival of messages that are still under way.
     for (const auto& flight : run->world().networkState().flights) {
         if (flight.message <= last) {
-            recorder.flight(last, flight.message, flight.due, flight.held);
+            recorder.recordFlight(last, flight.message, flight.due, flight.held);
         }
     }
 }

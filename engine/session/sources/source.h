@@ -54,7 +54,7 @@ struct SourceView
     SourceView& operator=(const SourceView&) = delete;
     virtual ~SourceView() = default;
 
-    [[nodiscard]] virtual bool has(EventId event) const { return event <= last; }
+    [[nodiscard]] virtual bool hasEvent(EventId event) const { return event <= last; }
 
     /// The state after an event that it has; nullptr if it is unknown or no longer needed. Only
     /// the state worker calls it.

@@ -7,7 +7,7 @@ namespace {
 struct PolledView final : SourceView
 {
     /// A paused run has more events than it shows.
-    [[nodiscard]] bool has(EventId event) const override { return event.value <= trace->size(); }
+    [[nodiscard]] bool hasEvent(EventId event) const override { return event.value <= trace->size(); }
 
     [[nodiscard]] Result<std::string> read(std::string_view) const override
     {

@@ -53,7 +53,7 @@ public:
         states.tell(first, last, *this);
     }
 
-    void node(EventId event, const NodeState& node, const describe::ShapePtr& shape,
+    void recordNode(EventId event, const NodeState& node, const describe::ShapePtr& shape,
               BytesView state) override
     {
         patched(event, node, shape, state, {});
@@ -90,8 +90,8 @@ public:
         return field.facet == describe::Facet::Epoch || field.facet == describe::Facet::Committed;
     }
 
-    void flight(EventId, EventId, Instant, bool) override { }
-    void links(EventId, const std::vector<LinkState>&) override { }
+    void recordFlight(EventId, EventId, Instant, bool) override { }
+    void recordLinks(EventId, const std::vector<LinkState>&) override { }
     void rules(EventId, const std::vector<std::string>&) override { }
 
     std::vector<Curve> changes;

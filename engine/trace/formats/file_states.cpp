@@ -511,7 +511,7 @@ public:
         constexpr auto firstNode = static_cast<std::uint64_t>(Change::FirstNode);
         if (what == static_cast<std::uint64_t>(Change::Links)) {
             ByteReader links(m_cursor.links.view());
-            m_recorder.links(id, decodeLinks(links));
+            m_recorder.recordLinks(id, decodeLinks(links));
         } else if (what == static_cast<std::uint64_t>(Change::Rules)) {
             ByteReader rules(m_cursor.rules.view());
             m_recorder.rules(id, decodeRules(rules));
@@ -534,7 +534,7 @@ private:
     {
         const auto found = m_cursor.inFlight.flights.find(message);
         if (found != m_cursor.inFlight.flights.end() && found->second.due) {
-            m_recorder.flight(id, message, *found->second.due, found->second.held);
+            m_recorder.recordFlight(id, message, *found->second.due, found->second.held);
         }
     }
 
@@ -561,7 +561,7 @@ private:
             }
             at = *end;
         }
-        m_recorder.node(id, head.node, chosen, state);
+        m_recorder.recordNode(id, head.node, chosen, state);
     }
 
     void node(EventId id, std::size_t place)
@@ -582,7 +582,7 @@ private:
         const ReportedState now{place, head->stateBegin};
         const auto [reported, isNew] = m_reported.try_emplace(part.node, now);
         if (isNew || reported->second.partIndex != place) {
-            m_recorder.node(id, head->node, head->shape,
+            m_recorder.recordNode(id, head->node, head->shape,
                             part.bytes.read(m_scratch, now.stateBegin));
         } else {
             tailOf(part.bytes, reported->second.stateBegin, now.stateBegin, m_scratch, m_pieces);

@@ -171,7 +171,7 @@ StateEncoder::Part& StateEncoder::partOf(EventId id, NodeId node)
     return known != m_parts.end() ? *known : m_parts.emplace_back(Part{node});
 }
 
-void StateEncoder::node(EventId id, const NodeState& node, const describe::ShapePtr& shape,
+void StateEncoder::recordNode(EventId id, const NodeState& node, const describe::ShapePtr& shape,
                         BytesView state)
 {
     patched(id, node, shape, state, std::array{describe::Piece{state}});
@@ -230,7 +230,7 @@ void StateEncoder::write(EventId id, Part& part, const NodeState& node,
     change(id, static_cast<std::uint64_t>(Change::FirstNode) + place, part.bytes, m_pieces);
 }
 
-void StateEncoder::flight(EventId id, EventId message, Instant due, bool held)
+void StateEncoder::recordFlight(EventId id, EventId message, Instant due, bool held)
 {
     begin(id);
     check(message && message <= id, "a message that was sent");
@@ -251,7 +251,7 @@ void StateEncoder::flight(EventId id, EventId message, Instant due, bool held)
     writer.zigzag((due - (*m_trace)[message].at).count());
 }
 
-void StateEncoder::links(EventId id, const std::vector<LinkState>& links)
+void StateEncoder::recordLinks(EventId id, const std::vector<LinkState>& links)
 {
     begin(id);
     m_scratch.clear();

@@ -42,12 +42,12 @@ class StateEncoder final : public StateRecorder
 public:
     StateEncoder(const Trace&, describe::ShapeTable&);
 
-    void node(EventId, const NodeState&, const describe::ShapePtr&, BytesView state) override;
+    void recordNode(EventId, const NodeState&, const describe::ShapePtr&, BytesView state) override;
     void patched(EventId, const NodeState&, const describe::ShapePtr&, BytesView state,
                  describe::Pieces) override;
     void machine(EventId, const NodeState&, const describe::ShapePtr&, describe::Object) override;
-    void flight(EventId, EventId message, Instant due, bool held) override;
-    void links(EventId, const std::vector<LinkState>&) override;
+    void recordFlight(EventId, EventId message, Instant due, bool held) override;
+    void recordLinks(EventId, const std::vector<LinkState>&) override;
     void rules(EventId, const std::vector<std::string>&) override;
 
     struct Segment

@@ -386,7 +386,7 @@ TEST(ChromeFormat, DrawsEpochAndCommitIndex)
             const auto& state = run.members().at(node).state;
             last[{"term", node.value}] = state.term;
             last[{"committed", node.value}] = state.committed;
-            writer.states().node(id, run.nodeState(node), describe::shapeOf<synthetic::State>(),
+            writer.states().recordNode(id, run.nodeState(node), describe::shapeOf<synthetic::State>(),
                                  describe::toBytes(state));
         }
     };

@@ -57,13 +57,13 @@ struct Recording
         if (!isClient(node) && node) {
             const auto state = run.nodeState(node);
             const bool started = state.state.exists();
-            states.node(id, state, started ? state.state.shape() : nullptr,
+            states.recordNode(id, state, started ? state.state.shape() : nullptr,
                         started ? describe::toBytes(run.members().at(node).state) : Bytes{});
         }
         if (const auto flight = run.flights().find(id); flight != run.flights().end()) {
-            states.flight(id, id, flight->second.due, flight->second.held);
+            states.recordFlight(id, id, flight->second.due, flight->second.held);
         }
-        states.links(id, run.links());
+        states.recordLinks(id, run.links());
         states.rules(id, rulesAt(id));
     }
 
@@ -278,7 +278,7 @@ TEST(LightconeFile, UnreportedMessageArrivesAsInTheTrace)
     LightconeWriter writer(out, *trace);
     NodeState node;
     node.id = NodeId(1);
-    writer.states().node(EventId{}, node, nullptr, {});
+    writer.states().recordNode(EventId{}, node, nullptr, {});
     ASSERT_TRUE(writer.finish(EventId(trace->size())));
     const auto opened = openBytes(out.str());
     const auto state = opened.states->at(EventId(200));
@@ -310,7 +310,7 @@ TEST(LightconeFile, ADriftingClockDriftsBetweenSteps)
     node.clockRate = 1.001;
     node.clockOffset = Duration(5'000'000);
     node.disk = "slow";
-    writer.states().node(EventId(1), node, nullptr, {});
+    writer.states().recordNode(EventId(1), node, nullptr, {});
     ASSERT_TRUE(writer.finish(EventId(3)));
     const auto opened = openBytes(out.str());
     const auto at = [&](std::uint64_t id) { return opened.states->at(EventId(id)).nodes.at(0); };

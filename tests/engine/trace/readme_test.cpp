@@ -45,9 +45,9 @@ Bytes tinyFile()
     NodeState node;
     node.id = NodeId(1);
     node.life = Life::Up;
-    writer.states().node(EventId(1), node, nullptr, {});
+    writer.states().recordNode(EventId(1), node, nullptr, {});
     node.unsyncedWrites = 1;
-    writer.states().node(EventId(2), node, nullptr, {});
+    writer.states().recordNode(EventId(2), node, nullptr, {});
     EXPECT_TRUE(writer.finish(EventId(2)));
     return out.str();
 }

@@ -37,7 +37,7 @@ constexpr std::size_t longestSampleLine = 1'000; ///< bytes
 constexpr int typingPause = 250; ///< milliseconds
 
 /// It has as many characters as the line's beginning, so that offsets can be converted.
-QString shownSample(const real::logs::Sample& sample)
+QString shownSample(const real::logs::SampleLine& sample)
 {
     auto text = q(sample.text.substr(0, longestSampleLine));
     for (auto& letter : text) {
@@ -48,12 +48,12 @@ QString shownSample(const real::logs::Sample& sample)
     return text;
 }
 
-int lettersInSample(const real::logs::Sample& sample, std::size_t bytes)
+int lettersInSample(const real::logs::SampleLine& sample, std::size_t bytes)
 {
     return static_cast<int>(q(sample.text.substr(0, std::min(bytes, longestSampleLine))).size());
 }
 
-std::size_t bytesInSample(const real::logs::Sample& sample, int letters)
+std::size_t bytesInSample(const real::logs::SampleLine& sample, int letters)
 {
     return static_cast<std::size_t>(q(sample.text).left(letters).toUtf8().size());
 }
@@ -275,7 +275,7 @@ void MappingDialog::offerMeanings(const QPoint& at)
 }
 
 /// The sample and the part of it that is selected; nothing if that is not within one line.
-std::optional<std::pair<std::size_t, real::logs::Marked>> MappingDialog::selection() const
+std::optional<std::pair<std::size_t, real::logs::WordMeaning>> MappingDialog::selection() const
 {
     const auto cursor = m_lines->textCursor();
     const auto block = m_lines->document()->findBlock(cursor.selectionStart());
@@ -286,7 +286,7 @@ std::optional<std::pair<std::size_t, real::logs::Marked>> MappingDialog::selecti
     }
     const auto bytes = [&](int at) { return bytesInSample(m_samples[row], at - block.position()); };
     return std::pair(
-        row, real::logs::Marked{{}, bytes(cursor.selectionStart()), bytes(cursor.selectionEnd())});
+        row, real::logs::WordMeaning{{}, bytes(cursor.selectionStart()), bytes(cursor.selectionEnd())});
 }
 
 void MappingDialog::mark(const std::string& meaning)
@@ -297,7 +297,7 @@ void MappingDialog::mark(const std::string& meaning)
     }
     selected->second.meaning = meaning;
     const auto marked =
-        m_module.markWord(*m_mapping, m_samples[selected->first].text, selected->second);
+        m_module.assignWordMeaning(*m_mapping, m_samples[selected->first].text, selected->second);
     if (marked) {
         m_lookedAt = {m_samples[selected->first].file, m_samples[selected->first].line};
         replaceText(q(m_module.mappingText(*marked)));
@@ -320,7 +320,7 @@ void MappingDialog::apply()
     m_typing.stop();
     auto mapping = m_module.parseMapping(text().toStdString(), {});
     auto samples =
-        mapping ? m_module.samples(*m_inputs, *mapping, maxSampleLines) : mapping.error();
+        mapping ? m_module.sampleLines(*m_inputs, *mapping, maxSampleLines) : mapping.error();
     m_open->setEnabled(false);
     if (!samples) {
         m_mapping.reset();

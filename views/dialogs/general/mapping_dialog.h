@@ -48,7 +48,7 @@ private:
     QLayout* makeButtons();
     void fillMeanings();
     void offerMeanings(const QPoint& at);
-    [[nodiscard]] std::optional<std::pair<std::size_t, real::logs::Marked>> selection() const;
+    [[nodiscard]] std::optional<std::pair<std::size_t, real::logs::WordMeaning>> selection() const;
     void mark(const std::string& meaning);
     void replaceText(const QString& text);
     void apply();
@@ -63,7 +63,7 @@ private:
     panels::logs::InputsPtr m_inputs;
     QString m_file;
     std::optional<real::logs::Mapping> m_mapping; ///< nothing while the text has an error
-    std::vector<real::logs::Sample> m_samples; ///< one for each row of m_lines
+    std::vector<real::logs::SampleLine> m_samples; ///< one for each row of m_lines
     std::pair<std::string, std::uint64_t> m_lookedAt; ///< the file and line that was marked last
     common::run::RunView m_preview;
     QTimer m_typing;

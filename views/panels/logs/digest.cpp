@@ -9,7 +9,7 @@
 namespace lightcone::panels::logs {
 namespace {
 
-void indexLinesOf(const real::logs::Input& input, LogFile& file)
+void indexLinesOf(const real::logs::InputFile& input, LogFile& file)
 {
     file.text = input.text;
     for (std::size_t at = 0; at < file.text.size();) {

@@ -17,7 +17,7 @@
 
 namespace lightcone::panels::logs {
 
-using InputsPtr = std::shared_ptr<const std::vector<real::logs::Input>>;
+using InputsPtr = std::shared_ptr<const std::vector<real::logs::InputFile>>;
 
 /// One file of an imported run.
 struct LogFile

@@ -100,7 +100,7 @@ void tellMember(trace::StateRecorder& recorder, const ClusterMirror& world, Node
         recorder.machine(event, world.conditionOf(node), world.plan().about.card.state,
                          sight->node->object());
     } else {
-        recorder.node(event, world.conditionOf(node), nullptr, {});
+        recorder.recordNode(event, world.conditionOf(node), nullptr, {});
     }
 }
 
@@ -126,7 +126,7 @@ void tellChanges(trace::StateRecorder& recorder, const trace::Trace& trace, cons
     }
     if (network) {
         const auto state = world.state(ClusterMirror::Detail::None);
-        recorder.links(next, state.links);
+        recorder.recordLinks(next, state.links);
         recorder.rules(next, state.rules);
     }
 }

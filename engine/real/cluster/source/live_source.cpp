@@ -89,7 +89,7 @@ struct LiveView final : session::SourceView
     }
 
     /// A paused run has more events than it shows.
-    [[nodiscard]] bool has(EventId event) const override { return event.value <= mirrored.events; }
+    [[nodiscard]] bool hasEvent(EventId event) const override { return event.value <= mirrored.events; }
 
     [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override
     {

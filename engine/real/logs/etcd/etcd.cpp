@@ -19,7 +19,7 @@ constexpr std::size_t shortestId = 10;
 /// A line without its prefix.
 struct EtcdLine
 {
-    std::optional<Stamp> stamp{};
+    std::optional<Timestamp> stamp{};
     std::string_view package{};
     std::string_view text{};
     std::optional<bool> isFatal{}; ///< nothing: it has no level, as in the journal
@@ -33,13 +33,13 @@ struct EtcdLine
 std::optional<EtcdLine> splitEtcdJson(std::string_view text, JsonTree& tree)
 {
     const auto read = tree.read(text);
-    if (!read || !read->isWhole() || !(*read)["msg"] || !(*read)["level"] || (*read)["event"]) {
+    if (!read || !read->isComplete() || !(*read)["msg"] || !(*read)["level"] || (*read)["event"]) {
         return std::nullopt;
     }
     const auto json = *read;
     const auto level = json["level"].raw();
     const auto caller = json["caller"].raw();
-    EtcdLine line{.stamp = readStamp(json["ts"].raw()),
+    EtcdLine line{.stamp = parseTimestamp(json["ts"].raw()),
                   .package = json["logger"] ? json["logger"].raw()
                                             : caller.substr(0, caller.find_first_of("/@")),
                   .text = json["msg"].raw(),
@@ -61,13 +61,13 @@ std::optional<EtcdLine> splitEtcdJson(std::string_view text, JsonTree& tree)
 /// Takes "I | ", "raft.go:419: ", "INFO: " and "rafthttp: ", where they are.
 void takeEtcdLabels(std::string_view text, EtcdLine& line)
 {
-    Scan scan;
+    FormatScanner scan;
     text = withoutIndent(text);
     if (text.size() > 4 && text.substr(1, 3) == " | ") {
         line.isFatal = text.front() == 'C';
         text.remove_prefix(4);
     }
-    if (scan(text, "%s.go:%d: ") && !hasPart(scan.word(0), " ")) {
+    if (scan(text, "%s.go:%d: ") && !containsText(scan.field(0), " ")) {
         text = scan.rest();
     }
     if (takePrefix(text, "INFO: ") || takePrefix(text, "DEBUG: ") || takePrefix(text, "WARN: ")
@@ -76,8 +76,8 @@ void takeEtcdLabels(std::string_view text, EtcdLine& line)
     } else if (takePrefix(text, "FATAL: ")) {
         line.isFatal = true;
     }
-    if (scan(text, "%s: ") && !hasPart(scan.word(0), " ") && scan.word(0) != "raft.node") {
-        line.package = scan.word(0);
+    if (scan(text, "%s: ") && !containsText(scan.field(0), " ") && scan.field(0) != "raft.node") {
+        line.package = scan.field(0);
         text = scan.rest();
     }
     line.text = text;
@@ -97,10 +97,10 @@ bool takeEtcdColumns(std::string_view text, EtcdLine& line)
     }
     skip();
     const auto first = column();
-    if (!hasPart(first, ".go:")) {
+    if (!containsText(first, ".go:")) {
         skip();
     }
-    if (!hasPart(column(), ".go:")) {
+    if (!containsText(column(), ".go:")) {
         return false;
     }
     skip();
@@ -113,13 +113,13 @@ bool takeEtcdColumns(std::string_view text, EtcdLine& line)
 /// `[stamp] [LEVEL] [caller] ["sentence"] [key=value]`, as programs write that embed the library.
 bool takeBracketedColumns(std::string_view text, EtcdLine& line)
 {
-    const auto stamp = takePrefix(text, "[") ? takeStamp(text) : std::nullopt;
-    Scan scan;
+    const auto stamp = takePrefix(text, "[") ? takeTimestamp(text) : std::nullopt;
+    FormatScanner scan;
     if (!stamp || !scan(text, "] [%s] [%s] [")) {
         return false;
     }
     line.stamp = stamp;
-    line.isFatal = scan.word(0) == "FATAL" || scan.word(0) == "PANIC";
+    line.isFatal = scan.field(0) == "FATAL" || scan.field(0) == "PANIC";
     text = scan.rest();
     const std::string_view closing = takePrefix(text, "\"") ? "\"]" : "]";
     line.text = text.substr(0, text.find(closing));
@@ -138,9 +138,9 @@ EtcdLine splitEtcdText(std::string_view text)
     auto rest = text;
     takePrefix(rest, "raft");
     rest = withoutIndent(rest);
-    if ((line.stamp = takeStamp(rest))) {
+    if ((line.stamp = takeTimestamp(rest))) {
         text = withoutIndent(rest);
-        if (Scan scan; scan(text, "%s %s[%d]: ") && !hasPart(scan.word(1), " ")) {
+        if (FormatScanner scan; scan(text, "%s %s[%d]: ") && !containsText(scan.field(1), " ")) {
             text = scan.rest(); // the journal's prefix, among other text
         }
     }
@@ -158,8 +158,8 @@ std::size_t beginningOfEtcdLine(std::string_view text)
     }
     for (auto at = text.find(" | ", 1); at != std::string_view::npos;
          at = text.find(" | ", at + 1)) {
-        if (hasPart("DINWEC", text.substr(at - 1, 1)) && (at == 1 || text[at - 2] == ' ')) {
-            return std::min(at > 1 ? stampBefore(text, at - 2) : 0, at - 1);
+        if (containsText("DINWEC", text.substr(at - 1, 1)) && (at == 1 || text[at - 2] == ' ')) {
+            return std::min(at > 1 ? timestampEndingAt(text, at - 2) : 0, at - 1);
         }
     }
     if (const auto json = findJsonObject(text, R"("level")"); json != std::string_view::npos) {
@@ -167,7 +167,7 @@ std::size_t beginningOfEtcdLine(std::string_view text)
     }
     for (const std::string_view level : {" INFO: ", " WARN: ", "\tinfo\t", "\twarn\t"}) {
         const auto at = text.find(level);
-        if (const auto stamp = at != std::string_view::npos ? stampBefore(text, at) : at;
+        if (const auto stamp = at != std::string_view::npos ? timestampEndingAt(text, at) : at;
             stamp != std::string_view::npos) {
             return text.substr(0, stamp).ends_with("raft") ? stamp - 4 : stamp;
         }
@@ -185,19 +185,19 @@ std::optional<EtcdLine> splitEtcdLine(const TextLine& given, JsonTree& tree)
     if (line.stamp && line.text.starts_with('[') && isHashicorpLevel(line.text)) {
         return std::nullopt;
     }
-    if (line.isFatal || readEtcdSentence(line.text)) {
+    if (line.isFatal || parseEtcdRaftLine(line.text)) {
         return line;
     }
     // The lines of another logger stay, with their time. A time without a date may be prose.
-    if (const auto stamp = line.stamp || given.stamp ? std::nullopt : stampOfAnyLine(text);
-        stamp && stamp->since == Stamp::Since::Epoch) {
+    if (const auto stamp = line.stamp || given.stamp ? std::nullopt : findTimestamp(text);
+        stamp && stamp->since == Timestamp::Origin::Epoch) {
         line.stamp = stamp;
     }
     // The library's sentence may also stand in the line of another logger.
     const auto cue = line.text.substr(0, longestPrefix).find(" at term ");
     for (std::size_t at = 1; cue != std::string_view::npos && at < cue; ++at) {
-        if (hasPart(" :\"", line.text.substr(at - 1, 1))) {
-            const auto sentence = readEtcdSentence(line.text.substr(at));
+        if (containsText(" :\"", line.text.substr(at - 1, 1))) {
+            const auto sentence = parseEtcdRaftLine(line.text.substr(at));
             if (sentence && sentence->subject.size() >= shortestId) {
                 line.text.remove_prefix(at);
                 return line;
@@ -248,13 +248,13 @@ public:
             return false;
         }
         auto& stream = m_streams[line.stream];
-        auto sentence = readEtcdSentence(split->text);
+        auto sentence = parseEtcdRaftLine(split->text);
         line.stamp = split->stamp ? split->stamp : line.stamp;
-        line.text = split->own.empty() ? split->text : m_log.keep(std::move(split->own));
+        line.text = split->own.empty() ? split->text : m_log.storeText(std::move(split->own));
         line.text = sentence ? withoutEtcdSubject(line.text, sentence->subject) : line.text;
         line.topic = sentence ? "raft" : split->package;
-        line.isForeign = !sentence && !split->isFatal && !hasPart(given.program, "etcd")
-            && !hasPart(given.source, "etcd");
+        line.isForeign = !sentence && !split->isFatal && !containsText(given.program, "etcd")
+            && !containsText(given.source, "etcd");
         line.node = memberOf(sentence ? sentence->subject : split->member);
         readNames(*split, line, stream);
         if (const auto stage = stageOfEtcdStart(split->text); stage != 0) {
@@ -271,9 +271,9 @@ public:
         if (sentence) {
             readSentence(*sentence, line, stream);
         } else {
-            readClue(split->isFatal.value_or(false) ? EtcdClue{Clue::Fatal}
+            readClue(split->isFatal.value_or(false) ? EtcdClue{ElectionClue::Fatal}
                          : line.isForeign && !given.program.empty()
-                         ? EtcdClue{readClueOfHost(given.program, given.text)}
+                         ? EtcdClue{readHostJournalClue(given.program, given.text)}
                          : readEtcdClue(line.text),
                      line, stream);
         }
@@ -288,7 +288,7 @@ private:
         bool isStarting = false; ///< until it has published itself
         bool serves = false; ///< it has done so
         bool hasTerm = false;
-        std::optional<Stamp> first{};
+        std::optional<Timestamp> first{};
         NodeId member{}; ///< of its newest line that names one
     };
 
@@ -299,31 +299,31 @@ private:
             || (line.stamp && stream.first
                 && line.stamp->time - stream.first->time > std::chrono::seconds(10));
         const bool isChange =
-            read.clue == Clue::Added || (read.clue == Clue::Removed && !read.peer.empty());
-        if (read.clue == Clue::None
-            || (isChange && (stream.isStarting || (read.clue == Clue::Added && !hasRun)))) {
+            read.clue == ElectionClue::Added || (read.clue == ElectionClue::Removed && !read.peer.empty());
+        if (read.clue == ElectionClue::None
+            || (isChange && (stream.isStarting || (read.clue == ElectionClue::Added && !hasRun)))) {
             return;
         }
-        line.sentence = &m_log.sentence();
-        line.sentence->facts.clue = read.clue;
-        line.sentence->facts.peer = memberOf(read.peer);
+        line.meaning = &m_log.newMeaning();
+        line.meaning->facts.clue = read.clue;
+        line.meaning->facts.peer = memberOf(read.peer);
     }
 
     void readVoters(std::string_view voters)
     {
         std::vector<NodeId> members;
-        for (Scan scan; members.size() < limits::lanes && scan(voters, "%d");
+        for (FormatScanner scan; members.size() < limits::lanes && scan(voters, "%d");
              voters = withoutIndent(scan.rest())) {
             members.push_back(m_log.member(fmt::format("{:x}", scan.number(0))));
         }
-        m_log.configure(members);
+        m_log.addConfiguration(members);
     }
 
     NodeId memberOf(std::string_view id) { return id == "0" ? NodeId() : m_log.member(id); }
 
     void readNames(const EtcdLine& split, MemberLine& line, Stream& stream)
     {
-        Scan scan;
+        FormatScanner scan;
         auto cluster = split.cluster;
         auto text = split.text;
         if (takePrefix(text, "name = ") || !split.name.empty()) {
@@ -331,18 +331,18 @@ private:
         }
         const bool restarts = takePrefix(text, "re");
         if (scan(text, "starting member %x in cluster %x")) {
-            line.node = memberOf(scan.word(0));
-            cluster = scan.word(1);
+            line.node = memberOf(scan.field(0));
+            cluster = scan.field(1);
         }
         if (line.node && stream.stage != 0 && !stream.name.empty()) {
-            m_log.name(line.node, std::exchange(stream.name, {}));
+            m_log.setName(line.node, std::exchange(stream.name, {}));
         }
-        m_log.join(line.node, cluster);
+        m_log.setCluster(line.node, cluster);
         if (!restarts
             && (text.starts_with("starting member ")
                 || text.starts_with("starting local member"))) {
             line.startsEmpty = true;
-            line.cluster = m_log.keep(std::string(cluster));
+            line.cluster = m_log.storeText(std::string(cluster));
         }
         if (line.text.starts_with("published ") || line.text.starts_with("ready to serve ")) {
             stream.isStarting = false;
@@ -350,17 +350,17 @@ private:
         }
         // Only the version in JSON names the member in this line.
         if (line.text.starts_with("published ") && scan(textAfter(line.text, "{Name:"), "%s")) {
-            m_log.name(line.node ? line.node : stream.member,
-                       scan.word(0).substr(0, scan.word(0).find('}')));
+            m_log.setName(line.node ? line.node : stream.member,
+                       scan.field(0).substr(0, scan.field(0).find('}')));
         }
         stream.member = line.node ? line.node : stream.member;
     }
 
-    void readSentence(EtcdSentence& read, MemberLine& line, Stream& stream)
+    void readSentence(EtcdRaftLine& read, MemberLine& line, Stream& stream)
     {
-        auto& sentence = m_log.sentence() = std::move(read.meaning);
+        auto& sentence = m_log.newMeaning() = std::move(read.meaning);
         auto& facts = sentence.facts;
-        line.sentence = &sentence;
+        line.meaning = &sentence;
         facts.peer = memberOf(read.peer);
         facts.vote = read.vote ? std::optional(memberOf(*read.vote)) : std::nullopt;
         facts.leader = read.leader ? std::optional(memberOf(*read.leader)) : std::nullopt;
@@ -377,7 +377,7 @@ private:
         }
         // Old versions call the sender of any message with a higher term their leader.
         auto& doubted = m_doubted[line.node];
-        if (sentence.arrow == RaftSentence::Arrow::Receives && !sentence.ignored) {
+        if (sentence.arrow == RaftLineMeaning::MessageEvent::Receives && !sentence.ignored) {
             const bool leads = sentence.message == "AppendEntries"
                 || sentence.message == "Heartbeat" || sentence.message == "InstallSnapshot";
             doubted = {leads ? NodeId() : facts.peer, facts.ballot.value_or(0)};
@@ -393,9 +393,9 @@ private:
         constexpr std::size_t searched = 20;
         for (std::size_t back = 1; back <= std::min(searched, lines.size()); ++back) {
             auto& earlier = lines[lines.size() - back];
-            if (earlier.node == line.node && earlier.sentence != nullptr) {
-                const auto& facts = earlier.sentence->facts;
-                if (facts.role == RaftRole::Follower && facts.term == line.sentence->facts.term) {
+            if (earlier.node == line.node && earlier.meaning != nullptr) {
+                const auto& facts = earlier.meaning->facts;
+                if (facts.role == RaftRole::Follower && facts.term == line.meaning->facts.term) {
                     earlier.starts = true;
                     return;
                 }
@@ -413,7 +413,7 @@ private:
 
 } // namespace
 
-Fit recogniseEtcd(const Input& input)
+FormatMatch recogniseEtcd(const InputFile& input)
 {
     constexpr std::array<std::string_view, 5> packages{"etcdserver", "rafthttp", "etcdmain",
                                                        "embed", "mvcc"};
@@ -421,24 +421,24 @@ Fit recogniseEtcd(const Input& input)
     const auto isOfEtcd = [&](TextLine given) {
         given.text.remove_prefix(beginningOfEtcdLine(given.text));
         const auto line = splitEtcdLine(given, tree);
-        const auto sentence = line ? readEtcdSentence(line->text) : std::nullopt;
+        const auto sentence = line ? parseEtcdRaftLine(line->text) : std::nullopt;
         return (sentence
                 && (sentence->subject.size() >= shortestId || sentence->boots
-                    || hasPart(line->text, " Msg")))
+                    || containsText(line->text, " Msg")))
             || (line && line->isFatal && std::ranges::count(packages, line->package) > 0);
     };
-    Lines lines(input.head());
+    LineIterator lines(input.head());
     std::string room;
     for (TextLine given; lines.next(given);) {
-        if (isOfEtcd(unwrapped(given, room))) {
-            return Fit::Sure;
+        if (isOfEtcd(stripWrappers(given, room))) {
+            return FormatMatch::Sure;
         }
     }
     return input.text.size() > input.head().size()
             && (anyLineWith(input.text, " at term ", isOfEtcd)
                 || anyLineWith(input.text, "etcdserver", isOfEtcd))
-        ? Fit::Sure
-        : Fit::No;
+        ? FormatMatch::Sure
+        : FormatMatch::No;
 }
 
 bool readEtcdLines(MemberLog& log)
@@ -449,7 +449,7 @@ bool readEtcdLines(MemberLog& log)
     });
 }
 
-Result<std::vector<Run>> readEtcd(const Job& job)
+Result<std::vector<ImportedRun>> readEtcd(const ImportJob& job)
 {
     MemberLog log(job);
     return readEtcdLines(log) ? log.finish("a log of etcd") : cancelled();

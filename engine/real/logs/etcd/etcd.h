@@ -5,8 +5,8 @@
 namespace lightcone::real::logs {
 
 /// The logs of etcd members, and of other programs that use its Raft library.
-Fit recogniseEtcd(const Input&);
-Result<std::vector<Run>> readEtcd(const Job&);
+FormatMatch recogniseEtcd(const InputFile&);
+Result<std::vector<ImportedRun>> readEtcd(const ImportJob&);
 
 /// False if the job was cancelled.
 bool readEtcdLines(MemberLog&);

@@ -17,7 +17,7 @@ bool isEtcdVote(std::string_view type)
     return type == "vote" || type.starts_with("MsgVote") || type.starts_with("MsgPreVote");
 }
 
-std::string whyEtcdRefused(const EtcdSentence& read)
+std::string whyEtcdRefused(const EtcdRaftLine& read)
 {
     const auto& facts = read.meaning.facts;
     if (std::pair(facts.candidateTerm, facts.candidateIndex)
@@ -35,25 +35,25 @@ std::string whyEtcdRefused(const EtcdSentence& read)
 }
 
 /// What follows "[logterm: 2, index: 8, vote: 0] ". The term is always the voter's own.
-bool readEtcdAnswer(std::string_view text, EtcdSentence& read)
+bool readEtcdAnswer(std::string_view text, EtcdRaftLine& read)
 {
-    Scan scan;
+    FormatScanner scan;
     auto& meaning = read.meaning;
     auto& facts = meaning.facts;
     const bool old = scan(text, "voted for ");
-    if (!old && !(scan(text, "%s %s %s ") && isEtcdVote(scan.word(1)))) {
+    if (!old && !(scan(text, "%s %s %s ") && isEtcdVote(scan.field(1)))) {
         return false;
     }
-    const auto verb = old ? "cast" : scan.word(0);
-    facts.preVote = !old && scan.word(1) == "MsgPreVote";
+    const auto verb = old ? "cast" : scan.field(0);
+    facts.preVote = !old && scan.field(1) == "MsgPreVote";
     if (!scan(scan.rest(), "%x [logterm: %d, index: %d] at term %d")) {
         return false;
     }
-    read.peer = scan.word(0);
+    read.peer = scan.field(0);
     facts.candidateTerm = scan.number(1);
     facts.candidateIndex = scan.number(2);
     facts.term = scan.number(3);
-    meaning.arrow = RaftSentence::Arrow::IsAsked;
+    meaning.arrow = RaftLineMeaning::MessageEvent::ReceivesVoteRequest;
     facts.action = verb == "cast" ? Action::Grant : Action::Refuse;
     if (verb == "ignored") {
         meaning.ignored = true;
@@ -61,7 +61,7 @@ bool readEtcdAnswer(std::string_view text, EtcdSentence& read)
         return true;
     }
     facts.ballot = facts.preVote ? std::nullopt : facts.term;
-    meaning.answers = verb == "cast";
+    meaning.grantsVote = verb == "cast";
     if (verb != "cast") {
         facts.why = whyEtcdRefused(read);
     } else if (!facts.preVote) {
@@ -71,48 +71,48 @@ bool readEtcdAnswer(std::string_view text, EtcdSentence& read)
 }
 
 /// What follows "[term: 3] ".
-bool readEtcdOtherTerm(std::string_view text, EtcdSentence& read)
+bool readEtcdOtherTerm(std::string_view text, EtcdRaftLine& read)
 {
-    Scan scan;
+    FormatScanner scan;
     auto& meaning = read.meaning;
     meaning.ignored = scan(text, "ignored a %s message with lower term from %x [term: %d]");
     if (!meaning.ignored
         && !scan(text, "received a %s message with higher term from %x [term: %d]")) {
         return false;
     }
-    const auto type = scan.word(0);
+    const auto type = scan.field(0);
     const bool asks = type == "MsgVote" || type == "MsgPreVote";
-    read.peer = scan.word(1);
+    read.peer = scan.field(1);
     meaning.facts.ballot = scan.number(2);
     meaning.facts.preVote = type == "MsgPreVote";
-    meaning.arrow = asks ? RaftSentence::Arrow::IsAsked : RaftSentence::Arrow::Receives;
-    meaning.message = ourNameOfEtcdMessage(type);
+    meaning.arrow = asks ? RaftLineMeaning::MessageEvent::ReceivesVoteRequest : RaftLineMeaning::MessageEvent::Receives;
+    meaning.message = canonicalEtcdMessageName(type);
     if (meaning.ignored) {
         meaning.facts.action = asks ? Action::Refuse : Action::None;
         meaning.facts.why = "its own term is higher";
     } else {
-        meaning.facts.clue = Clue::HigherTerm;
+        meaning.facts.clue = ElectionClue::HigherTerm;
     }
     return true;
 }
 
 /// The lines of a candidate.
-bool readEtcdCampaign(std::string_view text, EtcdSentence& read)
+bool readEtcdCampaign(std::string_view text, EtcdRaftLine& read)
 {
-    Scan scan;
+    FormatScanner scan;
     auto& facts = read.meaning.facts;
     if (scan(text, "is starting a new election at term %d")) {
         facts.term = scan.number(0);
         facts.action = Action::Campaign;
-        facts.clue = Clue::NoHeartbeat;
+        facts.clue = ElectionClue::NoHeartbeat;
         return true;
     }
     if (scan(text, "[term %d] received MsgTimeoutNow from %x")) {
         facts.term = facts.ballot = scan.number(0);
         facts.action = Action::Campaign;
-        facts.clue = Clue::TakeOver;
-        read.peer = scan.word(1);
-        read.meaning.arrow = RaftSentence::Arrow::Receives;
+        facts.clue = ElectionClue::TakeOver;
+        read.peer = scan.field(1);
+        read.meaning.arrow = RaftLineMeaning::MessageEvent::Receives;
         read.meaning.message = "TimeoutNow";
         return true;
     }
@@ -128,26 +128,26 @@ bool readEtcdCampaign(std::string_view text, EtcdSentence& read)
     } else if (scan(text, "received %s rejection from %x at term %d")) {
         facts.action = Action::ReceiveRefusal;
     }
-    if (facts.action == Action::None || !isEtcdVote(scan.word(0))) {
+    if (facts.action == Action::None || !isEtcdVote(scan.field(0))) {
         return false;
     }
-    facts.preVote = scan.word(0).starts_with("MsgPreVote");
-    read.peer = scan.word(1);
+    facts.preVote = scan.field(0).starts_with("MsgPreVote");
+    read.peer = scan.field(1);
     facts.term = scan.number(2);
     facts.ballot = scan.number(2) + (facts.preVote ? 1 : 0);
     read.meaning.arrow =
-        facts.action == Action::RequestVote ? RaftSentence::Arrow::Asks : RaftSentence::Arrow::HearsAnswer;
+        facts.action == Action::RequestVote ? RaftLineMeaning::MessageEvent::SendsVoteRequest : RaftLineMeaning::MessageEvent::ReceivesVote;
     return true;
 }
 
-bool readEtcdRole(std::string_view text, EtcdSentence& read)
+bool readEtcdRole(std::string_view text, EtcdRaftLine& read)
 {
-    Scan scan;
+    FormatScanner scan;
     auto& facts = read.meaning.facts;
     if (!scan(text, "became %s at term %d")) {
         return false;
     }
-    const auto role = scan.word(0);
+    const auto role = scan.field(0);
     facts.term = scan.number(1);
     if (role == "leader") {
         facts.role = RaftRole::Leader;
@@ -165,19 +165,19 @@ bool readEtcdRole(std::string_view text, EtcdSentence& read)
     return facts.role.has_value();
 }
 
-bool readEtcdState(std::string_view text, EtcdSentence& read)
+bool readEtcdState(std::string_view text, EtcdRaftLine& read)
 {
-    Scan scan;
+    FormatScanner scan;
     auto& facts = read.meaning.facts;
     if (scan(text, "elected leader %x at term %d")) {
-        read.leader = scan.word(0);
+        read.leader = scan.field(0);
         facts.term = scan.number(1);
     } else if (scan(text, "changed leader from %x to %x at term %d")) {
-        read.lostLeader = scan.word(0);
-        read.leader = scan.word(1);
+        read.lostLeader = scan.field(0);
+        read.leader = scan.field(1);
         facts.term = scan.number(2);
     } else if (scan(text, "lost leader %x at term %d")) {
-        read.lostLeader = scan.word(0);
+        read.lostLeader = scan.field(0);
         read.leader = "0";
         facts.term = scan.number(1);
     } else if (scan(text, "no leader at term %d;")) {
@@ -190,12 +190,12 @@ bool readEtcdState(std::string_view text, EtcdSentence& read)
         facts.commit = scan.number(0);
     } else if (scan(text, "[term %d] starts to transfer leadership to %x")) {
         facts.term = scan.number(0);
-        facts.clue = Clue::HandOver;
-        read.peer = scan.word(1);
+        facts.clue = ElectionClue::LeadershipTransfer;
+        read.peer = scan.field(1);
     } else if (text.starts_with("stepped down to follower since quorum")) {
-        facts.clue = Clue::LostQuorum;
+        facts.clue = ElectionClue::LostQuorum;
     } else if (scan(text, "switched to configuration voters=(%s)")) {
-        read.voters = scan.word(0);
+        read.voters = scan.field(0);
     } else {
         constexpr std::array<std::string_view, 9> others{"switched to configuration",
                                                          "has received ",
@@ -213,13 +213,13 @@ bool readEtcdState(std::string_view text, EtcdSentence& read)
 
 } // namespace
 
-std::optional<EtcdSentence> readEtcdSentence(std::string_view text)
+std::optional<EtcdRaftLine> parseEtcdRaftLine(std::string_view text)
 {
-    Scan scan;
+    FormatScanner scan;
     if (scan(text,
              "newRaft %x [peers: [%s], term: %d, commit: %d, applied: %d, lastindex: %d, "
              "lastterm: %d]")) {
-        return EtcdSentence{.subject = scan.word(0),
+        return EtcdRaftLine{.subject = scan.field(0),
                             .meaning = {{.term = scan.number(2),
                                          .lastIndex = scan.number(5),
                                          .lastTerm = scan.number(6),
@@ -230,14 +230,14 @@ std::optional<EtcdSentence> readEtcdSentence(std::string_view text)
     if (!scan(text, "%x ")) {
         return std::nullopt;
     }
-    EtcdSentence read{scan.word(0)};
+    EtcdRaftLine read{scan.field(0)};
     auto& facts = read.meaning.facts;
     text = scan.rest();
     bool known = false;
     if (scan(text, "[logterm: %d, index: %d, vote: %x] ")) {
         facts.lastTerm = scan.number(0);
         facts.lastIndex = scan.number(1);
-        read.vote = scan.word(2);
+        read.vote = scan.field(2);
         known = readEtcdAnswer(scan.rest(), read);
     } else if (scan(text, "[term: %d] ")) {
         facts.term = scan.number(0);
@@ -249,7 +249,7 @@ std::optional<EtcdSentence> readEtcdSentence(std::string_view text)
     return known ? std::optional(std::move(read)) : std::nullopt;
 }
 
-std::string_view ourNameOfEtcdMessage(std::string_view type)
+std::string_view canonicalEtcdMessageName(std::string_view type)
 {
     using Names = std::pair<std::string_view, std::string_view>;
     constexpr std::array<Names, 10> names{{{"MsgApp", "AppendEntries"},

@@ -8,7 +8,7 @@
 namespace lightcone::real::logs {
 
 /// A sentence of etcd's Raft library. Its nodes are still the ids as they are written.
-struct EtcdSentence
+struct EtcdRaftLine
 {
     std::string_view subject;
     std::string_view peer{};
@@ -16,17 +16,17 @@ struct EtcdSentence
     std::optional<std::string_view> leader{};
     std::string_view lostLeader{};
     std::string_view voters{}; ///< of a new configuration, as decimal numbers
-    RaftSentence meaning{};
+    RaftLineMeaning meaning{};
     bool boots = false; ///< "newRaft", the last line of a start
 };
 
 /// Nothing unless the text is such a sentence.
-std::optional<EtcdSentence> readEtcdSentence(std::string_view text);
+std::optional<EtcdRaftLine> parseEtcdRaftLine(std::string_view text);
 
 /// What a line of the server says of an election, with the id of its peer.
 struct EtcdClue
 {
-    Clue clue = Clue::None;
+    ElectionClue clue = ElectionClue::None;
     std::string_view peer{};
 };
 
@@ -34,9 +34,9 @@ struct EtcdClue
 EtcdClue readEtcdClue(std::string_view text);
 
 /// The same for a line of another program in the journal of the member's host.
-Clue readClueOfHost(std::string_view program, std::string_view text);
+ElectionClue readHostJournalClue(std::string_view program, std::string_view text);
 
 /// The name that our own Raft has for a type of message: "MsgApp" is "AppendEntries".
-std::string_view ourNameOfEtcdMessage(std::string_view type);
+std::string_view canonicalEtcdMessageName(std::string_view type);
 
 } // namespace lightcone::real::logs

@@ -13,7 +13,7 @@ namespace {
 /// The event of a line; none if it has none.
 Json etcdTraceEventIn(const Result<Json>& line)
 {
-    const auto event = !line || !line->isWhole() ? Json()
+    const auto event = !line || !line->isComplete() ? Json()
         : (*line)["event"]                       ? (*line)["event"]
                                                  : *line;
     return event["nid"] && event["name"] && event["state"]["term"].number() ? event : Json();
@@ -22,13 +22,13 @@ Json etcdTraceEventIn(const Result<Json>& line)
 class EtcdTraceReader
 {
 public:
-    explicit EtcdTraceReader(Builder& builder)
+    explicit EtcdTraceReader(RunBuilder& builder)
         : m_builder(builder)
     {
         describeRaftMessages(builder.card());
     }
 
-    void read(Json event, Line line)
+    void read(Json event, EventLine line)
     {
         const auto name = event["name"].raw();
         line.node = laneOf(event["nid"]);
@@ -46,28 +46,28 @@ public:
         auto shown = fmt::format("{}{}{}{}", state.raw(), event["role"].raw(), event["log"].raw(),
                                  event["conf"].raw());
         const bool changed = std::exchange(member.state, std::move(shown)) != member.state;
-        Mark mark;
+        EventRef eventRef;
         if (event["msg"]) {
-            mark = readMessage(event["msg"], name.starts_with("Send"), line, facts);
+            eventRef = readMessage(event["msg"], name.starts_with("Send"), line, facts);
         } else if (name == "InitState") {
-            mark = m_builder.event(line, member.begun ? trace::Kind::Restart : trace::Kind::Start);
+            eventRef = m_builder.addEvent(line, member.begun ? trace::Kind::Restart : trace::Kind::Start);
         } else if (name != "Ready" || changed) {
             const auto text = fmt::format("{} {}", name, event["prop"]["cc"].raw());
             line.text = event["prop"]["cc"] ? text : name;
-            mark = m_builder.note(line);
+            eventRef = m_builder.addNote(line);
         }
         member.begun = true;
-        if (mark
+        if (eventRef
             && (changed || facts.action != analysis::checkers::raft::Action::None
                 || facts.leader != member.leader)) {
             member.leader = facts.leader;
-            m_builder.set(mark, "voters", std::string_view(votersOf(event["conf"])));
-            m_builder.raft(mark, std::move(facts));
+            m_builder.setField(eventRef, "voters", std::string_view(votersOf(event["conf"])));
+            m_builder.addRaftFacts(eventRef, std::move(facts));
         }
     }
 
 private:
-    struct Traced
+    struct TracedMember
     {
         std::string state{};
         std::optional<NodeId> leader{};
@@ -102,9 +102,9 @@ private:
         return text;
     }
 
-    Content contentOf(Json message)
+    ContentId contentOf(Json message)
     {
-        const auto name = ourNameOfEtcdMessage(message["type"].raw());
+        const auto name = canonicalEtcdMessageName(message["type"].raw());
         const auto field = [&](std::string_view ours, std::string_view theirs) {
             return Field{ours, message[theirs].number().value_or(0)};
         };
@@ -131,11 +131,11 @@ private:
     }
 
     /// Messages have no id, so equal ones are paired in their order.
-    Mark readMessage(Json message, bool sends, const Line& line, RaftFacts& facts)
+    EventRef readMessage(Json message, bool sends, const EventLine& line, RaftFacts& facts)
     {
         const auto peer = laneOf(message[sends ? "to" : "from"]);
         if (!peer) {
-            return m_builder.note(line);
+            return m_builder.addNote(line);
         }
         const auto type = message["type"].raw();
         const auto term = message["term"].number();
@@ -152,51 +152,51 @@ private:
         }
         facts.peer = peer;
         facts.ballot = term;
-        const Message end{peer, contentOf(message), message.raw()};
+        const MessageEnd end{peer, contentOf(message), message.raw()};
         return sends ? m_builder.send(line, end) : m_builder.receive(line, end);
     }
 
-    Builder& m_builder;
-    std::map<NodeId, Traced> m_members;
+    RunBuilder& m_builder;
+    std::map<NodeId, TracedMember> m_members;
 };
 
 } // namespace
 
-Fit recogniseEtcdTrace(const Input& input)
+FormatMatch recogniseEtcdTrace(const InputFile& input)
 {
     JsonTree tree;
-    Lines lines(input.head());
+    LineIterator lines(input.head());
     for (TextLine given; lines.next(given);) {
-        if (hasPart(given.text, "\"nid\"") && etcdTraceEventIn(tree.read(given.text))) {
-            return Fit::Sure;
+        if (containsText(given.text, "\"nid\"") && etcdTraceEventIn(tree.read(given.text))) {
+            return FormatMatch::Sure;
         }
     }
-    return Fit::No;
+    return FormatMatch::No;
 }
 
-Result<std::vector<Run>> readEtcdTrace(const Job& job)
+Result<std::vector<ImportedRun>> readEtcdTrace(const ImportJob& job)
 {
-    Builder builder("a trace of etcd/raft", job.inputs);
+    RunBuilder builder("a trace of etcd/raft", job.inputs);
     EtcdTraceReader reader(builder);
     JsonTree tree;
     std::size_t count = 0;
     for (std::uint32_t input = 0; input < job.inputs.size(); ++input) {
-        Lines lines(job.inputs[input].text);
+        LineIterator lines(job.inputs[input].text);
         for (TextLine given; !builder.failed() && lines.next(given);) {
-            if (count++ % 4096 == 0 && !job.goesOn(input, lines.offset())) {
+            if (count++ % 4096 == 0 && !job.reportProgress(input, lines.offset())) {
                 return cancelled();
             }
             const LineLocation place{input, given.number};
             const auto json = tree.read(given.text);
             if (const auto event = etcdTraceEventIn(json); event && event["nid"].raw() != "0") {
-                builder.understood();
-                reader.read(event, {.location = place, .stamp = readStamp((*json)["ts"].raw())});
+                builder.countParsed();
+                reader.read(event, {.location = place, .stamp = parseTimestamp((*json)["ts"].raw())});
             } else {
-                builder.notUnderstood(place, given.whole);
+                builder.addUnparsed(place, given.whole);
             }
         }
     }
-    return finishedAlone(builder, job);
+    return finishSingleRun(builder, job);
 }
 
 } // namespace lightcone::real::logs

@@ -5,7 +5,7 @@
 namespace lightcone::real::logs {
 
 /// The trace that etcd/raft writes when it is built with the tag `with_tla`.
-Fit recogniseEtcdTrace(const Input&);
-Result<std::vector<Run>> readEtcdTrace(const Job&);
+FormatMatch recogniseEtcdTrace(const InputFile&);
+Result<std::vector<ImportedRun>> readEtcdTrace(const ImportJob&);
 
 } // namespace lightcone::real::logs

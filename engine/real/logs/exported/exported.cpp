@@ -58,7 +58,7 @@ std::uint8_t exportedDetail(Kind kind, std::string_view word)
 class ExportedReader
 {
 public:
-    ExportedReader(Builder& builder, Json about)
+    ExportedReader(RunBuilder& builder, Json about)
         : m_builder(builder)
     {
         builder.setOneClock();
@@ -78,17 +78,17 @@ public:
     {
         const auto kind = exportedEnumerator<Kind>(event["kind"].raw());
         const auto number = event["event"].number();
-        const auto stamp = readStamp(event["at"].raw(), Duration(1));
-        if (!event.isWhole() || !kind || !number || !stamp) {
+        const auto stamp = parseTimestamp(event["at"].raw(), Duration(1));
+        if (!event.isComplete() || !kind || !number || !stamp) {
             return false;
         }
         const auto payload = event["payload"];
         const auto text = event["what"].raw() == "Text" || event["invariant"]
             ? payload["text"].text()
             : std::string();
-        const Line line{laneOf(event["node"]), place, Stamp{stamp->time}, text};
+        const EventLine line{laneOf(event["node"]), place, Timestamp{stamp->time}, text};
         const auto cause = m_marks.find(event["cause"].number().value_or(0));
-        const auto before = cause != m_marks.end() ? cause->second : Mark();
+        const auto before = cause != m_marks.end() ? cause->second : EventRef();
         m_marks[*number] = add(static_cast<Kind>(*kind), event, line, before);
         return true;
     }
@@ -104,7 +104,7 @@ private:
     }
 
     /// The export has no types. What is nested stays JSON, as a text.
-    Content contentOf(Json event)
+    ContentId contentOf(Json event)
     {
         if (!event["what"]) {
             return {};
@@ -133,11 +133,11 @@ private:
         return m_builder.content(event["what"].text(), fields);
     }
 
-    Mark addMessageEnd(Kind kind, Json event, const Line& line, Mark cause)
+    EventRef addMessageEnd(Kind kind, Json event, const EventLine& line, EventRef cause)
     {
         const auto request = m_requests.find(event["request"].raw());
         const auto key = kind == Kind::Deliver ? event["cause"].raw() : event["event"].raw();
-        const Message message{
+        const MessageEnd message{
             .peer = laneOf(event["peer"]),
             .content = contentOf(event),
             .key = key,
@@ -148,12 +148,12 @@ private:
             return m_builder.receive(line, message);
         }
         const auto mark = m_builder.send(line, message);
-        m_builder.cause(cause, mark);
+        m_builder.addCause(cause, mark);
         return mark;
     }
 
     /// An event that has only words here: timers and the like are not on the card.
-    Mark addAsNote(Kind kind, Json event, Line line)
+    EventRef addAsNote(Kind kind, Json event, EventLine line)
     {
         const auto words = kind == Kind::Timer
             ? fmt::format("timer {} fires", event["timer"].text())
@@ -161,18 +161,18 @@ private:
                           event["payload"].raw());
         line.text = std::string_view(words).substr(0, words.find_last_not_of(' ') + 1);
         line.topic = event["kind"].raw();
-        return m_builder.note(line);
+        return m_builder.addNote(line);
     }
 
-    Mark add(Kind kind, Json event, const Line& line, Mark cause)
+    EventRef add(Kind kind, Json event, const EventLine& line, EventRef cause)
     {
         const auto peer = laneOf(event["peer"]);
         const auto detail = exportedDetail(kind, event["detail"].raw());
         const auto causedBy = [&](Kind requested) {
-            return cause && m_builder.seen(cause).kind == requested;
+            return cause && m_builder.eventInfo(cause).kind == requested;
         };
         const bool ofMember = line.node && !isClient(line.node);
-        Mark mark;
+        EventRef eventRef;
         if (kind == Kind::Send || kind == Kind::Duplicate || kind == Kind::Deliver) {
             return addMessageEnd(kind, event, line, cause);
         }
@@ -181,53 +181,53 @@ private:
                                    contentOf(event));
         }
         if (kind == Kind::Violation || event["detail"].raw() == "not judged") {
-            const auto rule = m_builder.rule({event["invariant"].text(), {}, {}});
+            const auto rule = m_builder.addRule({event["invariant"].text(), {}, {}});
             if (kind == Kind::Violation) {
-                m_builder.violation(cause, rule, line.text);
+                m_builder.addViolation(cause, rule, line.text);
             } else {
                 m_builder.addNotChecked(cause, rule, line.text);
             }
             return cause; // A verdict stands beside the lanes, so nothing follows from it.
         }
         if (kind == Kind::Request && line.node && event["what"]) {
-            mark = m_builder.request(line, peer, contentOf(event));
-            m_requests[event["request"].raw()] = m_builder.requestOf(mark);
+            eventRef = m_builder.request(line, peer, contentOf(event));
+            m_requests[event["request"].raw()] = m_builder.requestOf(eventRef);
         } else if (kind == Kind::Note || kind == Kind::Gap
                    || (kind >= Kind::Act && kind <= Kind::Expect)
                    || (kind <= Kind::Resume && ofMember)
                    || ((kind == Kind::Cut || kind == Kind::Heal) && line.node && peer)
                    || (kind == Kind::Drop && causedBy(Kind::Send) && peer)) {
-            mark = m_builder.event(line, kind, peer, detail);
+            eventRef = m_builder.addEvent(line, kind, peer, detail);
         } else {
-            mark = addAsNote(kind, event, line);
+            eventRef = addAsNote(kind, event, line);
         }
-        m_builder.cause(cause, mark);
-        return mark;
+        m_builder.addCause(cause, eventRef);
+        return eventRef;
     }
 
-    Builder& m_builder;
+    RunBuilder& m_builder;
     std::map<std::string, NodeId> m_lanes;
-    std::map<std::uint64_t, Mark> m_marks; ///< by the events' numbers
+    std::map<std::uint64_t, EventRef> m_marks; ///< by the events' numbers
     std::map<std::string_view, RequestId> m_requests;
 };
 
 } // namespace
 
-Fit recogniseExported(const Input& input)
+FormatMatch recogniseExported(const InputFile& input)
 {
     JsonTree tree;
     const auto document = tree.read(input.head());
     return document && (*document)["format"].raw() == "lightcone" && (*document)["version"]
-        ? Fit::Sure
-        : Fit::No;
+        ? FormatMatch::Sure
+        : FormatMatch::No;
 }
 
-Result<std::vector<Run>> readExported(const Job& job)
+Result<std::vector<ImportedRun>> readExported(const ImportJob& job)
 {
-    std::vector<Run> runs;
+    std::vector<ImportedRun> runs;
     for (std::size_t i = 0; i < std::min(job.inputs.size(), limits::runs); ++i) {
-        const Job one{job.inputs.subspan(i, 1), job.progress};
-        Builder builder("a JSON export of Lightcone", one.inputs);
+        const ImportJob one{job.inputs.subspan(i, 1), job.progress};
+        RunBuilder builder("a JSON export of Lightcone", one.inputs);
         builder.report().name = job.inputs.size() > 1 ? one.inputs.front().name : "";
         builder.report().remarks.emplace_back(
             "An export has events, but no states. A .lightcone file has both.");
@@ -251,7 +251,7 @@ Result<std::vector<Run>> readExported(const Job& job)
         if (!read || job.progress.cancelled()) {
             return read ? cancelled() : read.error();
         }
-        auto run = builder.finish(job.finishing());
+        auto run = builder.finish(job.finishProgress());
         if (!run) {
             return run.error();
         }

@@ -5,7 +5,7 @@
 namespace lightcone::real::logs {
 
 /// What `lightcone-cli export --format json` writes.
-Fit recogniseExported(const Input&);
-Result<std::vector<Run>> readExported(const Job&);
+FormatMatch recogniseExported(const InputFile&);
+Result<std::vector<ImportedRun>> readExported(const ImportJob&);
 
 } // namespace lightcone::real::logs

@@ -17,7 +17,7 @@ namespace {
 /// A line without its prefix.
 struct HashicorpLine
 {
-    std::optional<Stamp> stamp{};
+    std::optional<Timestamp> stamp{};
     std::string_view module{};
     std::string_view text{};
 
@@ -29,7 +29,7 @@ struct HashicorpLine
         const std::string_view message = own.empty() ? text : own;
         return module == "raft" || module.ends_with(".raft")
             || message.starts_with("initial configuration: index=")
-            || (message.starts_with("entering ") && hasPart(message, "=\"Node at "));
+            || (message.starts_with("entering ") && containsText(message, "=\"Node at "));
     }
 };
 
@@ -37,12 +37,12 @@ struct HashicorpLine
 std::optional<HashicorpLine> splitHashicorpJson(std::string_view text, JsonTree& tree)
 {
     const auto read = tree.read(text);
-    if (!read || !read->isWhole() || !(*read)["@message"]) {
+    if (!read || !read->isComplete() || !(*read)["@message"]) {
         return std::nullopt;
     }
     const auto json = *read;
 
-    HashicorpLine line{readStamp(json["@timestamp"].raw()),
+    HashicorpLine line{parseTimestamp(json["@timestamp"].raw()),
                        json["@module"].raw(),
                        {},
 
@@ -56,7 +56,7 @@ std::optional<HashicorpLine> splitHashicorpJson(std::string_view text, JsonTree&
             ? fmt::format("{{Voter {} {}}}", field["ID"].raw(), field["Address"].raw())
             : field["IP"] ? fmt::format("{}:{}", field["IP"].raw(), field["Port"].raw())
                           : field.text();
-        const auto* quote = hasPart(value, " ") ? "\"" : "";
+        const auto* quote = containsText(value, " ") ? "\"" : "";
         fmt::format_to(std::back_inserter(line.own), "{}{}={}{}{}", std::exchange(gap, " "),
                        field.name(), quote, value, quote);
     }
@@ -69,16 +69,16 @@ std::optional<HashicorpLine> splitHashicorpLine(const TextLine& given, JsonTree&
     if (text.starts_with('{')) {
         return splitHashicorpJson(text, tree);
     }
-    HashicorpLine line{takeStamp(text)};
-    Scan scan;
+    HashicorpLine line{takeTimestamp(text)};
+    FormatScanner scan;
     if (!isHashicorpLevel(withoutIndent(text)) || !scan(withoutIndent(text), "[%s]")) {
         line.text = given.text;
         return given.text.starts_with("==> ") ? std::optional(line) : std::nullopt;
     }
 
     line.text = withoutIndent(scan.rest());
-    if (scan(line.text, "%s: ") && !hasPart(scan.word(0), " ")) {
-        line.module = scan.word(0);
+    if (scan(line.text, "%s: ") && !containsText(scan.field(0), " ")) {
+        line.module = scan.field(0);
         line.text = scan.rest();
     }
     return line;
@@ -94,9 +94,9 @@ std::size_t beginningOfHashicorpLine(std::string_view text)
         if (isHashicorpLevel(text.substr(at))) {
             auto rest = text;
             const auto end = text.substr(0, at).find_last_not_of(' ') + 1;
-            return takeStamp(rest) && text.size() - rest.size() == end
+            return takeTimestamp(rest) && text.size() - rest.size() == end
                 ? 0
-                : std::min(stampBefore(text, end), at);
+                : std::min(timestampEndingAt(text, end), at);
         }
     }
     const auto json = findJsonObject(text, "\"@");
@@ -128,7 +128,7 @@ std::string_view hashicorpProduct(std::string_view program, std::string_view mod
 /// "term=3", or "in term 3" in old versions.
 std::optional<std::uint64_t> hashicorpTerm(std::string_view text)
 {
-    Scan scan;
+    FormatScanner scan;
     return scan(hashicorpField(text, "term"), "%d") || scan(textAfter(text, " in term "), "%d")
         ? std::optional(scan.number(0))
         : std::nullopt;
@@ -151,8 +151,8 @@ public:
         }
         const bool isRaft = split->showsRaft();
         line.stamp = split->stamp ? split->stamp : line.stamp;
-        line.text = split->own.empty() ? split->text : m_log.keep(std::move(split->own));
-        m_log.assign(line, hashicorpProduct(given.program, split->module));
+        line.text = split->own.empty() ? split->text : m_log.storeText(std::move(split->own));
+        m_log.assignToProduct(line, hashicorpProduct(given.program, split->module));
         if (isRaft) {
             m_raftModules.emplace(split->module);
         }
@@ -168,14 +168,14 @@ public:
         line.starts = isOfLibrary && m_lower.starts_with("initial configuration");
         if (line.starts) {
             stream = {.joins = true, .block = line.block};
-            line.startsEmpty = hasPart(m_lower, "index=0");
+            line.startsEmpty = containsText(m_lower, "index=0");
         }
-        RaftSentence sentence;
+        RaftLineMeaning sentence;
         if ((isOfLibrary
              && (readRole(line.text, sentence, stream) || readCampaign(line.text, sentence)
                  || readRefusal(line.text, sentence)))
             || readClue(line.text, sentence.facts, stream)) {
-            line.sentence = &(m_log.sentence() = std::move(sentence));
+            line.meaning = &(m_log.newMeaning() = std::move(sentence));
         }
         return true;
     }
@@ -192,7 +192,7 @@ private:
 
     bool readClue(std::string_view text, RaftFacts& facts, const Stream& stream)
     {
-        Scan scan;
+        FormatScanner scan;
         if (m_lower.starts_with("voting for self") || m_lower.starts_with("pre-voting for self")) {
             const auto id = hashicorpField(text, "id");
             m_log.merge(m_log.member(id), stream.own);
@@ -206,49 +206,49 @@ private:
             return facts.leader.has_value();
         }
         if (scan(text, "memberlist: Suspect %s has failed")) {
-            facts.peer = m_log.aliased(scan.word(0));
-            facts.clue = Clue::Unreachable;
+            facts.peer = m_log.aliased(scan.field(0));
+            facts.clue = ElectionClue::Unreachable;
             return static_cast<bool>(facts.peer);
         }
         const auto [clue, peer] = readHashicorpClue(text, m_lower);
         facts.clue = clue;
         facts.peer = m_log.member(peer);
-        return clue != Clue::None;
+        return clue != ElectionClue::None;
     }
 
     /// It names the leader that it has missed; old versions do not, and an empty name is nobody.
     void readTimeout(std::string_view text, RaftFacts& facts)
     {
-        Scan scan;
+        FormatScanner scan;
         auto last = hashicorpField(text, "last-leader-addr");
         last = last.empty() ? hashicorpField(text, "last-leader") : last;
-        last = scan(text, "Heartbeat timeout from \"%s\"") ? scan.word(0) : last;
+        last = scan(text, "Heartbeat timeout from \"%s\"") ? scan.field(0) : last;
         facts.lostLeader = m_log.member(last);
-        if (!last.empty() || (!hasPart(text, "last-leader") && !hasPart(text, " from "))) {
-            facts.clue = Clue::NoHeartbeat;
+        if (!last.empty() || (!containsText(text, "last-leader") && !containsText(text, " from "))) {
+            facts.clue = ElectionClue::NoHeartbeat;
         }
     }
 
     /// The library names a member by its address or by its id, and the program by a name.
     void readNames(MemberLine& line, Stream& stream)
     {
-        Scan scan;
+        FormatScanner scan;
         const auto text = line.text;
-        if (scan(textAfter(text, "Node at "), "%s [") && !scan.word(0).starts_with("0.0.0.0:")
-            && !scan.word(0).starts_with("[::]:") && !scan.word(0).starts_with(':')) {
-            line.node = m_log.member(scan.word(0));
+        if (scan(textAfter(text, "Node at "), "%s [") && !scan.field(0).starts_with("0.0.0.0:")
+            && !scan.field(0).starts_with("[::]:") && !scan.field(0).starts_with(':')) {
+            line.node = m_log.member(scan.field(0));
             m_log.alias(std::exchange(stream.gossipName, {}), line.node);
             stream.own = line.node;
         }
         std::vector<NodeId> members;
         for (auto rest = textAfter(text, " ID:"); scan(rest, "%s Address:%s}");
              rest = textAfter(scan.rest(), " ID:")) {
-            members.push_back(m_log.member(scan.word(1)));
-            m_log.alias(m_log.member(scan.word(0)), members.back());
+            members.push_back(m_log.member(scan.field(1)));
+            m_log.alias(m_log.member(scan.field(0)), members.back());
         }
-        m_log.configure(members);
+        m_log.addConfiguration(members);
         if (scan(textAfter(text, "{Voter "), "%s %s}")) {
-            m_log.alias(m_log.member(scan.word(0)), m_log.member(scan.word(1)));
+            m_log.alias(m_log.member(scan.field(0)), m_log.member(scan.field(1)));
         }
         constexpr std::array<std::pair<std::string_view, std::string_view>, 4> pairs{
             {{"from", "address"},
@@ -264,33 +264,33 @@ private:
         const auto callServer = [&](std::string_view name, std::string_view address) {
             takePrefix(address, "tcp/");
             m_log.alias(m_log.member(name), m_log.member(address));
-            m_log.name(m_log.member(address), name.substr(0, name.find('.')));
+            m_log.setName(m_log.member(address), name.substr(0, name.find('.')));
         };
         if (scan(hashicorpField(text, "server"), "%s (Addr: %s)")) {
-            callServer(scan.word(0), scan.word(1));
+            callServer(scan.field(0), scan.field(1));
         } else if (text.starts_with("adding server: ")) {
             callServer(hashicorpField(text, "name"), hashicorpField(text, "addr"));
         }
         stream.joins = stream.joins && !line.node; // JSON does not print the node's address.
         if (stream.joins && scan(textAfter(text, "EventMemberJoin: "), "%s ")) {
             stream.joins = false;
-            line.node = stream.gossipName = m_log.member(scan.word(0));
-            m_log.name(line.node, scan.word(0).substr(0, scan.word(0).find('.')));
+            line.node = stream.gossipName = m_log.member(scan.field(0));
+            m_log.setName(line.node, scan.field(0).substr(0, scan.field(0).find('.')));
         }
     }
 
-    bool readRole(std::string_view text, RaftSentence& sentence, Stream& stream)
+    bool readRole(std::string_view text, RaftLineMeaning& sentence, Stream& stream)
     {
         auto& facts = sentence.facts;
         const auto term = hashicorpTerm(text);
-        if (hasPart(m_lower, "entering follower state")) {
+        if (containsText(m_lower, "entering follower state")) {
             auto leader = hashicorpField(text, "leader-address");
             leader = leader.empty() ? hashicorpField(text, "leader") : leader;
-            Scan scan;
-            leader = scan(textAfter(text, "(Leader: \""), "%s\"") ? scan.word(0) : leader;
+            FormatScanner scan;
+            leader = scan(textAfter(text, "(Leader: \""), "%s\"") ? scan.field(0) : leader;
             facts.role = RaftRole::Follower;
             facts.leader = m_log.member(leader);
-        } else if (hasPart(m_lower, "entering candidate state")) {
+        } else if (containsText(m_lower, "entering candidate state")) {
             // It names the term that it wants, which a pre-vote does not begin yet.
             const bool asksFirst = m_preVotes && term > 0U;
             facts.role = asksFirst ? RaftRole::PreCandidate : RaftRole::Candidate;
@@ -304,28 +304,28 @@ private:
         } else if (m_lower.starts_with("election won")) {
             facts.role = RaftRole::Leader;
             facts.term = term;
-        } else if (hasPart(m_lower, "entering leader state")) {
+        } else if (containsText(m_lower, "entering leader state")) {
             facts.role = RaftRole::Leader;
         }
         return facts.role.has_value();
     }
 
-    bool readCampaign(std::string_view text, RaftSentence& sentence)
+    bool readCampaign(std::string_view text, RaftLineMeaning& sentence)
     {
         auto& facts = sentence.facts;
-        Scan scan;
+        FormatScanner scan;
         const auto from =
-            scan(text, "Vote granted from %s ") ? scan.word(0) : hashicorpField(text, "from");
-        facts.preVote = hasPart(m_lower, "pre-vote");
+            scan(text, "Vote granted from %s ") ? scan.field(0) : hashicorpField(text, "from");
+        facts.preVote = containsText(m_lower, "pre-vote");
         if (m_lower.starts_with("asking for ")) {
             facts.action = analysis::checkers::raft::Action::RequestVote;
-            sentence.arrow = RaftSentence::Arrow::Asks;
+            sentence.arrow = RaftLineMeaning::MessageEvent::SendsVoteRequest;
         } else if (m_lower.starts_with("vote granted") || m_lower.starts_with("pre-vote granted")) {
             // "pre-vote denied" is also logged for a member that could not be reached.
             facts.action = analysis::checkers::raft::Action::ReceiveGrant;
-            sentence.arrow = RaftSentence::Arrow::HearsAnswer;
-        } else if (hasPart(m_lower, "reached, starting election")
-                   || hasPart(m_lower, "reached, restarting election")) {
+            sentence.arrow = RaftLineMeaning::MessageEvent::ReceivesVote;
+        } else if (containsText(m_lower, "reached, starting election")
+                   || containsText(m_lower, "reached, restarting election")) {
             facts.action = analysis::checkers::raft::Action::Campaign;
             if (m_lower.starts_with("heartbeat")) {
                 readTimeout(text, facts);
@@ -340,7 +340,7 @@ private:
         return true;
     }
 
-    bool readRefusal(std::string_view text, RaftSentence& sentence)
+    bool readRefusal(std::string_view text, RaftLineMeaning& sentence)
     {
         constexpr std::array<std::pair<std::string_view, std::string_view>, 5> reasons{
             {{"we have a leader", "it still had a leader"},
@@ -349,15 +349,15 @@ private:
              {"not in configuration", "the candidate is no member"},
              {"not a voter", "the candidate is no voter"}}};
         const auto* reason = std::ranges::find_if(
-            reasons, [&](const auto& each) { return hasPart(m_lower, each.first); });
+            reasons, [&](const auto& each) { return containsText(m_lower, each.first); });
         if (!m_lower.starts_with("rejecting ") || reason == reasons.end()) {
             return false;
         }
-        Scan scan;
+        FormatScanner scan;
         auto from = hashicorpField(text, "from");
         from = from.empty() ? hashicorpField(text, "candidate") : from;
-        from = scan(text, "Rejecting vote request from %s ") ? scan.word(0) : from;
-        sentence.arrow = RaftSentence::Arrow::IsAsked;
+        from = scan(text, "Rejecting vote request from %s ") ? scan.field(0) : from;
+        sentence.arrow = RaftLineMeaning::MessageEvent::ReceivesVoteRequest;
         sentence.facts.action = analysis::checkers::raft::Action::Refuse;
         sentence.facts.peer = m_log.member(from);
         sentence.facts.why = reason->second;
@@ -374,7 +374,7 @@ private:
 
 } // namespace
 
-Fit recogniseHashicorp(const Input& input)
+FormatMatch recogniseHashicorp(const InputFile& input)
 {
     constexpr std::array<std::string_view, 9> parts{"entering ",
                                                     "nitial configuration",
@@ -393,21 +393,21 @@ Fit recogniseHashicorp(const Input& input)
             && (line->module.starts_with("agent.server") || line->module.starts_with("nomad.")
                 || line->module.ends_with("storage.raft")
                 || (line->showsRaft() && std::ranges::any_of(parts, [&](auto part) {
-                        return hasPart(line->text, part) || hasPart(line->own, part);
+                        return containsText(line->text, part) || containsText(line->own, part);
                     })));
     };
-    Lines lines(input.head());
+    LineIterator lines(input.head());
     std::string room;
     for (TextLine given; lines.next(given);) {
-        if (isOfLibrary(unwrapped(given, room))) {
-            return Fit::Sure;
+        if (isOfLibrary(stripWrappers(given, room))) {
+            return FormatMatch::Sure;
         }
     }
     return input.text.size() > input.head().size()
             && (anyLineWith(input.text, "raft: ", isOfLibrary)
                 || anyLineWith(input.text, "\"@module\"", isOfLibrary))
-        ? Fit::Sure
-        : Fit::No;
+        ? FormatMatch::Sure
+        : FormatMatch::No;
 }
 
 bool isHashicorpLevel(std::string_view text)
@@ -419,11 +419,11 @@ bool isHashicorpLevel(std::string_view text)
 
 bool readHashicorpLines(MemberLog& log)
 {
-    const bool preVotes = std::ranges::any_of(log.job().inputs, [](const Input& input) {
+    const bool preVotes = std::ranges::any_of(log.job().inputs, [](const InputFile& input) {
         return anyLineWith(input.text, "pre-vote", [](const TextLine& line) {
-            return hasPart(line.text, "pre-vote successful")
-                || hasPart(line.text, "pre-vote campaign") || hasPart(line.text, "pre-vote request")
-                || hasPart(line.text, "for pre-vote");
+            return containsText(line.text, "pre-vote successful")
+                || containsText(line.text, "pre-vote campaign") || containsText(line.text, "pre-vote request")
+                || containsText(line.text, "for pre-vote");
         });
     });
     HashicorpReader reader(log, preVotes);
@@ -432,7 +432,7 @@ bool readHashicorpLines(MemberLog& log)
     });
 }
 
-Result<std::vector<Run>> readHashicorp(const Job& job)
+Result<std::vector<ImportedRun>> readHashicorp(const ImportJob& job)
 {
     MemberLog log(job);
     return readHashicorpLines(log) ? log.finish("a log of hashicorp/raft") : cancelled();

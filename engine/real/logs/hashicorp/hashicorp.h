@@ -5,8 +5,8 @@
 namespace lightcone::real::logs {
 
 /// The logs of programs that use hashicorp/raft: Consul, Nomad, Vault.
-Fit recogniseHashicorp(const Input&);
-Result<std::vector<Run>> readHashicorp(const Job&);
+FormatMatch recogniseHashicorp(const InputFile&);
+Result<std::vector<ImportedRun>> readHashicorp(const ImportJob&);
 
 /// False if the job was cancelled.
 bool readHashicorpLines(MemberLog&);

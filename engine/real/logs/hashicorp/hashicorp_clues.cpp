@@ -7,53 +7,53 @@
 namespace lightcone::real::logs {
 namespace {
 
-constexpr std::array<std::pair<std::string_view, Clue>, 22> hashicorpMessages{{
-    {"caught: signal=terminated", Clue::Shutdown},
-    {"caught: signal=interrupt", Clue::Shutdown},
-    {"caught signal: terminated", Clue::Shutdown},
-    {"caught signal: interrupt", Clue::Shutdown},
-    {"requesting shutdown", Clue::Shutdown},
-    {"shutting down server", Clue::Shutdown},
-    {"server starting leave", Clue::Shutdown},
-    {"vault shutdown triggered", Clue::Shutdown},
-    {"openbao shutdown triggered", Clue::Shutdown},
-    {"starting leadership transfer", Clue::HandOver},
-    {"attempting to transfer leadership", Clue::HandOver},
-    {"successfully transferred leadership", Clue::HandOver},
-    {"stepping down from active operation", Clue::HandOver},
-    {"failed to contact quorum", Clue::LostQuorum},
-    {"removed ourself", Clue::Removed},
-    {"failed to heartbeat to", Clue::Unreachable},
-    {"failed to make requestvote", Clue::Unreachable},
-    {"failed to appendentries to", Clue::Unreachable},
-    {"pipelining replication", Clue::Reached},
-    {"peer has newer term", Clue::HigherTerm},
-    {"failed to commit logs", Clue::Full},
-    {"failed to append to logs", Clue::Full},
+constexpr std::array<std::pair<std::string_view, ElectionClue>, 22> hashicorpMessages{{
+    {"caught: signal=terminated", ElectionClue::Shutdown},
+    {"caught: signal=interrupt", ElectionClue::Shutdown},
+    {"caught signal: terminated", ElectionClue::Shutdown},
+    {"caught signal: interrupt", ElectionClue::Shutdown},
+    {"requesting shutdown", ElectionClue::Shutdown},
+    {"shutting down server", ElectionClue::Shutdown},
+    {"server starting leave", ElectionClue::Shutdown},
+    {"vault shutdown triggered", ElectionClue::Shutdown},
+    {"openbao shutdown triggered", ElectionClue::Shutdown},
+    {"starting leadership transfer", ElectionClue::LeadershipTransfer},
+    {"attempting to transfer leadership", ElectionClue::LeadershipTransfer},
+    {"successfully transferred leadership", ElectionClue::LeadershipTransfer},
+    {"stepping down from active operation", ElectionClue::LeadershipTransfer},
+    {"failed to contact quorum", ElectionClue::LostQuorum},
+    {"removed ourself", ElectionClue::Removed},
+    {"failed to heartbeat to", ElectionClue::Unreachable},
+    {"failed to make requestvote", ElectionClue::Unreachable},
+    {"failed to appendentries to", ElectionClue::Unreachable},
+    {"pipelining replication", ElectionClue::Reached},
+    {"peer has newer term", ElectionClue::HigherTerm},
+    {"failed to commit logs", ElectionClue::Full},
+    {"failed to append to logs", ElectionClue::Full},
 }};
 
 /// "{Voter ID ADDRESS}", "peer=ADDRESS", or "… to ADDRESS: error" in old versions.
 std::string_view hashicorpPeer(std::string_view text)
 {
-    Scan scan;
+    FormatScanner scan;
     if (scan(textAfter(text, "oter "), "%s %s}")) {
-        return scan.word(1);
+        return scan.field(1);
     }
     const auto field = hashicorpField(text, "peer");
-    const auto word = scan(textAfter(text, " to "), "%s") ? scan.word(0) : std::string_view();
+    const auto word = scan(textAfter(text, " to "), "%s") ? scan.field(0) : std::string_view();
     const auto address = word.substr(0, word.find_last_not_of(':') + 1);
-    return !field.empty() ? field : hasPart(address, ":") ? address : std::string_view();
+    return !field.empty() ? field : containsText(address, ":") ? address : std::string_view();
 }
 
 HashicorpClue changeOfMembership(std::string_view text)
 {
-    Scan scan;
+    FormatScanner scan;
     const bool isOld = scan(textAfter(text, "configuration with "), "%s (%s,");
-    const auto command = isOld ? scan.word(0) : hashicorpField(text, "command");
-    const auto id = isOld ? scan.word(1) : hashicorpField(text, "server-id");
+    const auto command = isOld ? scan.field(0) : hashicorpField(text, "command");
+    const auto id = isOld ? scan.field(1) : hashicorpField(text, "server-id");
     return id.empty()                ? HashicorpClue{}
-        : command == "RemoveServer"  ? HashicorpClue{Clue::Removed, id}
-        : command.starts_with("Add") ? HashicorpClue{Clue::Added, id}
+        : command == "RemoveServer"  ? HashicorpClue{ElectionClue::Removed, id}
+        : command.starts_with("Add") ? HashicorpClue{ElectionClue::Added, id}
                                      : HashicorpClue{};
 }
 
@@ -79,12 +79,12 @@ HashicorpClue readHashicorpClue(std::string_view text, std::string_view lower)
     }
     const auto* known = std::ranges::find_if(
         hashicorpMessages, [&](const auto& each) { return lower.starts_with(each.first); });
-    const auto clue = known != hashicorpMessages.end() ? known->second : Clue::None;
-    if (clue == Clue::Unreachable || clue == Clue::Reached || clue == Clue::HigherTerm) {
+    const auto clue = known != hashicorpMessages.end() ? known->second : ElectionClue::None;
+    if (clue == ElectionClue::Unreachable || clue == ElectionClue::Reached || clue == ElectionClue::HigherTerm) {
         const auto peer = hashicorpPeer(text);
         return peer.empty() ? HashicorpClue{} : HashicorpClue{clue, peer};
     }
-    return {clue != Clue::Full || hasPart(lower, "no space left") ? clue : Clue::None};
+    return {clue != ElectionClue::Full || containsText(lower, "no space left") ? clue : ElectionClue::None};
 }
 
 } // namespace lightcone::real::logs

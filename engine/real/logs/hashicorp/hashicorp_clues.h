@@ -12,7 +12,7 @@ std::string_view hashicorpField(std::string_view text, std::string_view name);
 /// What a line of the library or of its program says of an election.
 struct HashicorpClue
 {
-    Clue clue = Clue::None;
+    ElectionClue clue = ElectionClue::None;
     std::string_view peer{}; ///< an id or an address
 };
 

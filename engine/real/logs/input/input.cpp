@@ -24,7 +24,7 @@ Error tooManyBytes(const std::string& name)
 }
 
 /// Unpacks all members of a gzip file, as far as they are whole.
-Result<void> unpackGzip(Input& input, std::uint64_t room)
+Result<void> unpackGzip(InputFile& input, std::uint64_t room)
 {
     z_stream stream{};
     if (inflateInit2(&stream, 16 + MAX_WBITS) != Z_OK) {
@@ -52,7 +52,7 @@ Result<void> unpackGzip(Input& input, std::uint64_t room)
     if (status != Z_STREAM_END && text.empty()) {
         return Error{"this gzip file is damaged at its start", input.name};
     }
-    input.cut = status != Z_STREAM_END;
+    input.isTruncated = status != Z_STREAM_END;
     input.text = std::move(text);
     return {};
 }
@@ -283,7 +283,7 @@ Result<std::string> bytesOfFile(const FoundFile& file, std::uint64_t room,
 
 } // namespace
 
-std::string_view Input::fileName() const
+std::string_view InputFile::fileName() const
 {
     auto file = std::string_view(name).substr(name.rfind('/') + 1);
     file.remove_suffix(file.ends_with(".gz") ? 3 : 0);
@@ -296,9 +296,9 @@ std::string cleanedText(std::string bytes)
     return bytes;
 }
 
-Result<Input> inputOf(std::string name, std::string bytes, std::uint64_t room)
+Result<InputFile> makeInput(std::string name, std::string bytes, std::uint64_t room)
 {
-    Input input{std::move(name), std::move(bytes)};
+    InputFile input{std::move(name), std::move(bytes)};
     if (input.text.size() > room) {
         return tooManyBytes(input.name);
     }
@@ -319,14 +319,14 @@ Result<Input> inputOf(std::string name, std::string bytes, std::uint64_t room)
     if (input.text.size() > room) {
         return tooManyBytes(input.name);
     }
-    if (input.cut) {
+    if (input.isTruncated) {
         input.remarks.push_back(
             fmt::format("{} is cut or damaged; it is read up to there.", input.name));
     }
     return input;
 }
 
-Result<std::vector<Input>> readInputs(const std::vector<std::string>& paths,
+Result<std::vector<InputFile>> readInputs(const std::vector<std::string>& paths,
                                       const Progress& progress)
 {
     const auto files = findFiles(paths);
@@ -343,12 +343,12 @@ Result<std::vector<Input>> readInputs(const std::vector<std::string>& paths,
         progress.report(std::min(done / all, 1.0));
         return !progress.cancelled();
     };
-    std::vector<Input> inputs;
+    std::vector<InputFile> inputs;
     auto room = limits::bytes;
     for (const auto& file : *files) {
-        auto input = withinMemory(file.path, [&] {
+        auto input = catchOutOfMemory(file.path, [&] {
             auto bytes = bytesOfFile(file, room, goesOn);
-            return bytes ? inputOf(file.path, std::move(*bytes), room) : bytes.error();
+            return bytes ? makeInput(file.path, std::move(*bytes), room) : bytes.error();
         });
         if (!input) {
             return input.error();

@@ -26,12 +26,12 @@ constexpr std::size_t stateFields = 64;
 
 /// One file, or pasted text. It is unpacked, and is valid UTF-8 with "\n" and without colour codes.
 /// Its lines have the numbers that they have in the file.
-struct Input
+struct InputFile
 {
     std::string name; ///< its path; "pasted text"
     std::string text{};
     bool binary = false; ///< then `text` has the first bytes, as they are
-    bool cut = false; ///< the packed file ends too early
+    bool isTruncated = false; ///< the packed file ends too early
     bool inFolder = false; ///< nobody named this file
     std::vector<std::string> remarks{}; ///< for the report of each run that is read from it
 
@@ -44,14 +44,14 @@ struct Input
     }
 };
 
-Result<Input> inputOf(std::string name, std::string bytes, std::uint64_t room = limits::bytes);
+Result<InputFile> makeInput(std::string name, std::string bytes, std::uint64_t room = limits::bytes);
 
 /// Whole lines of a file, as Input::text would have them.
 std::string cleanedText(std::string bytes);
 
 /// Reads files, and all files below folders in the order of their names. Links to folders and
 /// hidden files inside a folder are left out.
-Result<std::vector<Input>> readInputs(const std::vector<std::string>& paths, const Progress& = {});
+Result<std::vector<InputFile>> readInputs(const std::vector<std::string>& paths, const Progress& = {});
 
 /// The files that readInputs() would read for this folder; none if it would refuse it.
 std::vector<std::string> filesBelow(const std::string& folder);

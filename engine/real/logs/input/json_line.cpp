@@ -53,7 +53,7 @@ private:
             return false;
         }
         std::string room;
-        m_path += plainJson(m_text.substr(begin, m_at - begin), room);
+        m_path += unquoteJson(m_text.substr(begin, m_at - begin), room);
         return take(':');
     }
 
@@ -121,7 +121,7 @@ bool visitJsonObject(std::string_view text, const JsonVisitor& visit)
     return JsonLineWalker(text, visit).whole();
 }
 
-std::string_view plainJson(std::string_view written, std::string& room)
+std::string_view unquoteJson(std::string_view written, std::string& room)
 {
     if (written.size() < 2 || written.front() != '"') {
         return written;

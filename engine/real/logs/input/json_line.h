@@ -16,7 +16,7 @@ bool visitJsonObject(std::string_view text, const JsonVisitor&);
 
 /// A string without its quotes and escapes; any other value as it is. The result points into
 /// `written`, or into `room` if there were escapes.
-std::string_view plainJson(std::string_view written, std::string& room);
+std::string_view unquoteJson(std::string_view written, std::string& room);
 
 /// JSON without the blanks between its parts. The result points into `room`.
 std::string_view compactJson(std::string_view text, std::string& room);

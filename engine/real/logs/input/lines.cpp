@@ -32,7 +32,7 @@ bool isOfServiceName(char letter)
 bool takeJournalPrefix(TextLine& line)
 {
     auto rest = line.text;
-    const auto stamp = takeStamp(rest);
+    const auto stamp = takeTimestamp(rest);
     // The journal writes "Apr 29 …", or ISO's form with a zone.
     const auto written = line.text.substr(0, line.text.size() - rest.size());
     if (!stamp || !rest.starts_with(' ') || written.size() < 15
@@ -90,13 +90,13 @@ bool takePodPrefix(TextLine& line)
 bool takeContainerStamp(TextLine& line)
 {
     auto rest = line.text;
-    const auto stamp = rest.size() >= 30 && rest[10] == 'T' ? takeStamp(rest) : std::nullopt;
+    const auto stamp = rest.size() >= 30 && rest[10] == 'T' ? takeTimestamp(rest) : std::nullopt;
     if (!stamp || (!rest.empty() && rest.front() != ' ')) {
         return false;
     }
     const bool hasStream = (rest.starts_with(" stdout ") || rest.starts_with(" stderr "))
         && rest.size() > 8 && (rest[8] == 'F' || rest[8] == 'P');
-    if (!hasStream && stamp->grain != Duration(1)) {
+    if (!hasStream && stamp->resolution != Duration(1)) {
         return false;
     }
     line.stamp = stamp;
@@ -132,7 +132,7 @@ void takeGrepPrefix(TextLine& line)
             auto rest = line.text.substr(colon + 1);
             const auto digits = rest.find_first_not_of("0123456789");
             const bool isNumbered = digits != noPosition && digits > 0 && rest[digits] == ':';
-            line.text = isNumbered && !takeStamp(rest) ? rest.substr(digits + 1)
+            line.text = isNumbered && !takeTimestamp(rest) ? rest.substr(digits + 1)
                                                        : line.text.substr(colon + 1);
             line.source = file.substr(0, at);
             return;
@@ -152,9 +152,9 @@ void takeDockerJson(TextLine& line, std::string& room)
     auto inner = line;
     const auto take = [&](std::string_view path, std::string_view written) {
         if (path == "log" && written.starts_with('"')) {
-            inner.text = plainJson(written, room);
+            inner.text = unquoteJson(written, room);
         } else if (path == "time" && written.size() > 2) {
-            inner.stamp = readStamp(written.substr(1, written.size() - 2));
+            inner.stamp = parseTimestamp(written.substr(1, written.size() - 2));
         }
     };
     if (visitJsonObject(line.text, take)) {
@@ -165,7 +165,7 @@ void takeDockerJson(TextLine& line, std::string& room)
 
 } // namespace
 
-Lines::Lines(std::string_view text)
+LineIterator::LineIterator(std::string_view text)
     : m_text(text)
 {
     std::size_t lines = 0;
@@ -182,7 +182,7 @@ Lines::Lines(std::string_view text)
     m_number = 0;
 }
 
-bool Lines::next(TextLine& line)
+bool LineIterator::next(TextLine& line)
 {
     while (m_offset < m_text.size()) {
         const auto end = std::min(m_text.find('\n', m_offset), m_text.size());
@@ -205,13 +205,13 @@ bool Lines::next(TextLine& line)
     return false;
 }
 
-std::string skippedLines(std::uint32_t count)
+std::string skippedLinesMarker(std::uint32_t count)
 {
     return count < 2 ? std::string(count, '\n')
                      : std::string("\r").append(std::to_string(count)).append("\n");
 }
 
-TextLine unwrapped(TextLine line, std::string& room)
+TextLine stripWrappers(TextLine line, std::string& room)
 {
     const auto unindent = [&] {
         line.text.remove_prefix(std::min(line.text.find_first_not_of(" \t>"), line.text.size()));
@@ -226,18 +226,18 @@ TextLine unwrapped(TextLine line, std::string& room)
     return line;
 }
 
-std::string_view pastBanner(std::string_view text)
+std::string_view skipBanner(std::string_view text)
 {
     constexpr std::size_t longestBanner = 60;
     constexpr std::size_t minStamped = 3;
     constexpr std::array<std::string_view, 6> ofLog{"eader", "EADER", "andidate",
                                                     "erm ",  "Test",  "{\""};
-    Lines lines(text);
+    LineIterator lines(text);
     std::size_t end = 0;
     std::size_t stamped = 0;
     for (TextLine line; stamped < minStamped && lines.next(line);) {
         const auto has = [&](auto word) { return line.text.find(word) != noPosition; };
-        if (line.stamp || line.text.starts_with('{') || stampOfAnyLine(line.text)) {
+        if (line.stamp || line.text.starts_with('{') || findTimestamp(line.text)) {
             ++stamped;
         } else if (line.number > longestBanner || stamped > 1 || std::ranges::any_of(ofLog, has)) {
             return text;
@@ -255,7 +255,7 @@ std::string_view sourceInPrefix(std::string_view prefix)
             || letter == '/';
     };
     while (!prefix.empty()) {
-        if (takeStamp(prefix)) {
+        if (takeTimestamp(prefix)) {
             continue;
         }
         const auto word = prefix.substr(
@@ -285,7 +285,7 @@ bool anyLineWith(std::string_view text, std::string_view cue,
         const auto begin = text.rfind('\n', at) + 1;
         const auto end = std::min(text.find('\n', at), text.size());
         const auto whole = text.substr(begin, end - begin);
-        if (visit(unwrapped({0, whole, whole}, room))) {
+        if (visit(stripWrappers({0, whole, whole}, room))) {
             return true;
         }
         text.remove_prefix(end);
@@ -293,12 +293,12 @@ bool anyLineWith(std::string_view text, std::string_view cue,
     return false;
 }
 
-std::string cutRemark(const Input& input)
+std::string truncationRemark(const InputFile& input)
 {
     return "The last line of " + input.name + " is cut, so it is not judged.";
 }
 
-bool isDyingLine(std::string_view text)
+bool isFatalLine(std::string_view text)
 {
     constexpr std::array<std::string_view, 13> beginnings{"panic: ",
                                                           "fatal error: ",
@@ -317,7 +317,7 @@ bool isDyingLine(std::string_view text)
         || (text.ends_with("' failed.") && text.find(": Assertion ") != noPosition);
 }
 
-bool continuesLine(std::string_view text)
+bool isContinuationLine(std::string_view text)
 {
     constexpr std::array<std::string_view, 14> beginnings{" ",
                                                           "\t",

@@ -17,16 +17,16 @@ struct TextLine
     std::string_view whole{}; ///< as in the file
     std::string_view text{}; ///< without the prefix of journalctl, docker compose or kubectl
     std::string_view source{}; ///< the host, container or pod that the prefix names
-    std::optional<Stamp> stamp{}; ///< the prefix's time
-    bool cut = false; ///< the input ends with this line, without a line end
+    std::optional<Timestamp> stamp{}; ///< the prefix's time
+    bool isTruncated = false; ///< the input ends with this line, without a line end
     std::string_view program{}; ///< that the journal names
 };
 
 /// Walks through the lines of an input.
-class Lines
+class LineIterator
 {
 public:
-    explicit Lines(std::string_view text);
+    explicit LineIterator(std::string_view text);
 
     /// False at the end.
     bool next(TextLine&);
@@ -43,16 +43,16 @@ private:
 
 /// A short text that Lines counts as so many empty lines: "\r", which no input has otherwise, and
 /// the number.
-std::string skippedLines(std::uint32_t count);
+std::string skippedLinesMarker(std::uint32_t count);
 
 /// The line without what was put around it on its way: indentation, the "> " of a quotation, the
 /// file name of `grep`, Docker's JSON, and a prefix that the input's first lines lack. The views
 /// may point into `room`.
-TextLine unwrapped(TextLine, std::string& room);
+TextLine stripWrappers(TextLine, std::string& room);
 
 /// The text without what a program prints before it begins to write stamps. Such lines say nothing
 /// about the form of its log.
-std::string_view pastBanner(std::string_view text);
+std::string_view skipBanner(std::string_view text);
 
 /// The name in a prefix of any form: "node-1" for "15:04:05 [node-1] ". Empty if it has none.
 std::string_view sourceInPrefix(std::string_view prefix);
@@ -62,19 +62,19 @@ bool anyLineWith(std::string_view text, std::string_view cue,
                  const std::function<bool(const TextLine&)>& visit);
 
 /// A number at the very end of an input has lost digits if it is far below those before it.
-constexpr bool lacksDigits(std::uint64_t last, std::uint64_t highestBefore)
+constexpr bool isTruncatedNumber(std::uint64_t last, std::uint64_t highestBefore)
 {
     return highestBefore >= 9 && last <= highestBefore / 10 + 1;
 }
 
 /// The remark for such a line.
-std::string cutRemark(const Input&);
+std::string truncationRemark(const InputFile&);
 
 /// Whether a program says with this line that it dies: a panic, a failed assertion, a signal.
-bool isDyingLine(std::string_view text);
+bool isFatalLine(std::string_view text);
 
 /// Whether the text looks like a part of a stack trace of Go, Java, Python or Rust, or is indented.
 /// Such a line belongs to the one before it.
-bool continuesLine(std::string_view text);
+bool isContinuationLine(std::string_view text);
 
 } // namespace lightcone::real::logs

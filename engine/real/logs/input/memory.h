@@ -12,7 +12,7 @@ Error outOfMemory(const std::string& file);
 
 /// The result of `work`, or that error.
 template <class Work>
-auto withinMemory(const std::string& file, const Work& work) -> decltype(work())
+auto catchOutOfMemory(const std::string& file, const Work& work) -> decltype(work())
 {
     try {
         return work();

@@ -65,15 +65,15 @@ namespace {
 
 /// Recognition and inference read the same lines many times, by nearly the same patterns.
 Result<std::shared_ptr<const PatternCode>> codeOfPattern(const std::string& source,
-                                                         Pattern::Ends ends)
+                                                         Pattern::Anchors ends)
 {
-    thread_local std::map<std::pair<Pattern::Ends, std::string>, std::shared_ptr<const PatternCode>>
+    thread_local std::map<std::pair<Pattern::Anchors, std::string>, std::shared_ptr<const PatternCode>>
         kept;
     if (const auto known = kept.find({ends, source}); known != kept.end()) {
         return known->second;
     }
     const std::uint32_t options = PCRE2_DUPNAMES | PCRE2_NEVER_BACKSLASH_C
-        | (ends == Pattern::Ends::EachLine ? PCRE2_MULTILINE : 0)
+        | (ends == Pattern::Anchors::EachLine ? PCRE2_MULTILINE : 0)
         | (needsCharacters(source) ? PCRE2_UTF | PCRE2_MATCH_INVALID_UTF : 0);
     int problem = 0;
     PCRE2_SIZE offset = 0;
@@ -124,7 +124,7 @@ Pattern::Pattern(Pattern&&) noexcept = default;
 Pattern& Pattern::operator=(Pattern&&) noexcept = default;
 Pattern::~Pattern() = default;
 
-Result<Pattern> Pattern::compile(std::string_view text, Ends ends)
+Result<Pattern> Pattern::compile(std::string_view text, Anchors ends)
 {
     if (text.size() > longestPattern) {
         return fail("expected a pattern of at most 8,192 bytes", 0, 1);

@@ -16,10 +16,10 @@ class Pattern
 {
 public:
     /// Where `^` and `$` match. A search for a pattern with `^` is quicker with Text.
-    enum class Ends : std::uint8_t { EachLine, Text };
+    enum class Anchors : std::uint8_t { EachLine, Text };
 
     /// The error's column is in the pattern.
-    static Result<Pattern> compile(std::string_view, Ends = Ends::EachLine);
+    static Result<Pattern> compile(std::string_view, Anchors = Anchors::EachLine);
     Pattern(Pattern&&) noexcept;
     Pattern& operator=(Pattern&&) noexcept;
     ~Pattern();

@@ -8,10 +8,10 @@ namespace lightcone::real::logs {
 namespace {
 
 /// Reads the parts of a stamp from the left. A part that is not there leaves the text as it was.
-class StampReader
+class TimestampParser
 {
 public:
-    explicit StampReader(std::string_view text)
+    explicit TimestampParser(std::string_view text)
         : rest(text)
     {
     }
@@ -67,16 +67,16 @@ public:
     }
 
     /// Adds the digits behind a point, which are parts of the stamp's grain.
-    void fraction(Stamp& stamp, std::string_view points)
+    void fraction(Timestamp& stamp, std::string_view points)
     {
         if (digits(1) == 0 || takeOneOf(points) == 0) {
             return;
         }
         const auto count = digits();
         for (const char digit : rest.substr(0, count)) {
-            if (stamp.grain >= Duration(10)) {
-                stamp.grain /= 10;
-                stamp.time += stamp.grain * (digit - '0');
+            if (stamp.resolution >= Duration(10)) {
+                stamp.resolution /= 10;
+                stamp.time += stamp.resolution * (digit - '0');
             }
         }
         rest.remove_prefix(count);
@@ -92,7 +92,7 @@ struct StampDate
     int day = 0;
 };
 
-bool takeNumericDate(StampReader& reader, StampDate& date)
+bool takeNumericDate(TimestampParser& reader, StampDate& date)
 {
     if (reader.digits() == 6 && reader.rest.substr(6).starts_with(' ')) { // CockroachDB's 260429
         reader.number(2, 2, date.year);
@@ -124,7 +124,7 @@ bool takeNumericDate(StampReader& reader, StampDate& date)
     return date.year != 0;
 }
 
-bool takeDate(StampReader& reader, StampDate& date)
+bool takeDate(TimestampParser& reader, StampDate& date)
 {
     if (!reader.monthName(date.month)) {
         return takeNumericDate(reader, date) && reader.takeOneOf("T _:-") != 0;
@@ -140,7 +140,7 @@ bool takeDate(StampReader& reader, StampDate& date)
     return reader.take(" ");
 }
 
-std::optional<Stamp> takeTimeOfDay(StampReader& reader)
+std::optional<Timestamp> takeTimeOfDay(TimestampParser& reader)
 {
     using namespace std::chrono;
     int hour = 0;
@@ -151,8 +151,8 @@ std::optional<Stamp> takeTimeOfDay(StampReader& reader)
         || second > 60) {
         return std::nullopt;
     }
-    Stamp stamp{hours(hour) + minutes(minute) + seconds(second), seconds(1),
-                Stamp::Since::Midnight};
+    Timestamp stamp{hours(hour) + minutes(minute) + seconds(second), seconds(1),
+                Timestamp::Origin::Midnight};
     reader.fraction(stamp, ".,");
     const bool isWord = reader.rest.size() <= 3 || reader.rest[3] < 'A' || reader.rest[3] == ']';
     if (hour <= 12 && isWord && reader.take(" AM")) {
@@ -164,7 +164,7 @@ std::optional<Stamp> takeTimeOfDay(StampReader& reader)
 }
 
 /// How far the zone is ahead of UTC, in Quarters.
-std::optional<std::int8_t> takeZone(StampReader& reader)
+std::optional<std::int8_t> takeZone(TimestampParser& reader)
 {
     if (reader.take("Z")) {
         return std::int8_t{0};
@@ -202,7 +202,7 @@ Duration epochUnit(std::uint64_t whole)
     return {};
 }
 
-std::optional<Stamp> readNumberStamp(StampReader reader, Duration unit)
+std::optional<Timestamp> readNumberStamp(TimestampParser reader, Duration unit)
 {
     const auto count = reader.digits();
     if (count == 0 || count > 19) {
@@ -220,18 +220,18 @@ std::optional<Stamp> readNumberStamp(StampReader reader, Duration unit)
     if (whole >= static_cast<std::uint64_t>(latestStamp / unit)) {
         return std::nullopt;
     }
-    Stamp stamp{unit * static_cast<std::int64_t>(whole), unit,
-                unit == epoch ? Stamp::Since::Epoch : Stamp::Since::Anything};
+    Timestamp stamp{unit * static_cast<std::int64_t>(whole), unit,
+                unit == epoch ? Timestamp::Origin::Epoch : Timestamp::Origin::Anything};
     reader.fraction(stamp, ".");
     return reader.rest.empty() ? std::optional(stamp) : std::nullopt;
 }
 
 } // namespace
 
-std::optional<Stamp> takeStamp(std::string_view& text)
+std::optional<Timestamp> takeTimestamp(std::string_view& text)
 {
     using namespace std::chrono;
-    StampReader reader(text);
+    TimestampParser reader(text);
     StampDate date;
     const bool dated = takeDate(reader, date);
     if (!dated) {
@@ -251,53 +251,53 @@ std::optional<Stamp> takeStamp(std::string_view& text)
         const auto from = date.year != 0 ? sys_days{} : sys_days(inYear / January / 1);
         stamp->time += sys_days(calendar) - from;
         stamp->zone = date.year != 0 ? takeZone(reader) : std::nullopt;
-        stamp->time -= Quarters(stamp->zone.value_or(0));
-        stamp->since = date.year != 0 ? Stamp::Since::Epoch : Stamp::Since::NewYear;
+        stamp->time -= QuarterHours(stamp->zone.value_or(0));
+        stamp->since = date.year != 0 ? Timestamp::Origin::Epoch : Timestamp::Origin::NewYear;
     }
     text = reader.rest;
     return stamp;
 }
 
-std::optional<Stamp> stampOfAnyLine(std::string_view text)
+std::optional<Timestamp> findTimestamp(std::string_view text)
 {
     constexpr std::size_t latestBeginning = 40;
     for (std::size_t at = 0; at < std::min(text.size(), latestBeginning); ++at) {
         auto rest = text.substr(at);
         const std::string_view before = at == 1 ? " [\"=IWEF" : " [\"=";
         const bool beginsWord = at == 0 || before.find(text[at - 1]) != before.npos;
-        if (const auto stamp = beginsWord ? takeStamp(rest) : std::nullopt) {
+        if (const auto stamp = beginsWord ? takeTimestamp(rest) : std::nullopt) {
             return stamp;
         }
     }
     return std::nullopt;
 }
 
-std::size_t stampBefore(std::string_view text, std::size_t end)
+std::size_t timestampEndingAt(std::string_view text, std::size_t end)
 {
     constexpr std::size_t longest = 40;
     constexpr std::size_t shortest = 7;
     const auto isDigit = [&](std::size_t at) { return text[at] >= '0' && text[at] <= '9'; };
     for (auto at = end - std::min(end, longest); at + shortest <= end; ++at) {
         auto rest = text.substr(at, end - at);
-        if (isDigit(at) && (at == 0 || !isDigit(at - 1)) && takeStamp(rest) && rest.empty()) {
+        if (isDigit(at) && (at == 0 || !isDigit(at - 1)) && takeTimestamp(rest) && rest.empty()) {
             return at;
         }
     }
     return std::string_view::npos;
 }
 
-std::optional<Stamp> readStamp(std::string_view text, Duration unit)
+std::optional<Timestamp> parseTimestamp(std::string_view text, Duration unit)
 {
-    if (const auto number = readNumberStamp(StampReader(text), unit)) {
+    if (const auto number = readNumberStamp(TimestampParser(text), unit)) {
         return number;
     }
-    const auto stamp = takeStamp(text);
+    const auto stamp = takeTimestamp(text);
     if (stamp) {
         return text.empty() || text == " UTC" || text == " GMT" ? stamp : std::nullopt;
     }
     const auto duration = parseDuration(text); // 12.5ms
     return duration && *duration >= Duration{} && *duration < latestStamp
-        ? std::optional(Stamp{*duration})
+        ? std::optional(Timestamp{*duration})
         : std::nullopt;
 }
 

@@ -14,7 +14,7 @@ struct FileMagic
 {
     std::size_t at;
     std::string_view bytes;
-    Unreadable format;
+    UnsupportedFormat format;
 };
 
 constexpr std::string_view emptyTitle = "an empty file";
@@ -44,7 +44,7 @@ constexpr std::array fileMagics{
 /// JSON that is spread over lines, or is one list.
 bool isJsonDocument(std::string_view head)
 {
-    Lines lines(head);
+    LineIterator lines(head);
     TextLine first;
     if (!lines.next(first)) {
         return false;
@@ -57,7 +57,7 @@ bool isJsonDocument(std::string_view head)
 
 } // namespace
 
-Unreadable binaryFormatOf(std::string_view bytes)
+UnsupportedFormat binaryFormatOf(std::string_view bytes)
 {
     for (const auto& magic : fileMagics) {
         if (bytes.size() > magic.at && bytes.substr(magic.at).starts_with(magic.bytes)) {
@@ -67,12 +67,12 @@ Unreadable binaryFormatOf(std::string_view bytes)
     return {};
 }
 
-Unreadable unreadableFormatOf(const Input& input)
+UnsupportedFormat unreadableFormatOf(const InputFile& input)
 {
     const auto head = input.head();
     if (input.binary) {
         const auto known = binaryFormatOf(head);
-        return known.title.empty() ? Unreadable{"a binary file"} : known;
+        return known.title.empty() ? UnsupportedFormat{"a binary file"} : known;
     }
     const auto has = [&](std::string_view text) { return head.find(text) != head.npos; };
     const auto begin = head.find_first_not_of(" \t\n");
@@ -103,7 +103,7 @@ Unreadable unreadableFormatOf(const Input& input)
     return {};
 }
 
-bool mayBeHistory(const Input& input)
+bool mayBeHistory(const InputFile& input)
 {
     const auto title = unreadableFormatOf(input).title;
     return title == emptyTitle || title == jsonTitle || title == namelessTitle;

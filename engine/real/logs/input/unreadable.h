@@ -7,19 +7,19 @@
 namespace lightcone::real::logs {
 
 /// A format that is known, and is no log.
-struct Unreadable
+struct UnsupportedFormat
 {
     std::string_view title{}; ///< after "this is"; empty if the format is not among them
     std::string_view advice{};
 };
 
 /// By the first bytes of a file that is no text.
-Unreadable binaryFormatOf(std::string_view bytes);
+UnsupportedFormat binaryFormatOf(std::string_view bytes);
 
 /// For an input that no importer has claimed.
-Unreadable unreadableFormatOf(const Input&);
+UnsupportedFormat unreadableFormatOf(const InputFile&);
 
 /// Whether an unreadable input may also be a damaged history: it is empty, or any JSON or EDN.
-bool mayBeHistory(const Input&);
+bool mayBeHistory(const InputFile&);
 
 } // namespace lightcone::real::logs

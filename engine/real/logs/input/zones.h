@@ -12,11 +12,11 @@ namespace lightcone::real::logs {
 ///
 /// files: the stamps of each, in its order. They have a `zone` as in Stamp, and that `time`.
 template <class Stamped>
-void settleZones(const std::map<std::uint32_t, std::vector<Stamped*>>& files,
+void reconcileTimeZones(const std::map<std::uint32_t, std::vector<Stamped*>>& files,
                  Duration Stamped::*time)
 {
     const auto written = [time](const Stamped* each) {
-        return each->*time + Quarters(each->zone.value_or(0));
+        return each->*time + QuarterHours(each->zone.value_or(0));
     };
     std::int64_t moreWithZone = 0;
     for (const auto& file : files) {
@@ -40,7 +40,7 @@ void settleZones(const std::map<std::uint32_t, std::vector<Stamped*>>& files,
             const auto zone = moreWithZone <= 0 ? std::nullopt
                 : all[i]->zone                  ? all[i]->zone
                                                 : local;
-            all[i]->*time = written(all[i]) - Quarters(zone.value_or(0));
+            all[i]->*time = written(all[i]) - QuarterHours(zone.value_or(0));
             all[i]->zone = zone;
         }
     }

@@ -14,22 +14,22 @@ std::string_view jepsenFolderOf(std::string_view path)
     return path.substr(0, path.rfind('/') + 1);
 }
 
-bool hasJepsensName(const Input& input)
+bool hasJepsensName(const InputFile& input)
 {
     const auto name = input.fileName();
     return name == "history.edn" || name == "history.txt" || name == "jepsen.log"
         || name == "results.edn";
 }
 
-bool mayBeNodeLog(const Input& input)
+bool mayBeNodeLog(const InputFile& input)
 {
     const auto name = input.fileName();
     return input.inFolder && !hasJepsensName(input)
-        && (hasPart(name, ".log") || name.ends_with(".out") || hasPart(name, "stderr"));
+        && (containsText(name, ".log") || name.ends_with(".out") || containsText(name, "stderr"));
 }
 
 /// Jepsen has a folder for each node, and Maelstrom one folder with a file for each.
-void addNodeLogs(std::span<const Input> inputs, std::map<std::string_view, JepsenFiles>& runs)
+void addNodeLogs(std::span<const InputFile> inputs, std::map<std::string_view, JepsenFiles>& runs)
 {
     for (std::uint32_t i = 0; i < inputs.size(); ++i) {
         auto own = jepsenFolderOf(inputs[i].name);
@@ -45,26 +45,26 @@ void addNodeLogs(std::span<const Input> inputs, std::map<std::string_view, Jepse
 }
 
 /// The files that Jepsen writes into one folder are one run. Any other history is one by itself.
-std::map<std::string_view, JepsenFiles> jepsenRunsOf(std::span<const Input> inputs)
+std::map<std::string_view, JepsenFiles> jepsenRunsOf(std::span<const InputFile> inputs)
 {
-    std::map<std::string_view, std::pair<JepsenFiles, JepsenForm>> found;
+    std::map<std::string_view, std::pair<JepsenFiles, JepsenFileFormat>> found;
     for (std::uint32_t i = 0; i < inputs.size(); ++i) {
         const auto& input = inputs[i];
-        const auto form = jepsenFormOf(input);
+        const auto form = jepsenFormatOf(input);
         auto& [files, best] = found[hasJepsensName(input) ? jepsenFolderOf(input.name)
                                                           : std::string_view(input.name)];
         if (form > best) {
             best = form;
             files.history = i;
         }
-        files.log = form == JepsenForm::Log ? i : files.log;
+        files.log = form == JepsenFileFormat::Log ? i : files.log;
         files.results = input.fileName() == "results.edn" ? i : files.results;
     }
     std::map<std::string_view, JepsenFiles> runs;
     for (const auto& [folder, each] : found) {
         // independent/KEY/ repeats a part of the history above it.
         const auto part = folder.rfind("independent/");
-        if (each.second != JepsenForm::None
+        if (each.second != JepsenFileFormat::None
             && (part == std::string_view::npos || !runs.contains(folder.substr(0, part)))) {
             runs.emplace(folder, each.first);
         }
@@ -84,7 +84,7 @@ std::string nameOfJepsenRun(std::string_view path)
 }
 
 /// The test's map in the log names the nodes, which the history does only in faults.
-void addJepsenNodes(std::string_view log, Builder& builder)
+void addJepsenNodes(std::string_view log, RunBuilder& builder)
 {
     analysis::history::edn::Reader reader(textAfter(log, "\n :nodes "));
     if (const auto nodes = reader.next(); nodes && *nodes) {
@@ -96,14 +96,14 @@ void addJepsenNodes(std::string_view log, Builder& builder)
 
 } // namespace
 
-Fit recogniseJepsen(const Input& input)
+FormatMatch recogniseJepsen(const InputFile& input)
 {
-    return jepsenFormOf(input) != JepsenForm::None     ? Fit::Sure
-        : hasJepsensName(input) || mayBeNodeLog(input) ? Fit::Beside
-                                                       : Fit::No;
+    return jepsenFormatOf(input) != JepsenFileFormat::None     ? FormatMatch::Sure
+        : hasJepsensName(input) || mayBeNodeLog(input) ? FormatMatch::Companion
+                                                       : FormatMatch::No;
 }
 
-Result<std::vector<Run>> readJepsenRuns(const Job& job)
+Result<std::vector<ImportedRun>> readJepsenRuns(const ImportJob& job)
 {
     const auto found = jepsenRunsOf(job.inputs);
     if (found.empty() || found.size() > limits::runs) {
@@ -111,21 +111,21 @@ Result<std::vector<Run>> readJepsenRuns(const Job& job)
                                  limits::runs, found.size()),
                      job.inputs.front().name};
     }
-    std::vector<Run> runs;
+    std::vector<ImportedRun> runs;
     for (const auto& [path, files] : found) {
-        Builder builder("a run of Jepsen or Maelstrom", job.inputs);
+        RunBuilder builder("a run of Jepsen or Maelstrom", job.inputs);
         builder.setOneClock();
         builder.report().name = nameOfJepsenRun(path);
         builder.report().files = {job.inputs[files.history].name};
         addJepsenNodes(files.log ? job.inputs[*files.log].head() : "", builder);
-        const auto marks = tellJepsenHistory(job, files, builder);
+        const auto marks = addJepsenHistory(job, files, builder);
         if (marks && !builder.failed()) {
             checkJepsenHistory(job, files, *marks, builder);
         }
-        if (!marks || !tellNodeLogs(job, files, *marks, builder) || job.progress.cancelled()) {
+        if (!marks || !addNodeLogLines(job, files, *marks, builder) || job.progress.cancelled()) {
             return cancelled();
         }
-        auto run = builder.finish(job.finishing());
+        auto run = builder.finish(job.finishProgress());
         if (!run) {
             return run.error();
         }

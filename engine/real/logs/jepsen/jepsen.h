@@ -6,10 +6,10 @@
 namespace lightcone::real::logs {
 
 /// Runs of Jepsen and Maelstrom: their folders, `history.edn`, `history.txt` or `jepsen.log`.
-Fit recogniseJepsen(const Input&);
-Result<std::vector<Run>> readJepsenRuns(const Job&);
+FormatMatch recogniseJepsen(const InputFile&);
+Result<std::vector<ImportedRun>> readJepsenRuns(const ImportJob&);
 
 /// What Maelstrom was asked for. Its log begins with its command line.
-analysis::checkers::HistoryOptions askedOfMaelstrom(std::string_view log);
+analysis::checkers::HistoryOptions maelstromOptionsOf(std::string_view log);
 
 } // namespace lightcone::real::logs

@@ -17,7 +17,7 @@ namespace {
 using EntryType = analysis::history::JepsenEntry::Type;
 
 /// What is drawn of an entry. All are read before the first is drawn, so it is kept small.
-struct DrawnEntry
+struct CompactHistoryEntry
 {
     std::uint32_t line = 0;
     std::uint32_t lastLine = 0;
@@ -26,16 +26,16 @@ struct DrawnEntry
     std::string name{}; ///< the function of an invocation, or the type of a completion
     std::optional<std::string> value{};
     std::string error{};
-    std::optional<Stamp> stamp{};
+    std::optional<Timestamp> stamp{};
     std::unique_ptr<edn::Value> ofNemesis{};
     std::optional<std::size_t> operation{}; ///< the one that it begins or ends
     std::uint64_t position = 0;
 };
 
-std::vector<DrawnEntry> drawnEntriesOf(std::string_view text, JepsenForm form,
+std::vector<CompactHistoryEntry> drawnEntriesOf(std::string_view text, JepsenFileFormat form,
                                        const Progress& progress)
 {
-    std::vector<DrawnEntry> entries;
+    std::vector<CompactHistoryEntry> entries;
     analysis::history::JepsenPairing pairing;
     const auto take = [&](analysis::history::JepsenEntry& entry, std::size_t lastLine) {
         const auto word = [&](std::string_view key) {
@@ -44,11 +44,11 @@ std::vector<DrawnEntry> drawnEntriesOf(std::string_view text, JepsenForm form,
                 : value->children.empty() ? value->text
                                           : edn::toText(*value);
         };
-        DrawnEntry drawn{static_cast<std::uint32_t>(entry.map.line),
+        CompactHistoryEntry drawn{static_cast<std::uint32_t>(entry.map.line),
                          static_cast<std::uint32_t>(lastLine), entry.type, word("process"),
                          word(entry.type == EntryType::Invoke ? "f" : "type")};
         drawn.error = word("error");
-        drawn.stamp = readStamp(entry.fieldText("time"), Duration(1));
+        drawn.stamp = parseTimestamp(entry.fieldText("time"), Duration(1));
         if (entry.isOfNemesis()) {
             drawn.ofNemesis = std::make_unique<edn::Value>(std::move(entry.map));
         } else {
@@ -65,17 +65,17 @@ std::vector<DrawnEntry> drawnEntriesOf(std::string_view text, JepsenForm form,
         return entries.size() < limits::events
             && (entries.size() % 4096 != 0 || !progress.cancelled());
     };
-    analysis::history::salvageEntries(text, form == JepsenForm::Maps, take);
+    analysis::history::salvageEntries(text, form == JepsenFileFormat::Maps, take);
     return entries;
 }
 
 /// The number of Jepsen's threads. After `:info` a thread goes on as a process whose number is
 /// higher by that many. 0 if the processes do not fit any number.
-std::uint64_t jepsenThreadsOf(const std::vector<DrawnEntry>& entries)
+std::uint64_t jepsenThreadsOf(const std::vector<CompactHistoryEntry>& entries)
 {
     std::map<std::uint64_t, std::pair<std::size_t, std::size_t>> lives; // first and last entry
     std::set<std::uint64_t> retired;
-    Scan scan;
+    FormatScanner scan;
     for (std::size_t i = 0; i < entries.size(); ++i) {
         if (scan(entries[i].process, "%d") && scan.rest().empty()) {
             lives.try_emplace(scan.number(0), i, i).first->second.second = i;
@@ -101,7 +101,7 @@ std::uint64_t jepsenThreadsOf(const std::vector<DrawnEntry>& entries)
 class JepsenWriter
 {
 public:
-    JepsenWriter(Builder& builder, JepsenMarks& marks, std::uint64_t threads)
+    JepsenWriter(RunBuilder& builder, JepsenEventIndex& marks, std::uint64_t threads)
         : m_builder(builder)
         , m_marks(marks)
         , m_nemesis(builder)
@@ -110,44 +110,44 @@ public:
     }
 
     /// False if it is neither a beginning nor an end.
-    bool tell(const DrawnEntry& entry, Line line)
+    bool addEntry(const CompactHistoryEntry& entry, EventLine line)
     {
         line.stamp = entry.stamp ? entry.stamp : line.stamp;
         if (entry.ofNemesis) {
-            keepOrder(m_nemesis.tell(*entry.ofNemesis, line), line);
+            keepOrder(m_nemesis.addOperation(*entry.ofNemesis, line), line);
             return true;
         }
         if (entry.type == EntryType::Other) {
             return false;
         }
-        Scan scan;
+        FormatScanner scan;
         const bool folds = m_threads != 0 && scan(entry.process, "%d") && scan.rest().empty();
         line.node =
             m_builder.client(folds ? fmt::format("p{}", scan.number(0) % m_threads)
                                    : (scan(entry.process, "%d") ? "p" : "") + entry.process);
-        Mark mark;
+        EventRef eventRef;
         if (entry.type == EntryType::Invoke) {
-            mark = m_builder.request(line, {}, contentOf(entry));
-            m_marks.operations.emplace_back(mark, Mark());
+            eventRef = m_builder.request(line, {}, contentOf(entry));
+            m_marks.operations.emplace_back(eventRef, EventRef());
         } else if (entry.operation) {
             using enum node::Answer;
             auto& operation = m_marks.operations[*entry.operation];
             const auto answer = entry.type == EntryType::Ok ? Done
                 : entry.type == EntryType::Fail             ? Refused
                                                             : Unknown;
-            mark = operation.second =
+            eventRef = operation.second =
                 m_builder.reply(line, operation.first, answer, contentOf(entry));
         } else {
-            mark = m_builder.note(line);
+            eventRef = m_builder.addNote(line);
         }
-        m_marks.events.emplace_hint(m_marks.events.end(), entry.position, mark);
-        keepOrder(mark, line);
+        m_marks.events.emplace_hint(m_marks.events.end(), entry.position, eventRef);
+        keepOrder(eventRef, line);
         return true;
     }
 
 private:
     /// `:f :read` is a Read, and it is answered by an Ok, a Fail or an Info.
-    Content contentOf(const DrawnEntry& entry)
+    ContentId contentOf(const CompactHistoryEntry& entry)
     {
         std::string name;
         bool capital = true;
@@ -167,38 +167,38 @@ private:
     }
 
     /// Times are taken a little before their lines are written. The lines are right.
-    void keepOrder(Mark mark, const Line& line)
+    void keepOrder(EventRef eventRef, const EventLine& line)
     {
         if (line.stamp && m_latest && line.stamp->time < m_latestTime) {
-            m_builder.cause(m_latest, mark);
+            m_builder.addCause(m_latest, eventRef);
         } else if (line.stamp) {
-            m_latest = mark;
+            m_latest = eventRef;
             m_latestTime = line.stamp->time;
         }
     }
 
-    Builder& m_builder;
-    JepsenMarks& m_marks;
-    Nemesis m_nemesis;
+    RunBuilder& m_builder;
+    JepsenEventIndex& m_marks;
+    NemesisImporter m_nemesis;
     std::uint64_t m_threads;
-    Mark m_latest;
+    EventRef m_latest;
     Duration m_latestTime{};
 };
 
 /// A line of jepsen.log, or of the console. Without a stamp it continues the one before it.
-Line splitJepsenLogLine(std::string_view text, std::string_view& node)
+EventLine splitJepsenLogLine(std::string_view text, std::string_view& node)
 {
-    Line line{.text = text};
-    Scan scan;
+    EventLine line{.text = text};
+    FormatScanner scan;
     std::string_view thread;
-    if (auto rest = text; (line.stamp = takeStamp(rest))) {
+    if (auto rest = text; (line.stamp = takeTimestamp(rest))) {
         if (scan(textAfter(rest, "\t"), "%s\t[%s] ")) {
-            line = {.stamp = line.stamp, .text = scan.rest(), .topic = scan.word(0)};
-            thread = scan.word(1);
+            line = {.stamp = line.stamp, .text = scan.rest(), .topic = scan.field(0)};
+            thread = scan.field(1);
         }
-    } else if (scan(text, "%s [%s] ") && (line.stamp = readStamp(scan.word(1)))) {
-        line.topic = scan.word(0);
-        line.text = hasPart(scan.rest(), " - ") ? textAfter(scan.rest(), " - ") : scan.rest();
+    } else if (scan(text, "%s [%s] ") && (line.stamp = parseTimestamp(scan.field(1)))) {
+        line.topic = scan.field(0);
+        line.text = containsText(scan.rest(), " - ") ? textAfter(scan.rest(), " - ") : scan.rest();
         thread = scan.rest().substr(0, scan.rest().find(" - "));
     }
     node = takePrefix(thread, "jepsen node ") ? thread : "jepsen";
@@ -207,104 +207,104 @@ Line splitJepsenLogLine(std::string_view text, std::string_view& node)
 
 /// A history counts from the test's start. Its first invocation also stands in jepsen.log, with the
 /// time of day that the nodes' logs have.
-void moveToTimeOfDay(std::vector<DrawnEntry>& entries, std::string_view log)
+void moveToTimeOfDay(std::vector<CompactHistoryEntry>& entries, std::string_view log)
 {
-    const auto first = std::ranges::find(entries, EntryType::Invoke, &DrawnEntry::type);
-    std::optional<Stamp> logged;
+    const auto first = std::ranges::find(entries, EntryType::Invoke, &CompactHistoryEntry::type);
+    std::optional<Timestamp> logged;
     anyLineWith(log, ":invoke", [&](const TextLine& given) {
         std::string_view node;
         const auto line = splitJepsenLogLine(given.text, node);
-        logged = node == "jepsen" && !hasPart(line.text, ":type") ? line.stamp : std::nullopt;
+        logged = node == "jepsen" && !containsText(line.text, ":type") ? line.stamp : std::nullopt;
         return logged.has_value();
     });
     if (first == entries.end() || !first->stamp || !logged
-        || logged->since != Stamp::Since::Epoch) {
+        || logged->since != Timestamp::Origin::Epoch) {
         return;
     }
     const auto offset = logged->time - first->stamp->time;
     for (auto& entry : entries) {
         if (entry.stamp) {
             entry.stamp =
-                Stamp{entry.stamp->time + offset, entry.stamp->grain, Stamp::Since::Epoch};
+                Timestamp{entry.stamp->time + offset, entry.stamp->resolution, Timestamp::Origin::Epoch};
         }
     }
 }
 
-void widenSpan(JepsenMarks& marks, const std::optional<Stamp>& stamp)
+void widenSpan(JepsenEventIndex& marks, const std::optional<Timestamp>& stamp)
 {
-    if (stamp && stamp->since == Stamp::Since::Epoch) {
+    if (stamp && stamp->since == Timestamp::Origin::Epoch) {
         marks.span = {marks.span ? marks.span->first : stamp->time, stamp->time};
     }
 }
 
 } // namespace
 
-JepsenForm jepsenFormOf(const Input& input)
+JepsenFileFormat jepsenFormatOf(const InputFile& input)
 {
     const auto head = input.head();
     if (const auto first = analysis::history::firstEntryOf(head);
         first && first->type != EntryType::Other && first->map.find("process") != nullptr) {
-        return JepsenForm::Maps;
+        return JepsenFileFormat::Maps;
     }
     if (analysis::history::JepsenLog::hasLoggerLine(head)
-        && (hasPart(head, "] jepsen.") || hasPart(head, " - jepsen."))) {
-        return JepsenForm::Log;
+        && (containsText(head, "] jepsen.") || containsText(head, " - jepsen."))) {
+        return JepsenFileFormat::Log;
     }
     analysis::history::JepsenLog table(describe::TextSource::of(head));
     const auto row = table.next();
-    return row && *row && (*row)->find("f") != nullptr ? JepsenForm::Table : JepsenForm::None;
+    return row && *row && (*row)->find("f") != nullptr ? JepsenFileFormat::Table : JepsenFileFormat::None;
 }
 
-std::optional<JepsenMarks> tellJepsenHistory(const Job& job, const JepsenFiles& files,
-                                             Builder& builder)
+std::optional<JepsenEventIndex> addJepsenHistory(const ImportJob& job, const JepsenFiles& files,
+                                             RunBuilder& builder)
 {
     const auto& input = job.inputs[files.history];
-    const auto form = jepsenFormOf(input);
-    JepsenMarks marks{input.text};
+    const auto form = jepsenFormatOf(input);
+    JepsenEventIndex marks{input.text};
     auto entries = drawnEntriesOf(input.text, form, job.progress);
-    if (form == JepsenForm::Maps && files.log && !files.nodeLogs.empty()) {
+    if (form == JepsenFileFormat::Maps && files.log && !files.nodeLogs.empty()) {
         moveToTimeOfDay(entries, job.inputs[*files.log].text);
     }
     JepsenWriter telling(builder, marks, jepsenThreadsOf(entries));
     auto entry = entries.begin();
     std::uint32_t covered = 0;
     std::size_t count = 0;
-    Mark note;
-    Lines lines(input.text);
+    EventRef note;
+    LineIterator lines(input.text);
     for (TextLine given; !builder.failed() && lines.next(given);) {
-        if (count++ % 4096 == 0 && !job.goesOn(files.history, lines.offset())) {
+        if (count++ % 4096 == 0 && !job.reportProgress(files.history, lines.offset())) {
             return std::nullopt;
         }
         std::string_view node;
-        auto line = form == JepsenForm::Log ? splitJepsenLogLine(given.text, node)
-                                            : Line{.text = given.text};
+        auto line = form == JepsenFileFormat::Log ? splitJepsenLogLine(given.text, node)
+                                            : EventLine{.text = given.text};
         line.location = {files.history, given.number};
         widenSpan(marks, line.stamp);
-        const bool lacksEnd = given.cut && form != JepsenForm::Maps && marks.operations.size() > 1;
+        const bool lacksEnd = given.isTruncated && form != JepsenFileFormat::Maps && marks.operations.size() > 1;
         for (; entry != entries.end() && entry->line <= given.number && !lacksEnd; ++entry) {
             const bool alone =
                 std::next(entry) == entries.end() || std::next(entry)->line != entry->line;
             line.text = alone && covered != given.number ? line.text : std::string_view();
             line.topic = {};
             widenSpan(marks, entry->stamp);
-            covered = telling.tell(*entry, line) ? entry->lastLine : covered;
+            covered = telling.addEntry(*entry, line) ? entry->lastLine : covered;
             note = {};
         }
         if (given.number <= covered
             || given.text.find_first_not_of("[](){}, \t") == std::string::npos
-            || (form == JepsenForm::Maps && withoutIndent(given.text).starts_with(';'))) {
-            builder.understood();
-        } else if (form == JepsenForm::Log && line.stamp) {
+            || (form == JepsenFileFormat::Maps && withoutIndent(given.text).starts_with(';'))) {
+            builder.countParsed();
+        } else if (form == JepsenFileFormat::Log && line.stamp) {
             line.node = builder.node(node);
-            note = builder.note(line);
-            builder.understood();
+            note = builder.addNote(line);
+            builder.countParsed();
         } else if (note) {
-            builder.extend(note, given.text);
-            builder.understood();
+            builder.appendText(note, given.text);
+            builder.countParsed();
         } else {
-            builder.notUnderstood(line.location, given.whole);
+            builder.addUnparsed(line.location, given.whole);
         }
-        if (given.cut && given.number > covered) {
+        if (given.isTruncated && given.number > covered) {
             marks.text = marks.text.substr(0, marks.text.rfind('\n') + 1);
         }
     }

@@ -19,54 +19,54 @@ struct JepsenFiles
     std::map<std::uint32_t, std::string> nodeLogs{}; ///< with their nodes
 };
 
-enum class JepsenForm : std::uint8_t { None, Log, Table, Maps };
+enum class JepsenFileFormat : std::uint8_t { None, Log, Table, Maps };
 
 /// jepsen.log, history.txt or history.edn, by content.
-JepsenForm jepsenFormOf(const Input&);
+JepsenFileFormat jepsenFormatOf(const InputFile&);
 
 /// Where the operations of a history stand in the run.
-struct JepsenMarks
+struct JepsenEventIndex
 {
     std::string_view text; ///< the history, without a last line that is cut
-    std::map<std::uint64_t, Mark>
+    std::map<std::uint64_t, EventRef>
         events{}; ///< by their numbers in analysis::checkers::JudgedHistory
-    std::vector<std::pair<Mark, Mark>>
+    std::vector<std::pair<EventRef, EventRef>>
         operations{}; ///< beginning and end, in the order of the first
     std::optional<std::pair<Duration, Duration>>
         span{}; ///< since 1970, if the history has that clock
 };
 
 /// Adds the operations and faults. Nothing if the job was cancelled.
-std::optional<JepsenMarks> tellJepsenHistory(const Job&, const JepsenFiles&, Builder&);
+std::optional<JepsenEventIndex> addJepsenHistory(const ImportJob&, const JepsenFiles&, RunBuilder&);
 
 /// Adds the lines of the nodes' own logs. False if the job was cancelled.
-bool tellNodeLogs(const Job&, const JepsenFiles&, const JepsenMarks&, Builder&);
+bool addNodeLogLines(const ImportJob&, const JepsenFiles&, const JepsenEventIndex&, RunBuilder&);
 
 /// Adds the verdict that `check` gives.
-void checkJepsenHistory(const Job&, const JepsenFiles&, const JepsenMarks&, Builder&);
+void checkJepsenHistory(const ImportJob&, const JepsenFiles&, const JepsenEventIndex&, RunBuilder&);
 
 /// Turns what the nemesis reports into faults.
-class Nemesis
+class NemesisImporter
 {
 public:
-    explicit Nemesis(Builder& builder)
+    explicit NemesisImporter(RunBuilder& builder)
         : m_builder(builder)
     {
     }
 
     /// Returns the event of the line.
-    Mark tell(const analysis::history::edn::Value& operation, Line);
+    EventRef addOperation(const analysis::history::edn::Value& operation, EventLine);
 
 private:
     using Link = std::pair<NodeId, NodeId>;
 
-    void cut(const analysis::history::edn::Value& grudge, const Line&);
-    void heal(const Line&);
-    void strike(std::string_view function, const analysis::history::edn::Value& outcome,
-                const Line&);
-    void change(std::string_view node, trace::Kind, Line);
+    void cut(const analysis::history::edn::Value& grudge, const EventLine&);
+    void heal(const EventLine&);
+    void addNodeFaults(std::string_view function, const analysis::history::edn::Value& outcome,
+                const EventLine&);
+    void addLifeEvent(std::string_view node, trace::Kind, EventLine);
 
-    Builder& m_builder;
+    RunBuilder& m_builder;
     std::set<Link> m_cut;
     std::map<NodeId, trace::Kind> m_down; ///< Crash or Pause
 };

@@ -46,7 +46,7 @@ std::string doubtAbout(const analysis::history::History& history,
     return {};
 }
 
-Result<VerdictStatus> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Builder& builder,
+Result<VerdictStatus> searchJepsenOrder(const ImportJob& job, const JepsenEventIndex& marks, RunBuilder& builder,
                                    std::uint16_t rule)
 {
     std::vector<analysis::history::FileTimestamps> times;
@@ -82,18 +82,18 @@ Result<VerdictStatus> searchJepsenOrder(const Job& job, const JepsenMarks& marks
         const auto mark = marks.operations.size() == history->operations().size()
             ? marks.operations[*key.culprit].second
             : byLine != marks.events.end() ? byLine->second
-                                           : Mark();
+                                           : EventRef();
         const auto how = analysis::checkers::violationText(*history, key);
         if (const auto doubt = doubtAbout(*history, times, key, limits); !doubt.empty()) {
-            builder.record(mark, rule, analysis::checkers::Verdict::suspectWithDoubt(how, doubt));
+            builder.addVerdict(mark, rule, analysis::checkers::Verdict::suspectWithDoubt(how, doubt));
         } else {
-            builder.violation(mark, rule, how);
+            builder.addViolation(mark, rule, how);
         }
     }
     return result->status;
 }
 
-void tellModels(const analysis::checkers::CheckedHistory& checked, Builder& builder)
+void tellModels(const analysis::checkers::CheckedHistory& checked, RunBuilder& builder)
 {
     for (auto& sentence : checked.describeModels()) {
         builder.report().remarks.push_back(std::move(sentence));
@@ -101,7 +101,7 @@ void tellModels(const analysis::checkers::CheckedHistory& checked, Builder& buil
 }
 
 /// The broken rules trade places, so that the one with the simplest anomaly comes first.
-void addRulesOf(const analysis::checkers::CheckedHistory& checked, Builder& builder)
+void addRulesOf(const analysis::checkers::CheckedHistory& checked, RunBuilder& builder)
 {
     const auto verdicts = checked.verdicts();
     auto violation = checked.verdict.violations.begin();
@@ -113,16 +113,16 @@ void addRulesOf(const analysis::checkers::CheckedHistory& checked, Builder& buil
             }
             const auto card =
                 std::ranges::find(checked.rules, violation->rule, &node::InvariantCard::name);
-            builder.rule(card != checked.rules.end() ? *card : checked.rules[i]);
-        } else if (const auto rule = builder.rule(checked.rules[i]);
+            builder.addRule(card != checked.rules.end() ? *card : checked.rules[i]);
+        } else if (const auto rule = builder.addRule(checked.rules[i]);
                    verdicts[i].status() == VerdictStatus::NotChecked) {
             builder.addNotChecked({}, rule, verdicts[i].text);
         }
     }
 }
 
-void addHistoryVerdicts(const analysis::checkers::CheckedHistory& checked, const JepsenMarks& marks,
-                       Builder& builder)
+void addHistoryVerdicts(const analysis::checkers::CheckedHistory& checked, const JepsenEventIndex& marks,
+                       RunBuilder& builder)
 {
     addRulesOf(checked, builder);
     std::set<std::string> reported;
@@ -142,8 +142,8 @@ void addHistoryVerdicts(const analysis::checkers::CheckedHistory& checked, const
             how += "\n" + step.text;
         }
         const auto mark = marks.events.find(violation.event.value);
-        builder.violation(mark != marks.events.end() ? mark->second : Mark(),
-                          builder.rule({violation.rule, {}, {}}), how);
+        builder.addViolation(mark != marks.events.end() ? mark->second : EventRef(),
+                          builder.addRule({violation.rule, {}, {}}), how);
     }
     builder.report().remarks.push_back(
         fmt::format("Judged as the workload {}{}.", checked.workload,
@@ -152,7 +152,7 @@ void addHistoryVerdicts(const analysis::checkers::CheckedHistory& checked, const
 }
 
 /// The top `:valid?` may be false only because some kind of request never succeeded.
-void tellJepsensOwnVerdict(const Input& results, Builder& builder)
+void tellJepsensOwnVerdict(const InputFile& results, RunBuilder& builder)
 {
     analysis::history::edn::Reader reader(results.text);
     const auto read = reader.next();
@@ -169,7 +169,7 @@ void tellJepsensOwnVerdict(const Input& results, Builder& builder)
 
 } // namespace
 
-analysis::checkers::HistoryOptions askedOfMaelstrom(std::string_view log)
+analysis::checkers::HistoryOptions maelstromOptionsOf(std::string_view log)
 {
     analysis::checkers::HistoryOptions options;
     auto command = textAfter(log, "Command line:\n");
@@ -178,28 +178,28 @@ analysis::checkers::HistoryOptions askedOfMaelstrom(std::string_view log)
         const auto rest = textAfter(command, option);
         return rest.substr(0, rest.find(' '));
     };
-    const auto workload = wordAfter(hasPart(command, " -w ") ? " -w " : " --workload ");
-    if (hasPart(command, " --bin ") && analysis::checkers::checkWorkloadName(workload)) {
+    const auto workload = wordAfter(containsText(command, " -w ") ? " -w " : " --workload ");
+    if (containsText(command, " --bin ") && analysis::checkers::checkWorkloadName(workload)) {
         options.workload = workload;
     }
     if (const auto isolation = analysis::checkers::isolationOf(wordAfter(" --consistency-models "));
-        isolation && hasPart(command, " --consistency-models ")) {
+        isolation && containsText(command, " --consistency-models ")) {
         options.isolation = *isolation;
     }
     return options;
 }
 
-void checkJepsenHistory(const Job& job, const JepsenFiles& files, const JepsenMarks& marks,
-                        Builder& builder)
+void checkJepsenHistory(const ImportJob& job, const JepsenFiles& files, const JepsenEventIndex& marks,
+                        RunBuilder& builder)
 {
     if (files.results) {
         tellJepsensOwnVerdict(job.inputs[*files.results], builder);
     }
-    auto options = askedOfMaelstrom(files.log ? job.inputs[*files.log].head() : "");
+    auto options = maelstromOptionsOf(files.log ? job.inputs[*files.log].head() : "");
     const auto workload =
         analysis::checkers::workloadOf(describe::TextSource::of(marks.text), options);
     if (workload && *workload == analysis::checkers::linearizableWorkload) {
-        const auto rule = builder.rule(
+        const auto rule = builder.addRule(
             {"Linearizability",
              "Each operation takes effect at one instant between its request and its response.",
              "Herlihy and Wing 1990"});
@@ -218,7 +218,7 @@ void checkJepsenHistory(const Job& job, const JepsenFiles& files, const JepsenMa
     } else {
         builder.addNotChecked(
             {},
-            builder.rule(
+            builder.addRule(
                 {"The workload's rules", "The responses satisfy the workload's requirements.", {}}),
             withLineOf(checked.error()));
     }

@@ -29,7 +29,7 @@ std::optional<Kind> faultOfWord(std::string_view word)
 } // namespace
 
 /// The nemesis logs its wish, and then what it did. Only the second has one of these forms.
-Mark Nemesis::tell(const edn::Value& operation, Line line)
+EventRef NemesisImporter::addOperation(const edn::Value& operation, EventLine line)
 {
     const auto* function = operation.find("f");
     const auto* value = operation.find("value");
@@ -38,7 +38,7 @@ Mark Nemesis::tell(const edn::Value& operation, Line line)
     const auto text = fmt::format("nemesis {}{}", name, says ? " " + edn::toText(*value) : "");
     line.text = text;
     line.topic = "nemesis";
-    const auto mark = m_builder.event(line, Kind::Act);
+    const auto mark = m_builder.addEvent(line, Kind::Act);
     line.text = {};
     if (!says) {
         return mark;
@@ -53,13 +53,13 @@ Mark Nemesis::tell(const edn::Value& operation, Line line)
     } else if (value->text == "network-healed" || value->text == "fully connected") {
         heal(line);
     } else if (value->kind == edn::Kind::Map) {
-        strike(name, *value, line);
+        addNodeFaults(name, *value, line);
     }
     return mark;
 }
 
 /// A grudge names for each node those whose packets it drops.
-void Nemesis::cut(const edn::Value& grudge, const Line& line)
+void NemesisImporter::cut(const edn::Value& grudge, const EventLine& line)
 {
     std::set<Link> links;
     for (std::size_t i = 0; grudge.kind == edn::Kind::Map && i + 1 < grudge.children.size();
@@ -80,7 +80,7 @@ void Nemesis::cut(const edn::Value& grudge, const Line& line)
     }
 }
 
-void Nemesis::heal(const Line& line)
+void NemesisImporter::heal(const EventLine& line)
 {
     for (const auto& [from, to] : m_cut) {
         if (const bool both = m_cut.contains({to, from}); !both || from < to) {
@@ -92,7 +92,7 @@ void Nemesis::heal(const Line& line)
 }
 
 /// `:kill {"n1" :done}`, `:start {"n1" [:paused "db"]}`, or `:stop {:restarted #{"n1"}}`.
-void Nemesis::strike(std::string_view function, const edn::Value& outcome, const Line& line)
+void NemesisImporter::addNodeFaults(std::string_view function, const edn::Value& outcome, const EventLine& line)
 {
     for (std::size_t i = 0; i + 1 < outcome.children.size(); i += 2) {
         const auto& key = outcome.children[i];
@@ -102,13 +102,13 @@ void Nemesis::strike(std::string_view function, const edn::Value& outcome, const
             const auto text =
                 word.kind == edn::Kind::Keyword ? faultOfWord(word.text) : std::nullopt;
             if (const auto kind = text ? text : faultOfWord(function)) {
-                change(key.text, *kind, line);
+                addLifeEvent(key.text, *kind, line);
             }
         } else if (const auto kind = faultOfWord(key.text)) {
             for (const auto& node :
                  value.children.empty() ? std::span(&value, 1) : std::span(value.children)) {
                 if (node.kind == edn::Kind::Text) {
-                    change(node.text, *kind, line);
+                    addLifeEvent(node.text, *kind, line);
                 }
             }
         }
@@ -116,7 +116,7 @@ void Nemesis::strike(std::string_view function, const edn::Value& outcome, const
 }
 
 /// Jepsen starts and resumes all nodes, also those that run.
-void Nemesis::change(std::string_view node, Kind kind, Line line)
+void NemesisImporter::addLifeEvent(std::string_view node, Kind kind, EventLine line)
 {
     line.node = m_builder.node(node);
     auto& down = m_down.try_emplace(line.node, Kind::Start).first->second;
@@ -125,7 +125,7 @@ void Nemesis::change(std::string_view node, Kind kind, Line line)
                                                : down != Kind::Crash && down != kind;
     if (changes) {
         down = kind;
-        m_builder.event(line, kind);
+        m_builder.addEvent(line, kind);
     }
 }
 

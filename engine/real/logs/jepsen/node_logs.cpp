@@ -20,29 +20,29 @@ bool readAnyLines(MemberLog& log)
     constexpr std::array<std::string_view, 5> fatalParts{
         "ASSERTION FAILED", "Assertion failed", "Check failed: ", " PANIC: ", " panicked at "};
     const auto read = [&](const TextLine& given, MemberLine& line) {
-        line.stamp = given.stamp ? given.stamp : stampOfAnyLine(given.text);
+        line.stamp = given.stamp ? given.stamp : findTimestamp(given.text);
         line.text = given.text;
         const bool follows =
             !log.lines().empty() && log.lines().back().location.input == line.location.input;
         const bool isIndented = given.whole.starts_with(' ') || given.whole.starts_with('\t');
-        if (isDyingLine(given.text) || std::ranges::any_of(fatalParts, [&](auto part) {
-                return hasPart(given.text, part);
+        if (isFatalLine(given.text) || std::ranges::any_of(fatalParts, [&](auto part) {
+                return containsText(given.text, part);
             })) {
-            line.sentence = &log.sentence();
-            line.sentence->facts.clue = Clue::Fatal;
+            line.meaning = &log.newMeaning();
+            line.meaning->facts.clue = ElectionClue::Fatal;
             return true;
         }
         // A program in Python may survive its traceback, which is still worth a look.
         return line.stamp || !follows || given.text.starts_with("Traceback")
-            || !(isIndented || continuesLine(given.text));
+            || !(isIndented || isContinuationLine(given.text));
     };
     return log.read([](std::string_view) { return std::size_t{0}; }, read);
 }
 
 /// Brings a file's stamps to the clock of the history. False if they do not fit the test.
-bool alignWith(const JepsenMarks& marks, std::span<MemberLine* const> lines)
+bool alignWith(const JepsenEventIndex& marks, std::span<MemberLine* const> lines)
 {
-    std::vector<Stamp> last;
+    std::vector<Timestamp> last;
     for (auto line = lines.rbegin(); line != lines.rend() && last.size() < 2; ++line) {
         if (const auto& own = (*line)->stamp) {
             last.push_back(*own);
@@ -57,14 +57,14 @@ bool alignWith(const JepsenMarks& marks, std::span<MemberLine* const> lines)
     const bool isOdd =
         abs(last.front().time - last.back().time) > marks.span->second - marks.span->first;
     const auto stamp = fitsBefore && isOdd ? last.back() : last.front();
-    if (stamp.since != Stamp::Since::Epoch) {
-        return stamp.since != Stamp::Since::Anything;
+    if (stamp.since != Timestamp::Origin::Epoch) {
+        return stamp.since != Timestamp::Origin::Anything;
     }
     const auto early = marks.span->first - setUpTime - stamp.time;
     const auto late = stamp.time - marks.span->second - setUpTime;
     const Duration zone = early > Duration() || late > Duration()
-        ? std::chrono::round<Quarters>(marks.span->second - stamp.time)
-        : Quarters();
+        ? std::chrono::round<QuarterHours>(marks.span->second - stamp.time)
+        : QuarterHours();
     for (auto* line : lines) {
         if (line->stamp) {
             line->stamp->time += zone;
@@ -74,7 +74,7 @@ bool alignWith(const JepsenMarks& marks, std::span<MemberLine* const> lines)
 }
 
 /// Lines that have no place in time are left out, unless they tell of an end.
-void alignLinesWithHistory(MemberLog& log, const JepsenMarks& marks, Builder& builder)
+void alignLinesWithHistory(MemberLog& log, const JepsenEventIndex& marks, RunBuilder& builder)
 {
     std::map<std::uint32_t, std::vector<MemberLine*>> files;
     for (auto& line : log.lines()) {
@@ -86,7 +86,7 @@ void alignLinesWithHistory(MemberLog& log, const JepsenMarks& marks, Builder& bu
             continue;
         }
         for (auto* line : lines) {
-            const bool ends = line->clue() == Clue::Fatal || line->text.starts_with("Traceback");
+            const bool ends = line->clue() == ElectionClue::Fatal || line->text.starts_with("Traceback");
             line->stamp.reset();
             line->lines = ends ? line->lines : 0;
         }
@@ -102,16 +102,16 @@ void alignLinesWithHistory(MemberLog& log, const JepsenMarks& marks, Builder& bu
 
 } // namespace
 
-bool tellNodeLogs(const Job& job, const JepsenFiles& files, const JepsenMarks& marks,
-                  Builder& builder)
+bool addNodeLogLines(const ImportJob& job, const JepsenFiles& files, const JepsenEventIndex& marks,
+                  RunBuilder& builder)
 {
     constexpr std::array readers{readEtcdLines, readHashicorpLines, readAnyLines};
     std::array<std::vector<std::uint32_t>, readers.size()> inputs;
     for (const auto& each : files.nodeLogs) {
         const auto& input = job.inputs[each.first];
         inputs
-            .at(recogniseEtcd(input) == Fit::Sure            ? 0
-                    : recogniseHashicorp(input) == Fit::Sure ? 1
+            .at(recogniseEtcd(input) == FormatMatch::Sure            ? 0
+                    : recogniseHashicorp(input) == FormatMatch::Sure ? 1
                                                              : 2)
             .push_back(each.first);
         builder.report().files.push_back(input.name);
@@ -128,7 +128,7 @@ bool tellNodeLogs(const Job& job, const JepsenFiles& files, const JepsenMarks& m
         log.addTo(builder, files.nodeLogs);
         builder.mergeFilesByTime();
         // A test wipes and replaces nodes, and its verdict is that of its history.
-        builder.raftOptions().rules = Rules::None;
+        builder.raftOptions().rules = RaftRuleSet::None;
     }
     return true;
 }

@@ -10,26 +10,26 @@ namespace {
 
 using LineRanges = std::vector<std::pair<std::uint32_t, std::uint32_t>>;
 
-void countJsonLines(const Input& input, std::uint32_t number, LineRanges& unread, Builder& builder)
+void countJsonLines(const InputFile& input, std::uint32_t number, LineRanges& unread, RunBuilder& builder)
 {
     std::ranges::sort(unread);
     auto range = unread.begin();
-    Lines lines(input.text);
+    LineIterator lines(input.text);
     for (TextLine line; lines.next(line);) {
         while (range != unread.end() && range->second < line.number) {
             ++range;
         }
         if (range != unread.end() && range->first <= line.number) {
-            builder.notUnderstood({number, line.number}, line.whole);
+            builder.addUnparsed({number, line.number}, line.whole);
         } else {
-            builder.understood();
+            builder.countParsed();
         }
     }
 }
 
 } // namespace
 
-Result<void> readJsonDocuments(const Job& job, Builder& builder, const JsonDocumentReader& reader)
+Result<void> readJsonDocuments(const ImportJob& job, RunBuilder& builder, const JsonDocumentReader& reader)
 {
     JsonTree tree;
     for (std::uint32_t number = 0; number < job.inputs.size(); ++number) {
@@ -37,7 +37,7 @@ Result<void> readJsonDocuments(const Job& job, Builder& builder, const JsonDocum
         LineRanges unread;
         std::string_view text = input.text;
         for (std::uint32_t line = 1; text.find_first_not_of(" \t\n") != std::string_view::npos;) {
-            if (!job.goesOn(number, input.text.size() - text.size())) {
+            if (!job.reportProgress(number, input.text.size() - text.size())) {
                 return cancelled();
             }
             const auto document = tree.read(text, line);
@@ -58,7 +58,7 @@ Result<void> readJsonDocuments(const Job& job, Builder& builder, const JsonDocum
             for (const auto part : parts) {
                 unread.emplace_back(part.line(), part.lastLine());
             }
-            if (!document->isWhole()) {
+            if (!document->isComplete()) {
                 builder.report().remarks.push_back(input.name + " ends within its JSON.");
             }
         }
@@ -67,9 +67,9 @@ Result<void> readJsonDocuments(const Job& job, Builder& builder, const JsonDocum
     return {};
 }
 
-Result<std::vector<Run>> finishedAlone(Builder& builder, const Job& job)
+Result<std::vector<ImportedRun>> finishSingleRun(RunBuilder& builder, const ImportJob& job)
 {
-    auto run = builder.finish(job.finishing());
+    auto run = builder.finish(job.finishProgress());
     if (!run) {
         return run.error();
     }

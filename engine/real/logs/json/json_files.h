@@ -14,9 +14,9 @@ using JsonDocumentReader =
 /// Reads inputs that hold one JSON document each, or several in a row, and counts their lines. A
 /// line that is no JSON is passed over; only if the first document has a mistake, that is the
 /// error.
-Result<void> readJsonDocuments(const Job&, Builder&, const JsonDocumentReader&);
+Result<void> readJsonDocuments(const ImportJob&, RunBuilder&, const JsonDocumentReader&);
 
 /// The one run of a builder.
-Result<std::vector<Run>> finishedAlone(Builder&, const Job&);
+Result<std::vector<ImportedRun>> finishSingleRun(RunBuilder&, const ImportJob&);
 
 } // namespace lightcone::real::logs

@@ -15,7 +15,7 @@ Json::Kind Json::kind() const
     return m_tree != nullptr ? m_tree->m_tokens[m_index].kind : Kind::None;
 }
 
-bool Json::isWhole() const
+bool Json::isComplete() const
 {
     return m_tree != nullptr && m_tree->m_tokens[m_index].whole;
 }

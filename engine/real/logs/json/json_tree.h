@@ -26,7 +26,7 @@ public:
     explicit operator bool() const { return kind() > Kind::Null; }
 
     /// False for an array or object in which the text ends.
-    [[nodiscard]] bool isWhole() const;
+    [[nodiscard]] bool isComplete() const;
 
     /// The first member with that name.
     Json operator[](std::string_view name) const;

@@ -16,7 +16,7 @@ struct FollowedView final : session::SourceView
 {
     std::shared_ptr<const FollowedRun> run;
 
-    [[nodiscard]] bool has(EventId event) const override { return event <= run->last(); }
+    [[nodiscard]] bool hasEvent(EventId event) const override { return event <= run->last(); }
     [[nodiscard]] Result<std::string> read(std::string_view) const override
     {
         return fail(onlyReadsLogs);
@@ -78,7 +78,7 @@ public:
                    ? Duration(2s)
                    : std::clamp<Duration>(4 * m_cost, 250ms, 500ms));
         const bool isFull = m_recorder.newest()->isFull;
-        if (!m_import.valid() && !isFull && (clock >= due || m_inbox.isUrgent()) && beginImport()) {
+        if (!m_import.valid() && !isFull && (clock >= due || m_inbox.needsImportNow()) && beginImport()) {
             m_begun = clock;
         }
         m_recorder.flush(clock);
@@ -158,14 +158,14 @@ private:
     /// False if nothing is new.
     bool beginImport()
     {
-        auto arrivals = m_inbox.take();
+        auto arrivals = m_inbox.takeLines();
         if (arrivals.empty()) {
             return false;
         }
         m_import =
             std::async(std::launch::async,
                        [this, before = m_recorder.newest(), arrivals = std::move(arrivals),
-                        selection = m_recorder.shorten(*m_shown)] {
+                        selection = m_recorder.trimLines(*m_shown)] {
                            return before->next(selection, arrivals, m_options,
                                                {.cancelled = [this] { return m_closes.load(); }});
                        });
@@ -178,7 +178,7 @@ private:
         if (revision.problem != m_recorder.newest()->problem) {
             pendingUpdate().problem = revision.problem;
         }
-        m_recorder.take(std::move(revision));
+        m_recorder.addRevision(std::move(revision));
     }
 
     /// The head and the notes stay at their lines.
@@ -186,8 +186,8 @@ private:
     {
         invalidate();
         if (const auto before = std::exchange(m_shown, newest()); before != m_shown) {
-            m_head = std::max(m_shown->sameEvent(*before, m_head), EventId(1));
-            if (!m_shown->takeNotesOf(*before)) {
+            m_head = std::max(m_shown->matchingEvent(*before, m_head), EventId(1));
+            if (!m_shown->copyNotesFrom(*before)) {
                 captures().writeLater("your notes", [before](const std::filesystem::path& file) {
                     return before->save(file.string());
                 });
@@ -217,7 +217,7 @@ private:
         }
     }
 
-    Options m_options;
+    ImportOptions m_options;
     LogRecorder m_recorder;
     LineInbox m_inbox;
     std::vector<session::LiveNode> m_logs;
@@ -227,7 +227,7 @@ private:
     EventId m_head{1}; ///< the last event that is shown
     bool m_plays = true;
     Duration m_timeLeft{}; ///< to the playback's goal
-    std::optional<OnsetFinder> m_breakpoint;
+    std::optional<QueryOnsetFinder> m_breakpoint;
 
     Duration m_begun{}; ///< the last import
     Duration m_cost{};
@@ -242,7 +242,7 @@ Result<std::unique_ptr<session::Session>> followLines(std::unique_ptr<LineSource
 {
     const auto& [mapping, format] = options.import;
     if (mapping) {
-        if (const auto reader = LineReader::of(*mapping); !reader) {
+        if (const auto reader = LineReader::compile(*mapping); !reader) {
             return reader.error();
         }
     } else if (!format.empty() && std::ranges::count(formatNames(), format) == 0) {

@@ -48,7 +48,7 @@ public:
 
 struct FollowOptions
 {
-    Options import{};
+    ImportOptions import{};
 
     /// `mostEvents` counts lines.
     session::WatchSettings watch{.maxEvents = 50'000};

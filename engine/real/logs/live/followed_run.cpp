@@ -16,13 +16,13 @@ struct ChangeListener final : trace::StateRecorder
 {
     std::function<void(EventId, NodeId, BytesView)> see;
 
-    void node(EventId event, const trace::NodeState& node, const describe::ShapePtr&,
+    void recordNode(EventId event, const trace::NodeState& node, const describe::ShapePtr&,
               BytesView state) override
     {
         see(event, node.id, state);
     }
-    void flight(EventId, EventId, Instant, bool) override { }
-    void links(EventId, const std::vector<trace::LinkState>&) override { }
+    void recordFlight(EventId, EventId, Instant, bool) override { }
+    void recordLinks(EventId, const std::vector<trace::LinkState>&) override { }
     void rules(EventId, const std::vector<std::string>&) override { }
 };
 
@@ -69,7 +69,7 @@ Result<std::vector<bool>> answersOf(const analysis::query::Query& query, const F
 
 } // namespace
 
-FollowedRun::FollowedRun(Run run, std::span<const Input> inputs)
+FollowedRun::FollowedRun(ImportedRun run, std::span<const InputFile> inputs)
     : trace(std::move(run.trace))
     , states(std::move(run.states))
     , checks(analysis::checkers::checksOf(*trace))
@@ -90,7 +90,7 @@ FollowedRun::FollowedRun(Run run, std::span<const Input> inputs)
     });
 }
 
-FollowedRun FollowedRun::currentOf(std::vector<Run> runs, std::span<const Input> inputs)
+FollowedRun FollowedRun::currentOf(std::vector<ImportedRun> runs, std::span<const InputFile> inputs)
 {
     std::vector<FollowedRun> all;
     std::vector<std::uint32_t> lastBeginnings(inputs.size());
@@ -106,19 +106,19 @@ FollowedRun FollowedRun::currentOf(std::vector<Run> runs, std::span<const Input>
     }));
 }
 
-bool FollowedRun::takeNotesOf(const FollowedRun& other) const
+bool FollowedRun::copyNotesFrom(const FollowedRun& other) const
 {
     bool hasAll = true;
     for (auto note : other.trace->annotations().upTo(other.last())) {
         const bool isArrow = static_cast<bool>(note.to);
-        note.event = sameEvent(other, note.event);
-        note.to = isArrow ? sameEvent(other, note.to) : EventId();
+        note.event = matchingEvent(other, note.event);
+        note.to = isArrow ? matchingEvent(other, note.to) : EventId();
         hasAll = note.event && (note.to || !isArrow) && trace->annotations().put(note) && hasAll;
     }
     return hasAll;
 }
 
-EventId FollowedRun::sameEvent(const FollowedRun& other, EventId event) const
+EventId FollowedRun::matchingEvent(const FollowedRun& other, EventId event) const
 {
     while (event.value > 1 && other.locations[event.value].line == 0) {
         --event.value;
@@ -154,13 +154,13 @@ Result<void> FollowedRun::save(const std::string& path, const Progress& progress
         path, *trace, last(), {states.get(), std::nullopt, {progress.report, progress.cancelled}});
 }
 
-OnsetFinder::OnsetFinder(std::string query, const FollowedRun& run, EventId seen)
+QueryOnsetFinder::QueryOnsetFinder(std::string query, const FollowedRun& run, EventId seen)
     : m_query(std::move(query))
 {
     (void)find(run, seen);
 }
 
-Result<std::vector<EventId>> OnsetFinder::find(const FollowedRun& run, EventId last)
+Result<std::vector<EventId>> QueryOnsetFinder::find(const FollowedRun& run, EventId last)
 {
     // Nodes and fields have other numbers in each import.
     const auto query = analysis::query::Query::parse(

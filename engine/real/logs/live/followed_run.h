@@ -15,19 +15,19 @@ namespace lightcone::real::logs {
 /// One import of logs that grow, with the line of each event.
 struct FollowedRun
 {
-    FollowedRun(Run, std::span<const Input>);
+    FollowedRun(ImportedRun, std::span<const InputFile>);
 
     /// The first run that no other one follows in a log.
-    static FollowedRun currentOf(std::vector<Run>, std::span<const Input>);
+    static FollowedRun currentOf(std::vector<ImportedRun>, std::span<const InputFile>);
 
     [[nodiscard]] EventId last() const { return EventId(trace->size()); }
 
     /// The event that has the line, and if possible the kind, of one in another import; none if
     /// that line is gone. An event without a line counts as the one before it.
-    [[nodiscard]] EventId sameEvent(const FollowedRun& other, EventId) const;
+    [[nodiscard]] EventId matchingEvent(const FollowedRun& other, EventId) const;
 
     /// Puts the notes of another import on the same lines. Returns whether all have found theirs.
-    [[nodiscard]] bool takeNotesOf(const FollowedRun&) const;
+    [[nodiscard]] bool copyNotesFrom(const FollowedRun&) const;
 
     /// Calls `see` with the state of each member before `first`, and with each change up to `last`.
     void forEachChange(EventId first, EventId last,
@@ -44,13 +44,13 @@ struct FollowedRun
 
 /// Finds the events at which a query begins to hold. It gives each once, although every import has
 /// it again, and late lines may move it.
-class OnsetFinder
+class QueryOnsetFinder
 {
 public:
     /// The lines of the events up to `seen` are history.
-    OnsetFinder(std::string query, const FollowedRun&, EventId seen);
-    OnsetFinder(const OnsetFinder&) = delete;
-    OnsetFinder& operator=(const OnsetFinder&) = delete;
+    QueryOnsetFinder(std::string query, const FollowedRun&, EventId seen);
+    QueryOnsetFinder(const QueryOnsetFinder&) = delete;
+    QueryOnsetFinder& operator=(const QueryOnsetFinder&) = delete;
 
     [[nodiscard]] const std::string& query() const { return m_query; }
 

@@ -6,7 +6,7 @@ namespace lightcone::real::logs {
 namespace {
 
 /// A history or a document would say something else without some of its lines.
-bool canDropLines(const KeptLines& lines, const Options& options)
+bool canDropLines(const RetainedLines& lines, const ImportOptions& options)
 {
     const auto format = options.mapping ? ""
         : options.format.empty()        ? recognise(lines.inputs()).format
@@ -19,15 +19,15 @@ bool canDropLines(const KeptLines& lines, const Options& options)
 
 LogRevision LogRevision::empty()
 {
-    return {.run = std::make_shared<FollowedRun>(Builder("a text log", {}).finish().value(),
-                                                 std::span<const Input>())};
+    return {.run = std::make_shared<FollowedRun>(RunBuilder("a text log", {}).finish().value(),
+                                                 std::span<const InputFile>())};
 }
 
-LogRevision LogRevision::next(const std::optional<KeptLines::Selection>& selection,
-                              const LogArrivals& arrivals, const Options& options,
+LogRevision LogRevision::next(const std::optional<RetainedLines::Selection>& selection,
+                              const LineBatches& arrivals, const ImportOptions& options,
                               const Progress& progress) const
 {
-    if (lines.lacksNumbers()) {
+    if (lines.isNearLineLimit()) {
         return {lines, run,
                 "expected at most four billion lines in a log: start following it again", true};
     }
@@ -61,7 +61,7 @@ LineInbox::LineInbox(std::unique_ptr<LineSource> source, std::uint64_t maxWeight
 LineInbox::~LineInbox()
 {
     m_closes = true;
-    take();
+    takeLines();
     m_thread.join();
     m_source.reset();
 }
@@ -105,7 +105,7 @@ session::LiveNode& LineInbox::rowOf(const std::string& log)
         .first->second;
 }
 
-LogArrivals LineInbox::take()
+LineBatches LineInbox::takeLines()
 {
     const std::lock_guard lock(m_mutex);
     m_weight = 0;
@@ -123,7 +123,7 @@ std::vector<session::LiveNode> LineInbox::logs() const
     return logs;
 }
 
-bool LineInbox::isUrgent() const
+bool LineInbox::needsImportNow() const
 {
     const std::lock_guard lock(m_mutex);
     return m_hasEnded || m_weight > m_maxWeight;

@@ -14,7 +14,7 @@ namespace lightcone::real::logs {
 /// The lines at one moment, and their import.
 struct LogRevision
 {
-    KeptLines lines{};
+    RetainedLines lines{};
     std::shared_ptr<const FollowedRun> run{}; ///< an earlier one if there is a problem
     std::string problem{};
     bool isFull = false; ///< it can take no more lines
@@ -23,8 +23,8 @@ struct LogRevision
     static LogRevision empty();
 
     /// Drops the lines that are not selected, adds the new ones, and imports all.
-    [[nodiscard]] LogRevision next(const std::optional<KeptLines::Selection>&, const LogArrivals&,
-                                   const Options&, const Progress& = {}) const;
+    [[nodiscard]] LogRevision next(const std::optional<RetainedLines::Selection>&, const LineBatches&,
+                                   const ImportOptions&, const Progress& = {}) const;
 };
 
 /// Reads a source on a thread of its own, and holds its lines until they are taken.
@@ -39,11 +39,11 @@ public:
     void setState(const std::string& log, session::LiveNode::State, std::string why) override;
     void remark(const std::string& log, std::string sentence) override;
 
-    LogArrivals take();
+    LineBatches takeLines();
     [[nodiscard]] std::vector<session::LiveNode> logs() const;
 
     /// It is full, or nothing more can come.
-    [[nodiscard]] bool isUrgent() const;
+    [[nodiscard]] bool needsImportNow() const;
 
     /// The source has ended, and all was taken.
     [[nodiscard]] bool isDrained() const;
@@ -57,7 +57,7 @@ private:
     std::atomic<bool> m_closes = false;
     std::atomic<bool> m_hasEnded = false;
     mutable std::mutex m_mutex; ///< guards the next three members
-    LogArrivals m_arrivals;
+    LineBatches m_arrivals;
     std::uint64_t m_weight = 0;
     std::map<std::string, session::LiveNode> m_logs;
     std::condition_variable m_taken;

@@ -54,7 +54,7 @@ class LinePicker
 public:
     explicit LinePicker(std::string_view text)
     {
-        Lines lines(text);
+        LineIterator lines(text);
         for (TextLine line; lines.next(line);) {
             m_lines.push_back({line.number, {line.whole.data(), line.whole.size() + 1}});
         }
@@ -86,11 +86,11 @@ public:
         std::uint32_t number = 0;
         for (const auto& line : m_lines) {
             if (line.isPicked) {
-                text.append(skippedLines(line.number - number - 1)).append(line.text);
+                text.append(skippedLinesMarker(line.number - number - 1)).append(line.text);
                 number = line.number;
             }
         }
-        return text.append(skippedLines(count - number));
+        return text.append(skippedLinesMarker(count - number));
     }
 
 private:
@@ -139,7 +139,7 @@ void addLogRemark(std::vector<std::string>& remarks, std::string remark)
     }
 }
 
-void KeptLines::append(const LogArrivals& arrivals)
+void RetainedLines::append(const LineBatches& arrivals)
 {
     for (const auto& [name, arrival] : arrivals) {
         auto& log = m_logs[name];
@@ -152,13 +152,13 @@ void KeptLines::append(const LogArrivals& arrivals)
     }
 }
 
-bool KeptLines::lacksNumbers() const
+bool RetainedLines::isNearLineLimit() const
 {
     return std::ranges::any_of(m_logs,
                                [](const auto& log) { return log.second.count > 4'000'000'000U; });
 }
 
-KeptLines KeptLines::selected(const FollowedRun& run, const Selection& selection) const
+RetainedLines RetainedLines::selected(const FollowedRun& run, const Selection& selection) const
 {
     std::map<std::string_view, LinePicker> pickers;
     for (const auto& [name, log] : m_logs) {
@@ -190,7 +190,7 @@ KeptLines KeptLines::selected(const FollowedRun& run, const Selection& selection
             pickAround();
         }
     }
-    KeptLines rest;
+    RetainedLines rest;
     for (const auto& [name, log] : m_logs) {
         auto text = pickers.at(name).text(log.count);
         rest.m_weight += weightOfLines(text);
@@ -200,9 +200,9 @@ KeptLines KeptLines::selected(const FollowedRun& run, const Selection& selection
     return rest;
 }
 
-std::vector<Input> KeptLines::inputs() const
+std::vector<InputFile> RetainedLines::inputs() const
 {
-    std::vector<Input> inputs;
+    std::vector<InputFile> inputs;
     std::vector<std::string> remarks;
     if (m_hasDropped) {
         remarks.emplace_back(
@@ -210,13 +210,13 @@ std::vector<Input> KeptLines::inputs() const
     }
     for (const auto& [name, log] : m_logs) {
         remarks.insert(remarks.end(), log.kept.remarks.begin(), log.kept.remarks.end());
-        if (TextLine line; Lines(log.kept.lines).next(line)) {
+        if (TextLine line; LineIterator(log.kept.lines).next(line)) {
             inputs.push_back({name, log.kept.lines});
         }
     }
     // An import may leave files out, but hardly the largest.
     if (!inputs.empty()) {
-        std::ranges::max_element(inputs, {}, [](const Input& each) {
+        std::ranges::max_element(inputs, {}, [](const InputFile& each) {
             return each.text.size();
         })->remarks = std::move(remarks);
     }

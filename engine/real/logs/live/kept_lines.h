@@ -5,12 +5,12 @@
 namespace lightcone::real::logs {
 
 /// What has come from one log since the last import.
-struct LogArrival
+struct LineBatch
 {
     std::string lines{}; ///< as in Input::text
     std::vector<std::string> remarks{};
 };
-using LogArrivals = std::map<std::string, LogArrival>;
+using LineBatches = std::map<std::string, LineBatch>;
 
 /// The number of lines, where a long one counts as several.
 std::uint64_t weightOfLines(std::string_view);
@@ -19,7 +19,7 @@ std::uint64_t weightOfLines(std::string_view);
 void addLogRemark(std::vector<std::string>& remarks, std::string);
 
 /// The lines of followed logs that are in memory. Each keeps its number when others are dropped.
-class KeptLines
+class RetainedLines
 {
 public:
     struct Selection
@@ -29,23 +29,23 @@ public:
         std::vector<EventId> pinned{};
     };
 
-    void append(const LogArrivals&);
+    void append(const LineBatches&);
 
     /// The newest lines, and the older ones around those events of their run that its states, story
     /// and checks rest on. Where these do not fit, the oldest go.
-    [[nodiscard]] KeptLines selected(const FollowedRun&, const Selection&) const;
+    [[nodiscard]] RetainedLines selected(const FollowedRun&, const Selection&) const;
 
     /// In the order of their names.
-    [[nodiscard]] std::vector<Input> inputs() const;
+    [[nodiscard]] std::vector<InputFile> inputs() const;
     [[nodiscard]] std::uint64_t weight() const { return m_weight; }
 
     /// A log has nearly as many lines as a Place can count.
-    [[nodiscard]] bool lacksNumbers() const;
+    [[nodiscard]] bool isNearLineLimit() const;
 
 private:
     struct Log
     {
-        LogArrival kept{};
+        LineBatch kept{};
         std::uint32_t count = 0; ///< with the dropped lines
     };
 

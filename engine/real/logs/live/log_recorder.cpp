@@ -13,7 +13,7 @@ LogRecorder::LogRecorder(const FollowOptions& options)
 {
     m_captures.follow(m_newest->run->trace);
     if (!m_folder.path().empty()) {
-        noteWrite(m_folder.claim());
+        handleWriteResult(m_folder.claim());
     }
 }
 
@@ -23,7 +23,7 @@ LogRecorder::~LogRecorder()
     writePart();
 }
 
-void LogRecorder::take(LogRevision revision)
+void LogRecorder::addRevision(LogRevision revision)
 {
     const auto& before = *m_newest->run;
     const auto& run = *revision.run;
@@ -32,11 +32,11 @@ void LogRecorder::take(LogRevision revision)
     } else if (!m_trigger || m_trigger->query() != query) {
         m_trigger.emplace(query, before, before.last());
     }
-    m_captures.moveTo(run.trace, [&](EventId event) { return run.sameEvent(before, event); });
+    m_captures.moveTo(run.trace, [&](EventId event) { return run.matchingEvent(before, event); });
     m_newest = std::make_shared<LogRevision>(std::move(revision));
     for (const auto& check : run.checks) {
         if (check.verdict.isViolated()
-            && m_broken.emplace(run.trace->about().card.title, check.card.name).second) {
+            && m_violatedRules.emplace(run.trace->about().card.title, check.card.name).second) {
             m_captures.keep(check.recorded, check.card.name + ": " + check.verdict.text);
         }
     }
@@ -52,7 +52,7 @@ void LogRecorder::take(LogRevision revision)
     }
 }
 
-std::optional<KeptLines::Selection> LogRecorder::shorten(const FollowedRun& shown)
+std::optional<RetainedLines::Selection> LogRecorder::trimLines(const FollowedRun& shown)
 {
     const auto max = m_folder.settings().maxEvents;
     if (m_newest->lines.weight() < (m_captures.waits() ? 4 * max : max)) {
@@ -60,10 +60,10 @@ std::optional<KeptLines::Selection> LogRecorder::shorten(const FollowedRun& show
     }
     m_captures.write();
     writePart();
-    KeptLines::Selection selection{max / 4};
+    RetainedLines::Selection selection{max / 4};
     for (const auto& note : shown.trace->annotations().upTo(shown.last())) {
-        selection.pinned.push_back(m_newest->run->sameEvent(shown, note.event));
-        selection.pinned.push_back(m_newest->run->sameEvent(shown, note.to));
+        selection.pinned.push_back(m_newest->run->matchingEvent(shown, note.event));
+        selection.pinned.push_back(m_newest->run->matchingEvent(shown, note.to));
     }
     return selection;
 }
@@ -71,11 +71,11 @@ std::optional<KeptLines::Selection> LogRecorder::shorten(const FollowedRun& show
 session::CaptureManager::Writer LogRecorder::writerOf(const session::CaptureInterval& interval) const
 {
     return [whole = m_newest, options = m_options, interval](const std::filesystem::path& file) {
-        const KeptLines::Selection selection{whole->lines.weight(), interval.from};
+        const RetainedLines::Selection selection{whole->lines.weight(), interval.from};
         const auto run = whole->next(selection, {}, options).run;
-        (void)run->takeNotesOf(*whole->run);
+        (void)run->copyNotesFrom(*whole->run);
         run->trace->annotations().put(trace::Annotation{
-            run->sameEvent(*whole->run, interval.trigger), {}, "kept because: " + interval.why});
+            run->matchingEvent(*whole->run, interval.trigger), {}, "kept because: " + interval.why});
         return run->save(file.string());
     };
 }
@@ -87,18 +87,18 @@ void LogRecorder::writePart()
         return;
     }
     if (m_part.valid()) {
-        noteWrite(m_part.get());
+        handleWriteResult(m_part.get());
     }
     m_folder.removeOldest();
     if (const auto claimed = m_folder.claim(); !claimed) {
-        return noteWrite(claimed);
+        return handleWriteResult(claimed);
     }
     const auto file = m_folder.path() / session::flightPartName(m_parts);
     m_part = std::async(std::launch::async,
                         [run = m_newest->run, file] { return run->save(file.string()); });
 }
 
-void LogRecorder::noteWrite(const Result<void>& written)
+void LogRecorder::handleWriteResult(const Result<void>& written)
 {
     m_problem = written ? "" : "The flight recorder cannot write: " + written.error().text();
 }
@@ -106,7 +106,7 @@ void LogRecorder::noteWrite(const Result<void>& written)
 void LogRecorder::flush(Duration now)
 {
     if (m_part.valid() && m_part.wait_for(Duration{}) == std::future_status::ready) {
-        noteWrite(m_part.get());
+        handleWriteResult(m_part.get());
     }
     m_captures.flush((*m_newest->run->trace)[m_newest->run->last()].at, now);
 }

@@ -21,11 +21,11 @@ public:
     /// Writes the last part, and the stretch that is being kept.
     ~LogRecorder();
 
-    void take(LogRevision);
+    void addRevision(LogRevision);
     [[nodiscard]] const std::shared_ptr<const LogRevision>& newest() const { return m_newest; }
 
     /// If there are too many lines, it records them and says which stay. shown: has the notes.
-    std::optional<KeptLines::Selection> shorten(const FollowedRun& shown);
+    std::optional<RetainedLines::Selection> trimLines(const FollowedRun& shown);
 
     /// now: any steady clock.
     void flush(Duration now);
@@ -36,16 +36,16 @@ public:
 private:
     [[nodiscard]] session::CaptureManager::Writer writerOf(const session::CaptureInterval&) const;
     void writePart();
-    void noteWrite(const Result<void>&);
+    void handleWriteResult(const Result<void>&);
 
-    Options m_options;
+    ImportOptions m_options;
     std::shared_ptr<const LogRevision> m_newest;
     session::FlightFolder m_folder;
     std::future<Result<void>> m_part;
     std::uint64_t m_parts = 0;
     std::string m_problem;
-    std::optional<OnsetFinder> m_trigger;
-    std::set<std::pair<std::string, std::string>> m_broken; ///< runs and their rules
+    std::optional<QueryOnsetFinder> m_trigger;
+    std::set<std::pair<std::string, std::string>> m_violatedRules; ///< runs and their rules
     session::CaptureManager m_captures;
 };
 

@@ -46,7 +46,7 @@ void ClusterFinder::linkByLines()
 {
     std::map<std::string_view, NodeId> byId;
     for (NodeId each(1); each.value <= m_log.m_members.size(); ++each.value) {
-        if (const auto& id = m_log.known(each).cluster;
+        if (const auto& id = m_log.memberInfo(each).cluster;
             !id.empty() && m_log.resolved(each) == each) {
             groupOf(each).cluster = id;
             groupOf(each).isCluster = true;
@@ -58,10 +58,10 @@ void ClusterFinder::linkByLines()
         groupOf(one).isCluster = true;
     }
     for (const auto& line : m_log.m_lines) {
-        if (line.sentence == nullptr) {
+        if (line.meaning == nullptr) {
             continue;
         }
-        const auto& facts = line.sentence->facts;
+        const auto& facts = line.meaning->facts;
         for (const auto named : {facts.peer, facts.lostLeader, facts.leader.value_or(NodeId())}) {
             if (named) {
                 link(line.node, named);
@@ -72,7 +72,7 @@ void ClusterFinder::linkByLines()
 
 /// No line links some members to any other. Such a member is added to the cluster that shares its
 /// file or container, or else to the first cluster of its product.
-void ClusterFinder::adoptLoners(const std::vector<NodeId>& writers)
+void ClusterFinder::assignUnlinkedMembers(const std::vector<NodeId>& writers)
 {
     std::map<std::uint32_t, NodeId> ofStreams;
     std::map<std::string_view, NodeId> ofProducts;
@@ -94,7 +94,7 @@ void ClusterFinder::adoptLoners(const std::vector<NodeId>& writers)
         const auto host = ofStream != loner ? ofStream : ofProducts[own.product];
         if (groupOf(host).first->block != own.first->block
             || groupOf(host).first->stream != own.first->stream) {
-            m_doubted.push_back(loner);
+            m_uncertainMembers.push_back(loner);
         }
         link(host, loner);
     }
@@ -111,13 +111,13 @@ std::vector<LoggedCluster> ClusterFinder::find() &&
         }
     }
     linkByLines();
-    adoptLoners(writers);
+    assignUnlinkedMembers(writers);
     std::vector<LoggedCluster> clusters;
     std::map<NodeId, std::size_t> places;
     for (const auto each : writers) {
         if (places.try_emplace(rootOf(each), clusters.size()).second) {
             const auto& group = groupOf(each);
-            const auto& first = m_log.known(each);
+            const auto& first = m_log.memberInfo(each);
             const auto& name = first.name.empty() ? first.id : first.name;
             // A bare number would be read as the cluster's size.
             const auto* of =
@@ -131,13 +131,13 @@ std::vector<LoggedCluster> ClusterFinder::find() &&
     }
     for (NodeId each(1); each.value <= m_log.m_members.size(); ++each.value) {
         const auto place = places.find(rootOf(each));
-        m_log.known(each).run = place != places.end() ? place->second : 0;
+        m_log.memberInfo(each).run = place != places.end() ? place->second : 0;
     }
     for (auto& line : m_log.m_lines) {
-        clusters[m_log.known(line.node).run].members[line.node].push_back(&line);
+        clusters[m_log.memberInfo(line.node).run].members[line.node].push_back(&line);
     }
-    for (const auto each : m_doubted) {
-        clusters[m_log.known(each).run].isUncertain = true;
+    for (const auto each : m_uncertainMembers) {
+        clusters[m_log.memberInfo(each).run].isUncertain = true;
     }
     return clusters;
 }

@@ -38,11 +38,11 @@ private:
     Group& groupOf(NodeId member) { return m_groups[rootOf(member).value]; }
     bool link(NodeId, NodeId);
     void linkByLines();
-    void adoptLoners(const std::vector<NodeId>& writers);
+    void assignUnlinkedMembers(const std::vector<NodeId>& writers);
 
     MemberLog& m_log;
     std::vector<Group> m_groups; ///< by NodeId
-    std::vector<NodeId> m_doubted; ///< members that joined a cluster without a link
+    std::vector<NodeId> m_uncertainMembers; ///< members that joined a cluster without a link
 };
 
 /// Splits a cluster wherever all its members that go on have started without their data.

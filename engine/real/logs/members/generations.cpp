@@ -21,7 +21,7 @@ struct TimedLine
 
     [[nodiscard]] bool hasTerm() const
     {
-        return line->sentence != nullptr && line->sentence->facts.term.value_or(0) > 0;
+        return line->meaning != nullptr && line->meaning->facts.term.value_or(0) > 0;
     }
 };
 
@@ -87,7 +87,7 @@ bool leadsOldTerm(const std::map<NodeId, MemberHistory>& histories, const TimedL
     const auto own = std::ranges::find_if(wins, [&](auto& win) { return win.time >= start.time; });
     const auto isAhead = [&](const TimedLine& win) {
         return win.time >= since && win.time < start.time - longestStartup
-            && win.line->sentence->facts.term >= own->line->sentence->facts.term;
+            && win.line->meaning->facts.term >= own->line->meaning->facts.term;
     };
     return own != wins.end() && std::ranges::any_of(histories, [&](const auto& each) {
                return std::ranges::any_of(each.second.wins, isAhead);
@@ -109,13 +109,13 @@ TimedLines newClustersIn(const LinesOfMembers& members)
         auto& history = histories[member];
         const auto timed = withTimes(lines);
         for (const auto& each : timed) {
-            if (!each.line->isForeign || each.line->sentence != nullptr) {
+            if (!each.line->isForeign || each.line->meaning != nullptr) {
                 history.lines.push_back(each.time);
             }
             if (each.hasTerm()) {
                 history.terms.push_back(each.time);
             }
-            const auto* sentence = each.line->sentence;
+            const auto* sentence = each.line->meaning;
             if (sentence != nullptr && each.hasTerm() && sentence->facts.role == RaftRole::Leader) {
                 history.wins.push_back(each);
             }

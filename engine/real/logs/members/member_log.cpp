@@ -18,7 +18,7 @@ std::string_view shortNameOf(std::string_view id)
     if (id.size() == uuidLength && id[8] == '-' && id[13] == '-') {
         return id.substr(0, 8);
     }
-    const bool isHost = hasPart(id, ":") && id.front() > '9' && id.front() != '[';
+    const bool isHost = containsText(id, ":") && id.front() > '9' && id.front() != '[';
     return isHost && id.find('.') < id.find(':') ? id.substr(0, id.find('.')) : std::string_view();
 }
 
@@ -31,18 +31,18 @@ void settleZonesOfLines(std::deque<MemberLine>& lines)
     if (std::ranges::none_of(lines, isConverted)) {
         return;
     }
-    std::map<std::uint32_t, std::vector<Stamp*>> files;
+    std::map<std::uint32_t, std::vector<Timestamp*>> files;
     for (auto& line : lines) {
-        if (line.stamp && line.stamp->since == Stamp::Since::Epoch) {
+        if (line.stamp && line.stamp->since == Timestamp::Origin::Epoch) {
             files[line.location.input].push_back(&*line.stamp);
         }
     }
-    settleZones(files, &Stamp::time);
+    reconcileTimeZones(files, &Timestamp::time);
 }
 
 } // namespace
 
-MemberLog::MemberLog(const Job& job, std::vector<std::uint32_t> inputs)
+MemberLog::MemberLog(const ImportJob& job, std::vector<std::uint32_t> inputs)
     : m_job(job)
     , m_inputs(std::move(inputs))
 {
@@ -52,25 +52,25 @@ MemberLog::MemberLog(const Job& job, std::vector<std::uint32_t> inputs)
     }
 }
 
-bool MemberLog::read(Beginning beginning, const Reader& reader)
+bool MemberLog::read(LineStartFinder beginning, const Reader& reader)
 {
     for (const auto input : m_inputs) {
-        Position at{input};
-        Lines lines(m_job.inputs[input].text);
+        ReadState at{input};
+        LineIterator lines(m_job.inputs[input].text);
         ++m_block;
         std::size_t count = 0;
         for (TextLine given; lines.next(given);) {
-            if (count++ % 4096 == 0 && !m_job.goesOn(input, lines.offset())) {
+            if (count++ % 4096 == 0 && !m_job.reportProgress(input, lines.offset())) {
                 return false;
             }
-            take(given, beginning, reader, at);
+            readLine(given, beginning, reader, at);
         }
     }
     settleZonesOfLines(m_lines);
     return true;
 }
 
-std::uint32_t MemberLog::streamOf(Position& at, std::string_view source,
+std::uint32_t MemberLog::streamOf(ReadState& at, std::string_view source,
                                   std::optional<std::uint32_t> parent)
 {
     const auto next = static_cast<std::uint32_t>(m_streams.size());
@@ -85,12 +85,12 @@ std::uint32_t MemberLog::streamOf(Position& at, std::string_view source,
     return stream->second;
 }
 
-void MemberLog::take(const TextLine& written, Beginning beginning, const Reader& reader,
-                     Position& at)
+void MemberLog::readLine(const TextLine& written, LineStartFinder beginning, const Reader& reader,
+                     ReadState& at)
 {
-    auto given = unwrapped(written, at.buffer);
+    auto given = stripWrappers(written, at.buffer);
     if (given.text.data() == at.buffer.data()) {
-        given.text = keep(std::string(given.text));
+        given.text = storeText(std::string(given.text));
     }
     MemberLine line{.stamp = given.stamp,
                     .location = {at.input, given.number},
@@ -102,36 +102,36 @@ void MemberLog::take(const TextLine& written, Beginning beginning, const Reader&
         }
         given.text.remove_prefix(begin);
     }
-    const bool isDead = at.follows && m_lines.back().clue() == Clue::Fatal;
-    if ((at.followsMember && !isDead && readDying(given, line)) || reader(given, line)) {
+    const bool isDead = at.follows && m_lines.back().clue() == ElectionClue::Fatal;
+    if ((at.followsMember && !isDead && readFatalLine(given, line)) || reader(given, line)) {
         auto& stream = m_streams[line.stream];
         stream.program = line.isForeign ? stream.program : given.program;
-        checkEnd(given, line);
+        checkTruncation(given, line);
         m_lines.push_back(line);
         at.follows = true;
         at.followsMember = at.followsMember || !line.isForeign;
     } else if (at.follows
-               && (continuesLine(written.text) || continuesLine(given.text)
-                   || (isDead && (hasPart(given.text, "0x") || isDyingLine(given.text))))) {
+               && (isContinuationLine(written.text) || isContinuationLine(given.text)
+                   || (isDead && (containsText(given.text, "0x") || isFatalLine(given.text))))) {
         auto& last = m_lines.back();
-        const auto* first = last.trace.empty() ? given.whole.data() : last.trace.data();
-        last.trace = {first, given.whole.data() + given.whole.size()};
+        const auto* first = last.stackTrace.empty() ? given.whole.data() : last.stackTrace.data();
+        last.stackTrace = {first, given.whole.data() + given.whole.size()};
         ++last.lines;
     } else {
         m_unread.push_back({line.location, given.whole});
         at.follows = false;
         at.followsMember = false;
         ++m_block;
-        if (given.cut && given.text.starts_with('{') && !given.text.ends_with('}')) {
-            m_remarks.push_back(cutRemark(m_job.inputs[at.input]));
+        if (given.isTruncated && given.text.starts_with('{') && !given.text.ends_with('}')) {
+            m_remarks.push_back(truncationRemark(m_job.inputs[at.input]));
         }
     }
 }
 
 /// The runtime's last words have no form of the log.
-bool MemberLog::readDying(const TextLine& given, MemberLine& line)
+bool MemberLog::readFatalLine(const TextLine& given, MemberLine& line)
 {
-    if (!isDyingLine(given.text)) {
+    if (!isFatalLine(given.text)) {
         return false;
     }
     const auto stream = m_streams[line.stream].current;
@@ -140,26 +140,26 @@ bool MemberLog::readDying(const TextLine& given, MemberLine& line)
     }
     line.stream = stream;
     line.text = given.text;
-    line.sentence = &sentence();
-    line.sentence->facts.clue = Clue::Fatal;
+    line.meaning = &newMeaning();
+    line.meaning->facts.clue = ElectionClue::Fatal;
     return true;
 }
 
 /// A last line without its end counts, unless its term has visibly lost digits.
-void MemberLog::checkEnd(const TextLine& given, MemberLine& line)
+void MemberLog::checkTruncation(const TextLine& given, MemberLine& line)
 {
-    const auto term = line.sentence != nullptr ? line.sentence->facts.term : std::nullopt;
+    const auto term = line.meaning != nullptr ? line.meaning->facts.term : std::nullopt;
     auto& highest = m_streams[line.stream].highestTerm;
     const auto& input = m_job.inputs[line.location.input];
-    if (given.cut && term && given.text.back() >= '0' && given.text.back() <= '9'
-        && (input.cut || lacksDigits(*term, highest))) {
-        line.sentence = nullptr;
-        m_remarks.push_back(cutRemark(input));
+    if (given.isTruncated && term && given.text.back() >= '0' && given.text.back() <= '9'
+        && (input.isTruncated || isTruncatedNumber(*term, highest))) {
+        line.meaning = nullptr;
+        m_remarks.push_back(truncationRemark(input));
     }
     highest = std::max(highest, term.value_or(0));
 }
 
-void MemberLog::assign(MemberLine& line, std::string_view product)
+void MemberLog::assignToProduct(MemberLine& line, std::string_view product)
 {
     auto& stream = m_streams[line.stream];
     if (!product.empty() && stream.product.empty()) {
@@ -198,7 +198,7 @@ NodeId MemberLog::aliased(std::string_view id) const
 
 void MemberLog::alias(NodeId other, NodeId member)
 {
-    if (other && !known(other).sameAs) {
+    if (other && !memberInfo(other).sameAs) {
         merge(other, member);
     }
 }
@@ -208,31 +208,31 @@ void MemberLog::merge(NodeId other, NodeId member)
     other = resolved(other);
     member = resolved(member);
     if (other && member && other != member) {
-        known(other).sameAs = member;
+        memberInfo(other).sameAs = member;
     }
 }
 
-void MemberLog::name(NodeId member, std::string_view name)
+void MemberLog::setName(NodeId member, std::string_view name)
 {
-    if (member && known(member).name.empty()) {
-        known(member).name = name;
-    } else if (member && !name.empty() && name != known(member).name) {
-        known(member).hasSeveralNames = true;
+    if (member && memberInfo(member).name.empty()) {
+        memberInfo(member).name = name;
+    } else if (member && !name.empty() && name != memberInfo(member).name) {
+        memberInfo(member).hasSeveralNames = true;
     }
 }
 
-void MemberLog::join(NodeId member, std::string_view cluster)
+void MemberLog::setCluster(NodeId member, std::string_view cluster)
 {
-    if (member && known(member).cluster.empty()) {
-        known(member).cluster = cluster;
+    if (member && memberInfo(member).cluster.empty()) {
+        memberInfo(member).cluster = cluster;
     }
 }
 
-void MemberLog::configure(std::span<const NodeId> members)
+void MemberLog::addConfiguration(std::span<const NodeId> members)
 {
     for (const auto each : members) {
-        if (each && members.front() && known(each).configuredWith != members.front()) {
-            known(each).configuredWith = members.front();
+        if (each && members.front() && memberInfo(each).configuredWith != members.front()) {
+            memberInfo(each).configuredWith = members.front();
             m_links.emplace_back(each, members.front());
         }
     }
@@ -311,29 +311,29 @@ void MemberLog::nameMembers()
             const auto same = m_ids.find("127.0.0.1:" + std::string(port));
             merge(each, same != m_ids.end() ? same->second : NodeId());
         }
-        if (!known(each).name.empty()) {
-            auto& only = named.try_emplace(known(each).name, resolved(each)).first->second;
+        if (!memberInfo(each).name.empty()) {
+            auto& only = named.try_emplace(memberInfo(each).name, resolved(each)).first->second;
             only = only == resolved(each) ? only : std::nullopt;
         }
     }
     for (const auto& [id, each] : m_ids) {
-        if (const auto same = named.find(id); same != named.end() && known(each).name.empty()) {
+        if (const auto same = named.find(id); same != named.end() && memberInfo(each).name.empty()) {
             alias(each, same->second.value_or(NodeId()));
         }
     }
     for (const auto& [id, each] : m_ids) {
-        name(resolved(each), known(each).name);
-        join(resolved(each), known(each).cluster);
+        setName(resolved(each), memberInfo(each).name);
+        setCluster(resolved(each), memberInfo(each).cluster);
     }
     for (const auto& [id, each] : m_ids) {
-        name(each, shortNameOf(id));
+        setName(each, shortNameOf(id));
     }
     for (auto& line : m_lines) {
         line.node = resolved(line.node);
     }
 }
 
-Result<std::vector<Run>> MemberLog::finish(const std::string& format)
+Result<std::vector<ImportedRun>> MemberLog::finish(const std::string& format)
 {
     findMembers();
     if (m_lines.empty()) {
@@ -348,17 +348,17 @@ Result<std::vector<Run>> MemberLog::finish(const std::string& format)
         return Error{"expected the logs of at most " + std::to_string(limits::runs) + " clusters",
                      m_job.inputs.front().name};
     }
-    std::vector<Run> runs;
+    std::vector<ImportedRun> runs;
     for (auto& cluster : clusters) {
-        Builder builder(format, m_job.inputs);
+        RunBuilder builder(format, m_job.inputs);
         builder.report().name = clusters.size() > 1 ? cluster.name : "";
         builder.raftOptions().mayBeSeveralClusters = cluster.isUncertain;
         MemberWriter writer(*this, builder, cluster.number);
         if (runs.empty()) {
-            writer.tellRest();
+            writer.addRemainingLines();
         }
-        writer.tell(cluster.members);
-        auto run = builder.finish(m_job.finishing());
+        writer.addMembers(cluster.members);
+        auto run = builder.finish(m_job.finishProgress());
         if (!run) {
             return run.error();
         }
@@ -367,7 +367,7 @@ Result<std::vector<Run>> MemberLog::finish(const std::string& format)
     return runs;
 }
 
-void MemberLog::addTo(Builder& builder, const std::map<std::uint32_t, std::string>& nodeOfInput)
+void MemberLog::addTo(RunBuilder& builder, const std::map<std::uint32_t, std::string>& nodeOfInput)
 {
     for (auto& line : m_lines) {
         const auto lane = member(nodeOfInput.at(line.location.input));
@@ -377,12 +377,12 @@ void MemberLog::addTo(Builder& builder, const std::map<std::uint32_t, std::strin
     LinesOfMembers members;
     for (auto& line : m_lines) {
         line.node = resolved(line.node);
-        known(line.node).name.clear();
+        memberInfo(line.node).name.clear();
         members[line.node].push_back(&line);
     }
     MemberWriter writer(*this, builder, std::nullopt);
-    writer.tellRest();
-    writer.tell(members);
+    writer.addRemainingLines();
+    writer.addMembers(members);
 }
 
 void describeRaftMessages(node::Card& card)

@@ -8,22 +8,22 @@ namespace lightcone::real::logs {
 
 namespace {
 
-using Arrow = RaftSentence::Arrow;
+using Arrow = RaftLineMeaning::MessageEvent;
 
 /// Lines of one member that stand together in a file.
 struct MemberExcerpt
 {
     std::vector<MemberLine*> lines{};
-    std::optional<Stamp> first{};
-    std::optional<Stamp> last{};
+    std::optional<Timestamp> first{};
+    std::optional<Timestamp> last{};
     std::size_t number = 0;
 };
 
 /// Threads write their lines a little out of order.
-bool stepsBack(const Stamp& before, const Stamp& after)
+bool stepsBack(const Timestamp& before, const Timestamp& after)
 {
     return before.since == after.since
-        && before.time - after.time > after.grain + std::chrono::seconds(1);
+        && before.time - after.time > after.resolution + std::chrono::seconds(1);
 }
 
 /// Turns an excerpt round that has the newest line first, as `journalctl -r` writes it.
@@ -34,7 +34,7 @@ bool turnIfReversed(std::vector<MemberLine*>& lines)
     for (std::size_t i = 1; i < lines.size(); ++i) {
         const auto& before = lines[i - 1]->stamp;
         const auto& after = lines[i]->stamp;
-        if (before && after && before->grain == after->grain) {
+        if (before && after && before->resolution == after->resolution) {
             rises += after->time > before->time ? 1U : 0U;
             falls += after->time < before->time ? 1U : 0U;
         }
@@ -52,8 +52,8 @@ void markStops(const std::vector<MemberLine*>& lines)
     constexpr auto longestStop = std::chrono::seconds(30);
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const auto& first = *lines[i];
-        if (first.clue() != Clue::Shutdown
-            && (first.clue() != Clue::Removed || first.sentence->facts.peer)) {
+        if (first.clue() != ElectionClue::Shutdown
+            && (first.clue() != ElectionClue::Removed || first.meaning->facts.peer)) {
             continue;
         }
         auto* last = lines[i];
@@ -75,7 +75,7 @@ std::string keyOfVote(char what, bool preVote, std::uint64_t key)
 
 } // namespace
 
-MemberWriter::MemberWriter(const MemberLog& log, Builder& builder, std::optional<std::size_t> run)
+MemberWriter::MemberWriter(const MemberLog& log, RunBuilder& builder, std::optional<std::size_t> run)
     : m_log(log)
     , m_builder(builder)
     , m_run(run)
@@ -83,10 +83,10 @@ MemberWriter::MemberWriter(const MemberLog& log, Builder& builder, std::optional
     describeRaftMessages(builder.card());
 }
 
-void MemberWriter::tellRest()
+void MemberWriter::addRemainingLines()
 {
     for (const auto& line : m_log.m_unread) {
-        m_builder.notUnderstood(line.location, line.text);
+        m_builder.addUnparsed(line.location, line.text);
     }
     auto& remarks = m_builder.report().remarks;
     remarks.insert(remarks.end(), m_log.m_remarks.begin(), m_log.m_remarks.end());
@@ -110,16 +110,16 @@ void MemberWriter::shiftZones(const LinesOfMembers& members)
     }
 }
 
-void MemberWriter::tell(LinesOfMembers& members)
+void MemberWriter::addMembers(LinesOfMembers& members)
 {
     for (const auto& member : m_log.m_members) {
         m_names[member.name] += !member.sameAs && member.run == m_run.value_or(0) ? 1 : 0;
     }
     shiftZones(members);
     for (auto& member : members) {
-        order(member.second);
+        sortExcerpts(member.second);
         markStops(member.second);
-        gatherAsks(member.second);
+        collectVoteRequests(member.second);
     }
     // Equal stamps stand in this order, so it must not be that in which the files were named.
     std::set<std::pair<std::string_view, NodeId>> byFile;
@@ -127,12 +127,12 @@ void MemberWriter::tell(LinesOfMembers& members)
         byFile.emplace(m_builder.fileOf(lines.front()->location), member);
     }
     for (const auto& each : byFile) {
-        Turn turn;
+        MemberProgress turn;
         for (const auto* line : members.at(each.second)) {
             if (m_builder.failed()) {
                 return;
             }
-            tellLine(*line, turn);
+            addLine(*line, turn);
         }
     }
 }
@@ -155,7 +155,7 @@ NodeId MemberWriter::laneOf(NodeId member)
 }
 
 /// Excerpts are shown in the order of their times. The rules do not rely on that order.
-void MemberWriter::order(std::vector<MemberLine*>& lines)
+void MemberWriter::sortExcerpts(std::vector<MemberLine*>& lines)
 {
     std::vector<MemberExcerpt> excerpts;
     for (auto* line : lines) {
@@ -203,45 +203,45 @@ void MemberWriter::order(std::vector<MemberLine*>& lines)
 }
 
 /// A request for a vote is known by its term. Pre-votes repeat theirs, so they are counted.
-void MemberWriter::gatherAsks(const std::vector<MemberLine*>& lines)
+void MemberWriter::collectVoteRequests(const std::vector<MemberLine*>& lines)
 {
     auto time = Duration::min();
     for (const auto* line : lines) {
         time = std::max(time, line->stamp ? line->stamp->time : time);
-        if (line->sentence == nullptr) {
+        if (line->meaning == nullptr) {
             continue;
         }
-        const auto& facts = line->sentence->facts;
-        const Pair pair{line->node, m_log.resolved(facts.peer), facts.preVote};
-        if (line->sentence->arrow == Arrow::Asks) {
-            auto& asks = m_asks[pair];
+        const auto& facts = line->meaning->facts;
+        const VoteKey pair{line->node, m_log.resolved(facts.peer), facts.preVote};
+        if (line->meaning->arrow == Arrow::SendsVoteRequest) {
+            auto& asks = m_voteRequests[pair];
             const auto ballot = facts.ballot.value_or(0);
             asks.push_back({time, ballot, facts.preVote ? asks.size() + 1 : ballot});
-        } else if (line->sentence->arrow == Arrow::HearsAnswer) {
+        } else if (line->meaning->arrow == Arrow::ReceivesVote) {
             m_answered.emplace(pair,
-                               facts.preVote ? m_asks[pair].size() : facts.ballot.value_or(0));
+                               facts.preVote ? m_voteRequests[pair].size() : facts.ballot.value_or(0));
         }
     }
 }
 
 /// The candidate's last request before a line that does not name the request's term.
-MemberWriter::Ask* MemberWriter::askBefore(const Pair& pair, const MemberLine& line)
+MemberWriter::SentVoteRequest* MemberWriter::voteRequestBefore(const VoteKey& pair, const MemberLine& line)
 {
     if (!line.stamp) {
         return nullptr;
     }
-    auto& asks = m_asks[pair];
+    auto& asks = m_voteRequests[pair];
     const auto after = std::ranges::upper_bound(
-        asks, line.stamp->time + line.stamp->grain - Duration(1), {}, &Ask::time);
+        asks, line.stamp->time + line.stamp->resolution - Duration(1), {}, &SentVoteRequest::time);
     if (after == asks.begin()) {
         return nullptr;
     }
     auto& ask = *std::prev(after);
-    const auto& own = line.sentence->facts.term;
+    const auto& own = line.meaning->facts.term;
     return ask.received || (own && ask.ballot < *own) ? nullptr : &ask;
 }
 
-Content MemberWriter::requestOf(const RaftFacts& facts, std::optional<std::uint64_t> index,
+ContentId MemberWriter::requestOf(const RaftFacts& facts, std::optional<std::uint64_t> index,
                                 std::optional<std::uint64_t> term)
 {
     std::vector<Field> fields;
@@ -255,7 +255,7 @@ Content MemberWriter::requestOf(const RaftFacts& facts, std::optional<std::uint6
     return m_builder.content(facts.preVote ? "RequestPreVote" : "RequestVote", fields);
 }
 
-Content MemberWriter::answerOf(const RaftFacts& facts, bool granted)
+ContentId MemberWriter::voteResponseOf(const RaftFacts& facts, bool granted)
 {
     const auto* name = facts.preVote ? "PreVote" : "Vote";
     return facts.ballot ? m_builder.content(name, {{"term", *facts.ballot}, {"granted", granted}})
@@ -263,17 +263,17 @@ Content MemberWriter::answerOf(const RaftFacts& facts, bool granted)
 }
 
 /// A voter may log a request twice: when it raises its term, and when it answers.
-Mark MemberWriter::tellRequest(const MemberLine& given, const Line& line, RaftFacts& facts,
-                               Turn& turn)
+EventRef MemberWriter::addVoteRequest(const MemberLine& given, const EventLine& line, RaftFacts& facts,
+                               MemberProgress& turn)
 {
-    const Pair pair{m_log.resolved(given.sentence->facts.peer), given.node, facts.preVote};
+    const VoteKey pair{m_log.resolved(given.meaning->facts.peer), given.node, facts.preVote};
     if (turn.request && turn.requester == pair && facts.ballot == turn.requestKey) {
         return {};
     }
     const bool guessed = facts.preVote || !facts.ballot;
     turn.requester = pair;
     turn.requestKey = guessed ? ~std::uint64_t{0} : *facts.ballot;
-    if (auto* ask = guessed ? askBefore(pair, given) : nullptr) {
+    if (auto* ask = guessed ? voteRequestBefore(pair, given) : nullptr) {
         ask->received = true;
         facts.ballot = ask->ballot;
         turn.requestKey = ask->key;
@@ -285,47 +285,47 @@ Mark MemberWriter::tellRequest(const MemberLine& given, const Line& line, RaftFa
 }
 
 /// Returns the first event of the line; none if it has no arrow.
-Mark MemberWriter::tellArrows(const MemberLine& given, const Line& line, RaftFacts& facts,
-                              Turn& turn)
+EventRef MemberWriter::addMessages(const MemberLine& given, const EventLine& line, RaftFacts& facts,
+                              MemberProgress& turn)
 {
-    const auto& sentence = *given.sentence;
+    const auto& sentence = *given.meaning;
     if (!facts.peer || facts.peer == line.node || sentence.arrow == Arrow::None) {
         return {};
     }
-    const Pair pair{given.node, m_log.resolved(sentence.facts.peer), facts.preVote};
-    if (sentence.arrow == Arrow::Asks) {
+    const VoteKey pair{given.node, m_log.resolved(sentence.facts.peer), facts.preVote};
+    if (sentence.arrow == Arrow::SendsVoteRequest) {
         const auto key = facts.preVote ? ++turn.asks[pair] : facts.ballot.value_or(0);
         return m_builder.send(line,
                               {facts.peer, requestOf(facts, facts.lastIndex, facts.lastTerm),
                                keyOfVote('q', facts.preVote, key), false,
                                m_answered.contains({pair, key})});
     }
-    if (sentence.arrow == Arrow::HearsAnswer) {
+    if (sentence.arrow == Arrow::ReceivesVote) {
         const auto key = facts.preVote ? turn.asks[pair] : facts.ballot.value_or(0);
         return m_builder.receive(
             line,
             {facts.peer,
-             answerOf(facts, facts.action == analysis::checkers::raft::Action::ReceiveGrant),
+             voteResponseOf(facts, facts.action == analysis::checkers::raft::Action::ReceiveGrant),
              keyOfVote('a', facts.preVote, key)});
     }
-    const bool asked = sentence.arrow == Arrow::IsAsked;
+    const bool asked = sentence.arrow == Arrow::ReceivesVoteRequest;
     auto first = asked
-        ? tellRequest(given, line, facts, turn)
+        ? addVoteRequest(given, line, facts, turn)
         : m_builder.receive(
             line,
             {facts.peer,
              m_builder.content(sentence.message, {{"term", facts.ballot.value_or(0)}})});
     if (sentence.ignored || facts.action == analysis::checkers::raft::Action::Refuse) {
         using enum node::Reason::Kind;
-        m_builder.explain(asked ? turn.request : first,
+        m_builder.setReason(asked ? turn.request : first,
                           {sentence.ignored ? Ignores : Refuses, facts.why});
     }
-    if (asked && sentence.answers) {
+    if (asked && sentence.grantsVote) {
         const auto sent = m_builder.send(line,
-                                         {facts.peer, answerOf(facts, *sentence.answers),
+                                         {facts.peer, voteResponseOf(facts, *sentence.grantsVote),
                                           keyOfVote('a', facts.preVote, turn.requestKey)});
         if (!first) {
-            m_builder.cause(turn.request, first = sent);
+            m_builder.addCause(turn.request, first = sent);
         }
     }
     if (asked && facts.action != analysis::checkers::raft::Action::None) {
@@ -335,57 +335,57 @@ Mark MemberWriter::tellArrows(const MemberLine& given, const Line& line, RaftFac
 }
 
 /// Returns the event of a start or an end; none for another line.
-Mark MemberWriter::tellLife(const MemberLine& given, const Line& line, RaftFacts& facts, Turn& turn)
+EventRef MemberWriter::addLifeEvent(const MemberLine& given, const EventLine& line, RaftFacts& facts, MemberProgress& turn)
 {
     using trace::Kind;
-    const auto time = given.stamp.value_or(Stamp{}).time;
+    const auto time = given.stamp.value_or(Timestamp{}).time;
     // The lines of a start may be missing, and other threads write for a moment after an end.
     const bool isBack = turn.down && given.stamp && time - *turn.down > std::chrono::seconds(1)
-        && (facts.role || facts.term || (!m_run && !given.isForeign && facts.clue == Clue::None));
+        && (facts.role || facts.term || (!m_run && !given.isForeign && facts.clue == ElectionClue::None));
     if (given.starts || isBack) {
         turn.request = {};
         facts.restarted = true;
         return std::exchange(turn.down, std::nullopt) || m_run
-            ? m_builder.event(line, turn.begun ? Kind::Restart : Kind::Start)
-            : Mark();
+            ? m_builder.addEvent(line, turn.begun ? Kind::Restart : Kind::Start)
+            : EventRef();
     }
-    const bool dies = facts.clue == Clue::Fatal;
+    const bool dies = facts.clue == ElectionClue::Fatal;
     if (turn.down || !(dies || (given.stops && m_run && !facts.role))) {
         return {};
     }
     turn.down = given.stamp ? time : turn.newest;
-    return m_builder.event(
+    return m_builder.addEvent(
         line, Kind::Crash, {},
         static_cast<std::uint8_t>(dies ? trace::CrashReason::Hand : trace::CrashReason::Stopped));
 }
 
-void MemberWriter::tellLine(const MemberLine& given, Turn& turn)
+void MemberWriter::addLine(const MemberLine& given, MemberProgress& turn)
 {
-    const Line line{laneOf(given.node), given.location, given.stamp, given.text, given.topic};
-    auto facts = given.sentence != nullptr ? given.sentence->facts : RaftFacts();
+    const EventLine line{laneOf(given.node), given.location, given.stamp, given.text, given.topic};
+    auto facts = given.meaning != nullptr ? given.meaning->facts : RaftFacts();
     for (auto* node : {&facts.vote, &facts.leader}) {
         *node = *node ? std::optional(laneOf(**node)) : std::nullopt;
     }
     facts.peer = laneOf(facts.peer);
     facts.lostLeader = laneOf(facts.lostLeader);
     facts.seam = given.seam;
-    auto mark = tellLife(given, line, facts, turn);
-    if (!mark && given.sentence != nullptr) {
-        mark = tellArrows(given, line, facts, turn);
+    auto mark = addLifeEvent(given, line, facts, turn);
+    if (!mark && given.meaning != nullptr) {
+        mark = addMessages(given, line, facts, turn);
     }
     // The library logs its configuration before its start.
     turn.begun = turn.begun || given.starts || facts.term || facts.role || facts.leader
-        || facts.clue != Clue::None || facts.action != analysis::checkers::raft::Action::None;
+        || facts.clue != ElectionClue::None || facts.action != analysis::checkers::raft::Action::None;
     turn.newest = given.stamp ? given.stamp->time : turn.newest;
-    mark = mark ? mark : m_builder.note(line);
-    if (!given.trace.empty()) {
-        m_builder.extend(mark, given.trace);
+    mark = mark ? mark : m_builder.addNote(line);
+    if (!given.stackTrace.empty()) {
+        m_builder.appendText(mark, given.stackTrace);
     }
-    if (given.sentence != nullptr || facts.restarted
+    if (given.meaning != nullptr || facts.restarted
         || given.seam != analysis::checkers::raft::Action::None) {
-        m_builder.raft(mark, std::move(facts));
+        m_builder.addRaftFacts(mark, std::move(facts));
     }
-    m_builder.understood(given.lines);
+    m_builder.countParsed(given.lines);
 }
 
 } // namespace lightcone::real::logs

@@ -5,7 +5,7 @@
 
 namespace lightcone::real::logs {
 
-bool Scan::operator()(std::string_view text, std::string_view form)
+bool FormatScanner::operator()(std::string_view text, std::string_view form)
 {
     std::size_t place = 0;
     for (std::size_t at = 0; at < form.size(); ++at) {

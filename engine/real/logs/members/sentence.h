@@ -8,13 +8,13 @@ namespace lightcone::real::logs {
 
 /// Matches the start of a text against a form like those that programs print with.
 /// `%d` is a number, `%x` a hexadecimal id, and `%s` any text up to the form's next character.
-class Scan
+class FormatScanner
 {
 public:
     bool operator()(std::string_view text, std::string_view form);
 
     /// What stood for the places of the last form that matched, from 0.
-    [[nodiscard]] std::string_view word(std::size_t place) const { return m_fields.at(place); }
+    [[nodiscard]] std::string_view field(std::size_t place) const { return m_fields.at(place); }
     [[nodiscard]] std::uint64_t number(std::size_t place) const { return m_numbers.at(place); }
     [[nodiscard]] std::string_view rest() const { return m_rest; }
 
@@ -24,7 +24,7 @@ private:
     std::string_view m_rest;
 };
 
-inline bool hasPart(std::string_view text, std::string_view part)
+inline bool containsText(std::string_view text, std::string_view part)
 {
     return text.find(part) != std::string_view::npos;
 }

@@ -8,13 +8,13 @@ namespace {
 using namespace std::chrono_literals;
 
 /// When the member first took part in the vote of each term. All do that at the same moment.
-std::map<std::uint64_t, Stamp> votingTimesOf(const std::vector<MemberLine*>& lines)
+std::map<std::uint64_t, Timestamp> votingTimesOf(const std::vector<MemberLine*>& lines)
 {
-    std::map<std::uint64_t, Stamp> times;
+    std::map<std::uint64_t, Timestamp> times;
     for (const auto* line : lines) {
-        const auto* facts = line->sentence != nullptr ? &line->sentence->facts : nullptr;
+        const auto* facts = line->meaning != nullptr ? &line->meaning->facts : nullptr;
         if (facts != nullptr && line->stamp && facts->ballot && !facts->preVote
-            && (facts->role == RaftRole::Candidate || line->sentence->answers)) {
+            && (facts->role == RaftRole::Candidate || line->meaning->grantsVote)) {
             times.try_emplace(*facts->ballot, *line->stamp);
         }
     }
@@ -22,8 +22,8 @@ std::map<std::uint64_t, Stamp> votingTimesOf(const std::vector<MemberLine*>& lin
 }
 
 /// Zero unless the usual difference is that of two time zones.
-Duration zoneBetween(const std::map<std::uint64_t, Stamp>& own,
-                     const std::map<std::uint64_t, Stamp>& reference)
+Duration zoneBetween(const std::map<std::uint64_t, Timestamp>& own,
+                     const std::map<std::uint64_t, Timestamp>& reference)
 {
     std::vector<Duration> differences;
     for (const auto& [term, stamp] : own) {
@@ -37,7 +37,7 @@ Duration zoneBetween(const std::map<std::uint64_t, Stamp>& own,
     }
     std::ranges::sort(differences);
     const auto median = differences[differences.size() / 2];
-    const Duration zone = std::chrono::round<Quarters>(median);
+    const Duration zone = std::chrono::round<QuarterHours>(median);
     return abs(median - zone) < 30s && abs(zone) <= 26h ? zone : Duration();
 }
 
@@ -45,7 +45,7 @@ Duration zoneBetween(const std::map<std::uint64_t, Stamp>& own,
 
 std::map<NodeId, Duration> zoneShiftsOf(const LinesOfMembers& members)
 {
-    std::map<NodeId, std::map<std::uint64_t, Stamp>> times;
+    std::map<NodeId, std::map<std::uint64_t, Timestamp>> times;
     for (const auto& [member, lines] : members) {
         times[member] = votingTimesOf(lines);
     }

@@ -90,7 +90,7 @@ private:
     {
         dropPartialLine();
         if (!m_isIgnored) {
-            note(fmt::format("the file was {} after line {}", how, lineCount()));
+            reportRemark(fmt::format("the file was {} after line {}", how, lineCount()));
         }
         m_offset = 0;
         m_tail.clear();
@@ -126,7 +126,7 @@ private:
         if (head.empty()) {
             return false;
         }
-        const auto input = inputOf(name(), head);
+        const auto input = makeInput(name(), head);
         const bool isText = input && !input->binary && !head.starts_with("\x1f\x8b");
         m_isIgnored = !isText || wasRead(head);
         if (m_isIgnored) {
@@ -141,7 +141,7 @@ private:
         if (size > maxBacklog && lineCount() == 0) {
             m_offset = size - maxBacklog;
             skipToNextLine();
-            note("reading begins 8 MiB before the file's end");
+            reportRemark("reading begins 8 MiB before the file's end");
         }
         return true;
     }

@@ -127,7 +127,7 @@ void LogReader::feed(std::string_view bytes)
             m_partial += piece;
         }
         if (m_partial.size() > maxFollowedLineBytes) {
-            note(fmt::format("a line over 1 MiB is left out after line {}", m_lineCount));
+            reportRemark(fmt::format("a line over 1 MiB is left out after line {}", m_lineCount));
             m_partial.clear();
             m_skipsLine = true;
         }
@@ -153,7 +153,7 @@ void LogReader::dropPartialLine()
 {
     m_skipsLine = false;
     if (!std::exchange(m_partial, {}).empty()) {
-        note(fmt::format("half a line is left out after line {}", m_lineCount));
+        reportRemark(fmt::format("half a line is left out after line {}", m_lineCount));
     }
 }
 
@@ -164,7 +164,7 @@ void LogReader::setState(State state, std::string why)
     m_lastWhole = Clock::now(); // or a partial line would hide the news
 }
 
-void LogReader::note(std::string text)
+void LogReader::reportRemark(std::string text)
 {
     m_sink.remark(m_name, fmt::format("Log {}: {}.", m_name, text));
     setState(m_state.value_or(State::Connected), std::move(text));

@@ -54,7 +54,7 @@ protected:
     void setState(State, std::string why);
 
     /// Shows the text with the state, and keeps it in the run's report.
-    void note(std::string text);
+    void reportRemark(std::string text);
 
     [[nodiscard]] const std::string& name() const { return m_name; }
     [[nodiscard]] std::uint64_t lineCount() const { return m_lineCount; }

@@ -89,7 +89,7 @@ private:
         if (ending->signal == 0 && ending->status == 0) {
             finishLine();
             setState(State::Ended);
-            note(fmt::format("the command ended after line {}", lineCount()));
+            reportRemark(fmt::format("the command ended after line {}", lineCount()));
             return Activity::Ended;
         }
         dropPartialLine();
@@ -98,7 +98,7 @@ private:
                                      ending->signal != 0 ? ending->signal : ending->status,
                                      m_stderr.empty() ? "" : " (" + m_stderr + ")");
         if (m_backoff == minBackoff) { // one remark for a series of failures
-            note(why);
+            reportRemark(why);
         }
         return retry(why);
     }
@@ -137,7 +137,7 @@ private:
             return false;
         }
         if (!std::exchange(m_earlier, {}).empty() && !m_overlaps) {
-            note(fmt::format("lines may be missing after line {}", lineCount()));
+            reportRemark(fmt::format("lines may be missing after line {}", lineCount()));
         }
         m_hashes.push_back(hash);
         if (m_hashes.size() > maxHashes) {

@@ -17,15 +17,15 @@ constexpr std::size_t longestUnreadText = 1000;
 constexpr std::size_t longestLaneName = 200;
 
 /// Adds an event at the end of its lane.
-Mark addLine(Draft& draft, const Line& line, Entry entry)
+EventRef addLine(RunDraft& runDraft, const EventLine& line, DraftEvent entry)
 {
-    if (draft.error) {
+    if (runDraft.error) {
         return {};
     }
-    entry.text = draft.archive->texts.keep(line.text.size() > longestEventText
+    entry.text = runDraft.archive->texts.keep(line.text.size() > longestEventText
                                                ? describe::utf8Prefix(line.text, longestEventText)
                                                : line.text);
-    entry.topic = line.topic.empty() ? 0 : draft.archive->topics.add(line.topic);
+    entry.topic = line.topic.empty() ? 0 : runDraft.archive->topics.add(line.topic);
     entry.location = line.location;
     entry.lane = line.node;
     entry.node = entry.node ? entry.node : line.node;
@@ -33,29 +33,29 @@ Mark addLine(Draft& draft, const Line& line, Entry entry)
         entry.stamp = std::clamp(line.stamp->time, Duration{}, latestStamp - Duration(1));
         entry.since = line.stamp->since;
         entry.zone = line.stamp->zone;
-        entry.grain = static_cast<std::uint32_t>(
-            std::clamp<Duration>(line.stamp->grain, Duration(1), std::chrono::seconds(1)).count());
+        entry.resolution = static_cast<std::uint32_t>(
+            std::clamp<Duration>(line.stamp->resolution, Duration(1), std::chrono::seconds(1)).count());
     }
-    const auto last = draft.lane(line.node).last;
-    const auto isOfThisLine = [&](Mark other) {
-        return other && line.location.line != 0 && draft[other].lane == line.node
-            && draft[other].location.line == line.location.line
-            && draft[other].location.input == line.location.input;
+    const auto last = runDraft.lane(line.node).last;
+    const auto isOfThisLine = [&](EventRef other) {
+        return other && line.location.line != 0 && runDraft[other].lane == line.node
+            && runDraft[other].location.line == line.location.line
+            && runDraft[other].location.input == line.location.input;
     };
     if (!entry.cause && entry.kind != Kind::Deliver && isOfThisLine(last)) {
-        const bool follows = draft[last].kind != Kind::Deliver && isOfThisLine(draft[last].cause);
-        entry.cause = follows ? draft[last].cause : last;
+        const bool follows = runDraft[last].kind != Kind::Deliver && isOfThisLine(runDraft[last].cause);
+        entry.cause = follows ? runDraft[last].cause : last;
     }
-    const auto mark = draft.add(entry);
+    const auto mark = runDraft.add(entry);
     if (mark) {
-        draft.link(mark, last);
+        runDraft.link(mark, last);
     }
     return mark;
 }
 
-Mark addMessageEnd(Draft& draft, const Line& line, const Message& message, Kind kind)
+EventRef addMessageEnd(RunDraft& runDraft, const EventLine& line, const MessageEnd& message, Kind kind)
 {
-    const auto mark = addLine(draft, line,
+    const auto mark = addLine(runDraft, line,
                               {.peer = message.peer,
                                .content = message.content,
                                .request = message.request,
@@ -64,64 +64,64 @@ Mark addMessageEnd(Draft& draft, const Line& line, const Message& message, Kind 
                                .inferred = message.inferred,
                                .arrives = message.arrives && kind == Kind::Send});
     if (mark) {
-        draft.looseEnds.push_back({mark, draft.messageKeys.add(message.key), message.lossy});
+        runDraft.unpairedEnds.push_back({mark, runDraft.messageKeys.add(message.key), message.lossy});
     }
     return mark;
 }
 
-void addAfterword(Draft& draft, Mark after, Entry entry, std::string_view text)
+void addAfterword(RunDraft& runDraft, EventRef after, DraftEvent entry, std::string_view text)
 {
-    entry.text = draft.archive->texts.keep(text);
+    entry.text = runDraft.archive->texts.keep(text);
     entry.cause = after;
-    entry.location = after ? draft[after].location : LineLocation{};
-    if (const auto mark = draft.add(entry)) {
-        draft.afterwords.emplace(after, mark);
+    entry.location = after ? runDraft[after].location : LineLocation{};
+    if (const auto mark = runDraft.add(entry)) {
+        runDraft.trailingEvents.emplace(after, mark);
     }
 }
 
 /// Adds the starts and the crashes that a line tells, and brings the facts into the order of the
 /// trace.
-void orderRaftFacts(Draft& draft)
+void orderRaftFacts(RunDraft& runDraft)
 {
-    const auto byRank = [&](const Builder::EventFacts& one, const Builder::EventFacts& other) {
-        return draft.ranks[one.mark.value] < draft.ranks[other.mark.value];
+    const auto byRank = [&](const RunBuilder::EventFacts& one, const RunBuilder::EventFacts& other) {
+        return runDraft.ranks[one.event.value] < runDraft.ranks[other.event.value];
     };
-    const auto starts = [&](Mark mark) {
-        return draft[mark].kind == Kind::Start || draft[mark].kind == Kind::Restart;
+    const auto starts = [&](EventRef eventRef) {
+        return runDraft[eventRef].kind == Kind::Start || runDraft[eventRef].kind == Kind::Restart;
     };
-    const auto dies = [&](Mark mark) {
-        const auto& entry = draft[mark];
+    const auto dies = [&](EventRef ref) {
+        const auto& entry = runDraft[ref];
         return entry.kind == Kind::Crash && !entry.text.empty()
             && entry.detail != static_cast<std::uint8_t>(trace::CrashReason::Stopped);
     };
-    std::vector<bool> reported(draft.size() + 1);
-    const auto complete = [&](Builder::EventFacts& each) {
-        each.facts.restarted |= !reported[each.mark.value] && starts(each.mark);
-        each.facts.clue = dies(each.mark) ? Clue::Fatal : each.facts.clue;
-        reported[each.mark.value] = true;
+    std::vector<bool> reported(runDraft.size() + 1);
+    const auto complete = [&](RunBuilder::EventFacts& each) {
+        each.facts.restarted |= !reported[each.event.value] && starts(each.event);
+        each.facts.clue = dies(each.event) ? ElectionClue::Fatal : each.facts.clue;
+        reported[each.event.value] = true;
     };
-    std::ranges::for_each(draft.facts, complete);
-    for (const auto mark : draft.order) {
+    std::ranges::for_each(runDraft.facts, complete);
+    for (const auto mark : runDraft.order) {
         if (!reported[mark.value] && (starts(mark) || dies(mark))) {
-            complete(draft.facts.emplace_back(Builder::EventFacts{mark, {}}));
+            complete(runDraft.facts.emplace_back(RunBuilder::EventFacts{mark, {}}));
         }
     }
-    if (std::ranges::is_sorted(draft.facts, byRank)) {
+    if (std::ranges::is_sorted(runDraft.facts, byRank)) {
         return;
     }
     // Facts are large, so each is moved once.
     std::vector<std::pair<std::uint32_t, std::uint32_t>> places;
-    places.reserve(draft.facts.size());
-    for (const auto& each : draft.facts) {
-        places.emplace_back(draft.ranks[each.mark.value], places.size());
+    places.reserve(runDraft.facts.size());
+    for (const auto& each : runDraft.facts) {
+        places.emplace_back(runDraft.ranks[each.event.value], places.size());
     }
     std::ranges::sort(places);
-    std::vector<Builder::EventFacts> ordered;
+    std::vector<RunBuilder::EventFacts> ordered;
     ordered.reserve(places.size());
     for (const auto& place : places) {
-        ordered.push_back(std::move(draft.facts[place.second]));
+        ordered.push_back(std::move(runDraft.facts[place.second]));
     }
-    draft.facts = std::move(ordered);
+    runDraft.facts = std::move(ordered);
 }
 
 Progress halfOfProgress(const Progress& whole, double from)
@@ -133,19 +133,19 @@ Progress halfOfProgress(const Progress& whole, double from)
 
 } // namespace
 
-void countLines(Draft& draft)
+void countLines(RunDraft& runDraft)
 {
-    std::vector<bool> hasFact(draft.size() + 1);
-    for (const auto& [mark, facts] : draft.facts) {
+    std::vector<bool> hasFact(runDraft.size() + 1);
+    for (const auto& [mark, facts] : runDraft.facts) {
         hasFact[mark.value] = hasFact[mark.value] || facts.role || facts.term || facts.vote
             || facts.leader || facts.commit || facts.refused || facts.timedOut
-            || facts.clue != Clue::None || facts.action != analysis::checkers::raft::Action::None;
+            || facts.clue != ElectionClue::None || facts.action != analysis::checkers::raft::Action::None;
     }
-    for (const auto& each : draft.settings) {
-        hasFact[each.mark.value] = true;
+    for (const auto& each : runDraft.settings) {
+        hasFact[each.event.value] = true;
     }
-    for (const auto& each : draft.clocks) {
-        hasFact[each.mark.value] = true;
+    for (const auto& each : runDraft.clocks) {
+        hasFact[each.event.value] = true;
     }
     // The events of one line follow each other.
     struct LineCount
@@ -164,8 +164,8 @@ void countLines(Draft& draft)
     LineCount withTimeAndNode;
     LineCount withFacts;
     std::size_t mark = 0;
-    for (const auto& entry : draft.archive->entries) {
-        if (entry.node && entry.grain != 0) {
+    for (const auto& entry : runDraft.archive->entries) {
+        if (entry.node && entry.resolution != 0) {
             withTimeAndNode.add(entry.location);
         }
         // A violation points at a line that has its own entry.
@@ -173,12 +173,12 @@ void countLines(Draft& draft)
             withFacts.add(entry.location);
         }
     }
-    draft.report.withTimeAndNode = withTimeAndNode.lines;
-    draft.report.withFacts = withFacts.lines;
+    runDraft.report.withTimeAndNode = withTimeAndNode.lines;
+    runDraft.report.withFacts = withFacts.lines;
 }
 
-Builder::Builder(std::string format, std::span<const Input> inputs)
-    : m_draft(std::make_unique<Draft>())
+RunBuilder::RunBuilder(std::string format, std::span<const InputFile> inputs)
+    : m_draft(std::make_unique<RunDraft>())
 {
     m_draft->report.format = std::move(format);
     m_draft->archive->topics.add({});
@@ -190,89 +190,89 @@ Builder::Builder(std::string format, std::span<const Input> inputs)
     }
 }
 
-Builder::Builder(Builder&&) noexcept = default;
-Builder& Builder::operator=(Builder&&) noexcept = default;
-Builder::~Builder() = default;
+RunBuilder::RunBuilder(RunBuilder&&) noexcept = default;
+RunBuilder& RunBuilder::operator=(RunBuilder&&) noexcept = default;
+RunBuilder::~RunBuilder() = default;
 
-node::Card& Builder::card()
+node::Card& RunBuilder::card()
 {
     return m_draft->card;
 }
 
-trace::ImportReport& Builder::report()
+trace::ImportReport& RunBuilder::report()
 {
     return m_draft->report;
 }
 
-void Builder::setOneClock()
+void RunBuilder::setOneClock()
 {
     m_draft->oneClock = true;
 }
 
-void Builder::setZoneShift(NodeId id, Duration shift)
+void RunBuilder::setZoneShift(NodeId id, Duration shift)
 {
     m_draft->lane(id).zone = shift;
 }
 
-void Builder::mergeFilesByTime()
+void RunBuilder::mergeFilesByTime()
 {
     m_draft->mergesFiles = true;
 }
 
-RaftOptions& Builder::raftOptions()
+RaftOptions& RunBuilder::raftOptions()
 {
     return m_draft->raft;
 }
 
-bool Builder::hasClues() const
+bool RunBuilder::hasClues() const
 {
     return m_draft->raft.hasClues;
 }
 
-NodeId Builder::node(std::string_view name)
+NodeId RunBuilder::node(std::string_view name)
 {
     auto& draft = *m_draft;
     name = name.size() > longestLaneName ? describe::utf8Prefix(name, longestLaneName) : name;
     const auto number = draft.error ? 0 : draft.memberNames.add(name) + 1;
     if (number > limits::lanes) {
-        draft.passLimit(limits::lanes, "nodes");
+        draft.failOnLimit(limits::lanes, "nodes");
     } else if (number == draft.members.size()) {
         draft.members.push_back({std::string(name)});
     }
     return NodeId(draft.error ? 0 : number);
 }
 
-NodeId Builder::client(std::string_view name)
+NodeId RunBuilder::client(std::string_view name)
 {
     auto& draft = *m_draft;
     name = name.size() > longestLaneName ? describe::utf8Prefix(name, longestLaneName) : name;
     const auto number = draft.error ? 0 : draft.clientNames.add(name) + 1;
     if (number > limits::lanes) {
-        draft.passLimit(limits::lanes, "clients");
+        draft.failOnLimit(limits::lanes, "clients");
     } else if (number > draft.clients.size()) {
         draft.clients.push_back({std::string(name)});
     }
     return draft.error ? NodeId() : clientId(number);
 }
 
-void Builder::rename(NodeId id, std::string name)
+void RunBuilder::rename(NodeId id, std::string name)
 {
     if (id) {
         m_draft->lane(id).name = std::move(name);
     }
 }
 
-const std::string& Builder::nameOf(NodeId id) const
+const std::string& RunBuilder::nameOf(NodeId id) const
 {
     return m_draft->lane(id).name;
 }
 
-Content Builder::content(std::string_view name, std::span<const Field> fields)
+ContentId RunBuilder::content(std::string_view name, std::span<const Field> fields)
 {
     return m_draft->content(name, fields);
 }
 
-Content Builder::content(const describe::Value& value)
+ContentId RunBuilder::content(const describe::Value& value)
 {
     auto& draft = *m_draft;
     const auto& record = value.exists() ? value.held() : value;
@@ -282,7 +282,7 @@ Content Builder::content(const describe::Value& value)
     const auto& shape = record.shape();
     const auto kind = draft.kindKeys.add(fmt::format("\n{}", describe::fingerprint(*shape)));
     if (kind >= limits::kinds) {
-        draft.passLimit(limits::kinds, "message types");
+        draft.failOnLimit(limits::kinds, "message types");
         return {};
     }
     auto& archive = *draft.archive;
@@ -292,25 +292,25 @@ Content Builder::content(const describe::Value& value)
     Bytes bytes;
     describe::encode(record, bytes);
     archive.bodies.push_back({kind, archive.texts.keep(bytes)});
-    return Content(static_cast<std::uint32_t>(archive.bodies.size()));
+    return ContentId(static_cast<std::uint32_t>(archive.bodies.size()));
 }
 
-Mark Builder::note(const Line& line)
+EventRef RunBuilder::addNote(const EventLine& line)
 {
     return addLine(*m_draft, line, {});
 }
 
-Mark Builder::send(const Line& line, const Message& message)
+EventRef RunBuilder::send(const EventLine& line, const MessageEnd& message)
 {
     return addMessageEnd(*m_draft, line, message, Kind::Send);
 }
 
-Mark Builder::receive(const Line& line, const Message& message)
+EventRef RunBuilder::receive(const EventLine& line, const MessageEnd& message)
 {
     return addMessageEnd(*m_draft, line, message, Kind::Deliver);
 }
 
-void Builder::pair(Mark send, Mark receipt)
+void RunBuilder::pair(EventRef send, EventRef receipt)
 {
     const auto& draft = *m_draft;
     if (send && receipt && draft[send].kind == Kind::Send && !draft[send].received
@@ -320,14 +320,14 @@ void Builder::pair(Mark send, Mark receipt)
     }
 }
 
-Mark Builder::request(const Line& line, NodeId server, Content content)
+EventRef RunBuilder::request(const EventLine& line, NodeId server, ContentId content)
 {
     const RequestId id{line.node, ++m_draft->lane(line.node).requests};
     return addLine(*m_draft, line,
                    {.peer = server, .content = content, .request = id, .kind = Kind::Request});
 }
 
-Mark Builder::reply(const Line& line, Mark request, node::Answer answer, Content content)
+EventRef RunBuilder::reply(const EventLine& line, EventRef request, node::Answer answer, ContentId content)
 {
     return addLine(*m_draft, line,
                    {.peer = request ? (*m_draft)[request].peer : NodeId(),
@@ -338,30 +338,30 @@ Mark Builder::reply(const Line& line, Mark request, node::Answer answer, Content
                     .detail = static_cast<std::uint8_t>(answer)});
 }
 
-RequestId Builder::requestOf(Mark request) const
+RequestId RunBuilder::requestOf(EventRef request) const
 {
     return request ? (*m_draft)[request].request : RequestId();
 }
 
-Mark Builder::event(const Line& line, Kind kind, NodeId peer, std::uint8_t detail)
+EventRef RunBuilder::addEvent(const EventLine& line, Kind kind, NodeId peer, std::uint8_t detail)
 {
     return addLine(*m_draft, line, {.peer = peer, .kind = kind, .detail = detail});
 }
 
-Mark Builder::cut(const Line& line, NodeId from, NodeId to, trace::Direction direction)
+EventRef RunBuilder::cut(const EventLine& line, NodeId from, NodeId to, trace::Direction direction)
 {
     const auto detail = static_cast<std::uint8_t>(direction);
     return addLine(*m_draft, line, {.node = from, .peer = to, .kind = Kind::Cut, .detail = detail});
 }
 
-Mark Builder::heal(const Line& line, NodeId from, NodeId to, trace::Direction direction)
+EventRef RunBuilder::heal(const EventLine& line, NodeId from, NodeId to, trace::Direction direction)
 {
     const auto detail = static_cast<std::uint8_t>(direction);
     return addLine(*m_draft, line,
                    {.node = from, .peer = to, .kind = Kind::Heal, .detail = detail});
 }
 
-void Builder::cause(Mark cause, Mark effect)
+void RunBuilder::addCause(EventRef cause, EventRef effect)
 {
     if (!cause || !effect || cause == effect) {
         return;
@@ -374,57 +374,57 @@ void Builder::cause(Mark cause, Mark effect)
     }
 }
 
-void Builder::clock(Mark mark, std::span<const Tick> ticks)
+void RunBuilder::setVectorClock(EventRef eventRef, std::span<const ClockEntry> ticks)
 {
     auto& draft = *m_draft;
-    if (!mark || draft.error) {
+    if (!eventRef || draft.error) {
         return;
     }
     const auto begin = draft.ticks.size();
     draft.ticks.insert(draft.ticks.end(), ticks.begin(), ticks.end());
-    std::ranges::sort(std::span(draft.ticks).subspan(begin), {}, &Tick::node);
-    draft.clocks.push_back({mark, begin, draft.ticks.size()});
+    std::ranges::sort(std::span(draft.ticks).subspan(begin), {}, &ClockEntry::node);
+    draft.clocks.push_back({eventRef, begin, draft.ticks.size()});
 }
 
-void Builder::extend(Mark mark, std::string_view text)
+void RunBuilder::appendText(EventRef eventRef, std::string_view text)
 {
-    if (!mark) {
+    if (!eventRef) {
         return;
     }
     // The store copies a text unless it was the last. So with two nodes that write stack traces at
     // the same time, only the limit keeps this linear.
-    auto& own = (*m_draft)[mark].text;
+    auto& own = (*m_draft)[eventRef].text;
     if (own.size() + text.size() < longestEventText / 4) {
         auto& texts = m_draft->archive->texts;
         own = texts.join(texts.join(own, "\n"), text);
     }
 }
 
-void Builder::explain(Mark mark, node::Reason reason)
+void RunBuilder::setReason(EventRef eventRef, node::Reason reason)
 {
-    if (mark) {
-        m_draft->reasons.emplace(mark, std::move(reason));
+    if (eventRef) {
+        m_draft->reasons.emplace(eventRef, std::move(reason));
     }
 }
 
-void Builder::setPath(Mark request, analysis::requests::ImportedPath path)
+void RunBuilder::setPath(EventRef request, analysis::requests::ImportedPath path)
 {
     m_draft->paths.emplace_back(request, std::move(path));
 }
 
-void Builder::set(Mark mark, std::string_view field, Scalar value, describe::Facet facet)
+void RunBuilder::setField(EventRef eventRef, std::string_view field, Scalar value, describe::Facet facet)
 {
-    m_draft->set(mark, field, value, facet);
+    m_draft->setField(eventRef, field, value, facet);
 }
 
-void Builder::raft(Mark mark, RaftFacts facts)
+void RunBuilder::addRaftFacts(EventRef eventRef, RaftFacts facts)
 {
-    if (mark && (*m_draft)[mark].node) {
-        m_draft->facts.push_back({mark, std::move(facts)});
+    if (eventRef && (*m_draft)[eventRef].node) {
+        m_draft->facts.push_back({eventRef, std::move(facts)});
     }
 }
 
-std::uint16_t Builder::rule(node::InvariantCard card)
+std::uint16_t RunBuilder::addRule(node::InvariantCard card)
 {
     auto& rules = m_draft->card.invariants;
     const auto index =
@@ -435,47 +435,47 @@ std::uint16_t Builder::rule(node::InvariantCard card)
     return static_cast<std::uint16_t>(index);
 }
 
-void Builder::violation(Mark mark, std::uint16_t rule, std::string_view how)
+void RunBuilder::addViolation(EventRef eventRef, std::uint16_t rule, std::string_view how)
 {
-    const auto node = mark ? (*m_draft)[mark].node : NodeId();
-    addAfterword(*m_draft, mark, {.node = node, .kind = Kind::Violation, .tag = rule}, how);
+    const auto node = eventRef ? (*m_draft)[eventRef].node : NodeId();
+    addAfterword(*m_draft, eventRef, {.node = node, .kind = Kind::Violation, .tag = rule}, how);
 }
 
-void Builder::record(Mark mark, std::uint16_t rule, const analysis::checkers::Verdict& verdict)
+void RunBuilder::addVerdict(EventRef eventRef, std::uint16_t rule, const analysis::checkers::Verdict& verdict)
 {
     if (verdict.isViolated()) {
-        violation(mark, rule, verdict.text);
+        addViolation(eventRef, rule, verdict.text);
     } else if (verdict.status() != analysis::checkers::VerdictStatus::Holds) {
-        addNotChecked(mark, rule, analysis::checkers::recordedText(verdict));
+        addNotChecked(eventRef, rule, analysis::checkers::recordedText(verdict));
     }
 }
 
-void Builder::addNotChecked(Mark mark, std::uint16_t rule, std::string_view why)
+void RunBuilder::addNotChecked(EventRef eventRef, std::uint16_t rule, std::string_view why)
 {
-    addAfterword(*m_draft, mark, {.detail = trace::notCheckedDetail, .tag = rule}, why);
+    addAfterword(*m_draft, eventRef, {.detail = trace::notCheckedDetail, .tag = rule}, why);
 }
 
-void Builder::remark(Mark mark, std::string_view text, Kind kind)
+void RunBuilder::addRemark(EventRef eventRef, std::string_view text, Kind kind)
 {
-    const auto node = mark && kind == Kind::Note ? (*m_draft)[mark].node : NodeId();
-    addAfterword(*m_draft, mark, {.node = node, .kind = kind, .inferred = true}, text);
+    const auto node = eventRef && kind == Kind::Note ? (*m_draft)[eventRef].node : NodeId();
+    addAfterword(*m_draft, eventRef, {.node = node, .kind = kind, .inferred = true}, text);
 }
 
-void Builder::summarise(Mark mark, explain::episodes::LoggedEpisode episode)
+void RunBuilder::addSummary(EventRef eventRef, explain::episodes::LoggedEpisode episode)
 {
-    remark(mark, {}, Kind::Say);
+    addRemark(eventRef, {}, Kind::Say);
     if (!failed()) {
-        m_draft->summaries.emplace(Mark(m_draft->size()), std::move(episode));
+        m_draft->summaries.emplace(EventRef(m_draft->size()), std::move(episode));
         m_draft->report.summarised = true;
     }
 }
 
-void Builder::understood(std::uint64_t lines)
+void RunBuilder::countParsed(std::uint64_t lines)
 {
     m_draft->report.lines += lines;
 }
 
-void Builder::notUnderstood(LineLocation place, std::string_view text)
+void RunBuilder::addUnparsed(LineLocation place, std::string_view text)
 {
     auto& report = m_draft->report;
     ++report.lines;
@@ -486,25 +486,25 @@ void Builder::notUnderstood(LineLocation place, std::string_view text)
     }
 }
 
-std::size_t Builder::size() const
+std::size_t RunBuilder::size() const
 {
     return m_draft->size();
 }
 
-bool Builder::failed() const
+bool RunBuilder::failed() const
 {
     return m_draft->error.has_value();
 }
 
-std::vector<std::pair<Mark, explain::episodes::LoggedEpisode>>& Builder::knownEpisodes()
+std::vector<std::pair<EventRef, explain::episodes::LoggedEpisode>>& RunBuilder::knownEpisodes()
 {
     return m_draft->knownEpisodes;
 }
 
-Result<Run> Builder::finish(const Progress& progress)
+Result<ImportedRun> RunBuilder::finish(const Progress& progress)
 {
     auto& draft = *m_draft;
-    for (auto* step : {countLines, followVectorClocks, normaliseTimestamps, pairMessages}) {
+    for (auto* step : {countLines, applyVectorClocks, normaliseTimestamps, pairMessages}) {
         if (!draft.error) {
             step(draft);
         }
@@ -515,10 +515,10 @@ Result<Run> Builder::finish(const Progress& progress)
     if (!draft.error && !draft.facts.empty()) {
         orderRaftFacts(draft);
         setRaftFields(draft);
-        if (draft.raft.rules != Rules::None && !draft.error) {
+        if (draft.raft.rules != RaftRuleSet::None && !draft.error) {
             checkRaftRules(*this);
         }
-    } else if (!draft.error && draft.raft.onLeaders && draft.raft.rules != Rules::None) {
+    } else if (!draft.error && draft.raft.onLeaders && draft.raft.rules != RaftRuleSet::None) {
         checkRaftRules(*this);
     }
     if (!draft.error
@@ -529,25 +529,25 @@ Result<Run> Builder::finish(const Progress& progress)
     return draft.error ? *draft.error : writeRun(draft, halfOfProgress(progress, 0.5));
 }
 
-std::span<const Builder::EventFacts> Builder::facts() const
+std::span<const RunBuilder::EventFacts> RunBuilder::facts() const
 {
     return m_draft->facts;
 }
 
-Builder::Seen Builder::seen(Mark mark) const
+RunBuilder::EventInfo RunBuilder::eventInfo(EventRef eventRef) const
 {
-    const auto& entry = (*m_draft)[mark];
+    const auto& entry = (*m_draft)[eventRef];
     const auto& lane = m_draft->lane(entry.lane);
     return {entry.node,
             entry.kind,
             entry.location,
-            entry.grain != 0 ? entry.stamp + lane.shift + lane.zone : entry.at,
-            Duration(entry.grain),
-            mark.value < m_draft->ranks.size() ? m_draft->ranks[mark.value] : 0,
+            entry.resolution != 0 ? entry.stamp + lane.shift + lane.zone : entry.at,
+            Duration(entry.resolution),
+            eventRef.value < m_draft->ranks.size() ? m_draft->ranks[eventRef.value] : 0,
             entry.text};
 }
 
-Mark Builder::lineBefore(NodeId id, std::uint32_t rank) const
+EventRef RunBuilder::lineBefore(NodeId id, std::uint32_t rank) const
 {
     constexpr std::uint32_t maxSearched = 500;
     auto& draft = *m_draft;
@@ -563,19 +563,19 @@ Mark Builder::lineBefore(NodeId id, std::uint32_t rank) const
     return {};
 }
 
-std::pair<Mark, Mark> Builder::endsOf(NodeId id) const
+std::pair<EventRef, EventRef> RunBuilder::endsOf(NodeId id) const
 {
     return {m_draft->lane(id).first, m_draft->lane(id).last};
 }
 
-const std::string& Builder::fileOf(LineLocation place) const
+const std::string& RunBuilder::fileOf(LineLocation place) const
 {
     static const std::string none;
     const auto& files = m_draft->archive->files;
     return place.input < files.size() ? files[place.input] : none;
 }
 
-bool Builder::hasTimes() const
+bool RunBuilder::hasTimes() const
 {
     return m_draft->archive->hasTimes;
 }

@@ -24,7 +24,7 @@
 namespace lightcone::real::logs {
 
 /// An event that was added to a builder; numbered from 1 in the order of adding.
-using Mark = Id<struct MarkTag, std::uint32_t>;
+using EventRef = Id<struct MarkTag, std::uint32_t>;
 
 struct LineLocation
 {
@@ -33,11 +33,11 @@ struct LineLocation
 };
 
 /// What all events have. The builder copies the texts.
-struct Line
+struct EventLine
 {
     NodeId node{}; ///< none for what happens to the whole cluster
     LineLocation location{};
-    std::optional<Stamp> stamp{}; ///< without one, the event follows the one before it on its lane
+    std::optional<Timestamp> stamp{}; ///< without one, the event follows the one before it on its lane
     std::string_view text{};
     std::string_view topic{};
 };
@@ -51,13 +51,13 @@ struct Field
 };
 
 /// The body of a message, request or reply, from Builder::content(). It can be used many times.
-using Content = Id<struct ContentTag, std::uint32_t>;
+using ContentId = Id<struct ContentTag, std::uint32_t>;
 
 /// One end of a message.
-struct Message
+struct MessageEnd
 {
     NodeId peer; ///< the other end. A receipt with a key may leave it out, and so may its send
-    Content content;
+    ContentId content;
 
     /// Sends and receipts with the same nodes and key are paired, first in, first out. A send
     /// without a peer reaches all that receive its key.
@@ -79,18 +79,18 @@ struct Message
 };
 
 /// An entry of a vector clock.
-struct Tick
+struct ClockEntry
 {
     NodeId node;
     std::uint64_t count = 0;
 };
 
 /// Which of Raft's rules are judged.
-enum class Rules : std::uint8_t { All, OneLeader, None };
+enum class RaftRuleSet : std::uint8_t { All, OneLeader, None };
 
 struct RaftOptions
 {
-    Rules rules = Rules::All;
+    RaftRuleSet rules = RaftRuleSet::All;
     bool summarises = true;
     bool mayBeSeveralClusters = false; ///< so two leaders of a term are only suspect
     std::string epoch = "term"; ///< the name of that field of the state
@@ -108,14 +108,14 @@ struct RaftOptions
 /// one lane keep the order in which they were added; times only order the lanes among each other.
 ///
 /// Past a limit all calls do nothing, and finish() gives the error.
-class Builder
+class RunBuilder
 {
 public:
     /// format: "a ShiViz log". The inputs must outlive the builder.
-    Builder(std::string format, std::span<const Input>);
-    Builder(Builder&&) noexcept;
-    Builder& operator=(Builder&&) noexcept;
-    ~Builder();
+    RunBuilder(std::string format, std::span<const InputFile>);
+    RunBuilder(RunBuilder&&) noexcept;
+    RunBuilder& operator=(RunBuilder&&) noexcept;
+    ~RunBuilder();
 
     /// The builder fills in id, title, state, message, request and reply where they stay empty.
     [[nodiscard]] node::Card& card();
@@ -139,98 +139,98 @@ public:
     void rename(NodeId, std::string name); ///< node() still finds it by the first name
     [[nodiscard]] const std::string& nameOf(NodeId) const;
 
-    Content content(std::string_view name, std::span<const Field> = {});
-    Content content(std::string_view name, std::initializer_list<Field> fields)
+    ContentId content(std::string_view name, std::span<const Field> = {});
+    ContentId content(std::string_view name, std::initializer_list<Field> fields)
     {
         return content(name, std::span(fields.begin(), fields.size()));
     }
-    Content content(const describe::Value& record); ///< describe::toValue(kv::Put {…})
+    ContentId content(const describe::Value& record); ///< describe::toValue(kv::Put {…})
 
     // Events. Those of one line and lane are caused by the first of them.
-    Mark note(const Line&);
-    Mark send(const Line&, const Message&);
-    Mark receive(const Line&, const Message&);
-    void pair(Mark send, Mark receipt); ///< in place of a key
+    EventRef addNote(const EventLine&);
+    EventRef send(const EventLine&, const MessageEnd&);
+    EventRef receive(const EventLine&, const MessageEnd&);
+    void pair(EventRef send, EventRef receipt); ///< in place of a key
 
     /// On a client's lane, or a node's. `server` may be none.
-    Mark request(const Line&, NodeId server, Content);
-    Mark reply(const Line&, Mark request, node::Answer, Content = {});
-    [[nodiscard]] RequestId requestOf(Mark request) const;
+    EventRef request(const EventLine&, NodeId server, ContentId);
+    EventRef reply(const EventLine&, EventRef request, node::Answer, ContentId = {});
+    [[nodiscard]] RequestId requestOf(EventRef request) const;
 
     /// Any other kind: Start, Crash, Restart, Pause, Resume, Act, Gap, Clock …
-    Mark event(const Line&, trace::Kind, NodeId peer = {}, std::uint8_t detail = 0);
+    EventRef addEvent(const EventLine&, trace::Kind, NodeId peer = {}, std::uint8_t detail = 0);
 
     /// The link from `from` to `to`. The event keeps its place on the lane of `line.node`.
-    Mark cut(const Line&, NodeId from, NodeId to, trace::Direction = trace::Direction::Both);
-    Mark heal(const Line&, NodeId from, NodeId to, trace::Direction = trace::Direction::Both);
+    EventRef cut(const EventLine&, NodeId from, NodeId to, trace::Direction = trace::Direction::Both);
+    EventRef heal(const EventLine&, NodeId from, NodeId to, trace::Direction = trace::Direction::Both);
 
     /// Puts the effect after the cause, which may be on another lane. It draws no arrow.
-    void cause(Mark cause, Mark effect);
+    void addCause(EventRef cause, EventRef effect);
 
     /// The vector clock of a note. The clocks order each lane, and give the messages.
-    void clock(Mark, std::span<const Tick>);
+    void setVectorClock(EventRef, std::span<const ClockEntry>);
 
     /// Adds a line of a stack trace to the event's text.
-    void extend(Mark, std::string_view text);
+    void appendText(EventRef, std::string_view text);
 
     /// Says why a receipt was refused or ignored.
-    void explain(Mark, node::Reason);
+    void setReason(EventRef, node::Reason);
 
     /// Says where the time of a request went. The path's events are the numbers of marks.
-    void setPath(Mark request, analysis::requests::ImportedPath);
+    void setPath(EventRef request, analysis::requests::ImportedPath);
 
     /// A field of the state of the event's node, from that event on. A field with values of
     /// several types becomes a text.
-    void set(Mark, std::string_view field, Scalar, describe::Facet = describe::Facet::None);
+    void setField(EventRef, std::string_view field, Scalar, describe::Facet = describe::Facet::None);
 
     /// Sets Raft's fields of the state, and keeps the facts for Raft's rules.
-    void raft(Mark, RaftFacts);
+    void addRaftFacts(EventRef, RaftFacts);
 
     /// How the facts are used; change it before finish().
     [[nodiscard]] RaftOptions& raftOptions();
     [[nodiscard]] bool hasClues() const; ///< by those options
 
     // Verdicts. They stand directly after the event; with Mark {}, at the run's end.
-    std::uint16_t rule(node::InvariantCard); ///< its index on the card
-    void violation(Mark, std::uint16_t rule, std::string_view how);
-    void addNotChecked(Mark, std::uint16_t rule, std::string_view why);
+    std::uint16_t addRule(node::InvariantCard); ///< its index on the card
+    void addViolation(EventRef, std::uint16_t rule, std::string_view how);
+    void addNotChecked(EventRef, std::uint16_t rule, std::string_view why);
 
     /// One of those two, unless the verdict holds.
-    void record(Mark, std::uint16_t rule, const analysis::checkers::Verdict&);
+    void addVerdict(EventRef, std::uint16_t rule, const analysis::checkers::Verdict&);
 
     /// A Note or a Say that no line has. A Note stands on the event's lane.
-    void remark(Mark, std::string_view text, trace::Kind = trace::Kind::Note);
+    void addRemark(EventRef, std::string_view text, trace::Kind = trace::Kind::Note);
 
     /// A Say that holds the episode. Its evidence has the numbers of marks.
-    void summarise(Mark, explain::episodes::LoggedEpisode);
+    void addSummary(EventRef, explain::episodes::LoggedEpisode);
 
     /// Call one of these for each line that is not empty.
-    void understood(std::uint64_t lines = 1);
-    void notUnderstood(LineLocation, std::string_view text);
+    void countParsed(std::uint64_t lines = 1);
+    void addUnparsed(LineLocation, std::string_view text);
 
     [[nodiscard]] std::size_t size() const; ///< the events so far
     [[nodiscard]] bool failed() const; ///< a limit was passed
 
     /// Episodes that a reader has found itself. finish() quotes the line of each.
-    std::vector<std::pair<Mark, explain::episodes::LoggedEpisode>>& knownEpisodes();
+    std::vector<std::pair<EventRef, explain::episodes::LoggedEpisode>>& knownEpisodes();
 
     /// Pairs the messages, orders the events, judges and summarises the facts, and writes the
     /// trace. The builder is used up.
-    Result<Run> finish(const Progress& = {});
+    Result<ImportedRun> finish(const Progress& = {});
 
     // For judgeRaft() and summariseLog(), while finish() runs.
     struct EventFacts
     {
-        Mark mark;
+        EventRef event;
         RaftFacts facts;
     };
-    struct Seen
+    struct EventInfo
     {
         NodeId node;
         trace::Kind kind;
         LineLocation location;
         Duration at; ///< its stamp on the run's clock; without one, that of its place in the trace
-        Duration grain; ///< zero without a stamp
+        Duration resolution; ///< zero without a stamp
         std::uint32_t rank; ///< its place in the trace
         std::string_view text; ///< valid until the next call that adds something
     };
@@ -238,24 +238,24 @@ public:
     /// All facts in the order of the trace, which keeps each node's own order of lines. Each
     /// Start and Restart is among them as `restarted`.
     [[nodiscard]] std::span<const EventFacts> facts() const;
-    [[nodiscard]] Seen seen(Mark) const;
-    [[nodiscard]] std::pair<Mark, Mark> endsOf(NodeId) const; ///< of its lane; none without lines
-    [[nodiscard]] Mark lineBefore(NodeId, std::uint32_t rank) const; ///< none if it is far back
+    [[nodiscard]] EventInfo eventInfo(EventRef) const;
+    [[nodiscard]] std::pair<EventRef, EventRef> endsOf(NodeId) const; ///< of its lane; none without lines
+    [[nodiscard]] EventRef lineBefore(NodeId, std::uint32_t rank) const; ///< none if it is far back
 
     /// Its stamp, no more exact than it is written: "2026-03-01 14:05:09.250". Empty without one.
-    [[nodiscard]] std::string timeOf(Mark, bool withDate) const;
+    [[nodiscard]] std::string timeOf(EventRef, bool withDate) const;
     [[nodiscard]] const std::string& fileOf(LineLocation) const;
     [[nodiscard]] bool hasTimes() const;
 
 private:
-    std::unique_ptr<struct Draft> m_draft;
+    std::unique_ptr<struct RunDraft> m_draft;
 };
 
 /// The one way from every importer and mapping to Raft's rules. It reads facts(), and calls rule()
 /// and record().
-void checkRaftRules(Builder&);
+void checkRaftRules(RunBuilder&);
 
 /// Finds elections with their reasons, and the ends of members, in facts(). It calls summarise().
-void summariseLog(Builder&);
+void summariseLog(RunBuilder&);
 
 } // namespace lightcone::real::logs

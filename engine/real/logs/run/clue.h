@@ -7,11 +7,11 @@
 namespace lightcone::real::logs {
 
 /// What a line says that can explain an election. "Peer" is RaftFacts::peer.
-enum class Clue : std::uint8_t {
+enum class ElectionClue : std::uint8_t {
     None,
     Shutdown,
     Fatal,
-    HandOver, ///< the node passes the lead on
+    LeadershipTransfer, ///< the node passes the lead on
     Request, ///< somebody has asked for another leader
     LostQuorum,
     LostLock, ///< in a store that holds the leader's lease
@@ -23,7 +23,7 @@ enum class Clue : std::uint8_t {
     Added, ///< the peer, as a member
     Removed, ///< the peer; without one, the node itself
     Full,
-    Stated, ///< a leader gives up for another reason
+    OtherReason, ///< a leader gives up for another reason
     Recovery, ///< the node repairs its data after a crash
     TakeOver, ///< the peer has told the node to campaign
     HigherTerm, ///< in a message of the peer

@@ -56,7 +56,7 @@ describe::ShapePtr withLogged(const describe::Shape& record, bool inferred)
     return std::make_shared<const describe::Shape>(std::move(shape));
 }
 
-void Draft::passLimit(std::size_t limit, std::string_view what)
+void RunDraft::failOnLimit(std::size_t limit, std::string_view what)
 {
     if (error) {
         return;
@@ -72,33 +72,33 @@ void Draft::passLimit(std::size_t limit, std::string_view what)
     }
 }
 
-Mark Draft::add(const Entry& entry)
+EventRef RunDraft::add(const DraftEvent& entry)
 {
     if (size() >= limits::events) {
-        passLimit(limits::events, "events");
+        failOnLimit(limits::events, "events");
     }
     if (error) {
         return {};
     }
     archive->entries.push_back(entry);
-    return Mark(size());
+    return EventRef(size());
 }
 
-void Draft::link(Mark mark, Mark after)
+void RunDraft::link(EventRef eventRef, EventRef after)
 {
-    auto& entry = (*this)[mark];
+    auto& entry = (*this)[eventRef];
     auto& own = lane(entry.lane);
     auto& forward = after ? (*this)[after].next : own.first;
     entry.previous = after;
     entry.next = forward;
-    forward = mark;
-    (entry.next ? (*this)[entry.next].previous : own.last) = mark;
+    forward = eventRef;
+    (entry.next ? (*this)[entry.next].previous : own.last) = eventRef;
 }
 
-Content Draft::content(std::string_view name, std::span<const Field> fields)
+ContentId RunDraft::content(std::string_view name, std::span<const Field> fields)
 {
     if (fields.size() > limits::stateFields) {
-        passLimit(limits::stateFields, "message fields");
+        failOnLimit(limits::stateFields, "message fields");
     }
     std::string key(name);
     Bytes bytes;
@@ -108,7 +108,7 @@ Content Draft::content(std::string_view name, std::span<const Field> fields)
     }
     const auto kind = error ? 0 : kindKeys.add(key);
     if (kind >= limits::kinds) {
-        passLimit(limits::kinds, "message types");
+        failOnLimit(limits::kinds, "message types");
     }
     if (error) {
         return {};
@@ -126,17 +126,17 @@ Content Draft::content(std::string_view name, std::span<const Field> fields)
                                   withLogged(shape, false), withLogged(shape, true)});
     }
     archive->bodies.push_back({kind, archive->texts.keep(bytes)});
-    return Content(static_cast<std::uint32_t>(archive->bodies.size()));
+    return ContentId(static_cast<std::uint32_t>(archive->bodies.size()));
 }
 
-void Draft::set(Mark mark, std::string_view name, Scalar value, describe::Facet facet)
+void RunDraft::setField(EventRef eventRef, std::string_view name, Scalar value, describe::Facet facet)
 {
-    if (error || !mark || !(*this)[mark].node || isClient((*this)[mark].node)) {
+    if (error || !eventRef || !(*this)[eventRef].node || isClient((*this)[eventRef].node)) {
         return;
     }
     const auto field = fieldNames.add(name);
     if (field >= limits::stateFields) {
-        passLimit(limits::stateFields, "state fields");
+        failOnLimit(limits::stateFields, "state fields");
         return;
     }
     facets.resize(fieldNames.size());
@@ -144,7 +144,7 @@ void Draft::set(Mark mark, std::string_view name, Scalar value, describe::Facet 
     if (auto* text = std::get_if<std::string_view>(&value)) {
         *text = archive->texts.keep(*text);
     }
-    settings.push_back({mark, field, value});
+    settings.push_back({eventRef, field, value});
 }
 
 } // namespace lightcone::real::logs

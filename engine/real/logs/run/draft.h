@@ -46,7 +46,7 @@ private:
 };
 
 /// An event before it has its number.
-struct Entry
+struct DraftEvent
 {
     std::string_view text{};
     Duration stamp{}; ///< what its line says; after placeInTime() from the run's beginning
@@ -55,17 +55,17 @@ struct Entry
     NodeId node{};
     NodeId peer{};
     NodeId lane{}; ///< differs from `node` for a cut
-    Mark cause{};
-    Mark previous{}; ///< on its lane
-    Mark next{};
-    Content content{};
+    EventRef cause{};
+    EventRef previous{}; ///< on its lane
+    EventRef next{};
+    ContentId content{};
     std::uint32_t topic = 0;
-    std::uint32_t grain = 0; ///< nanoseconds; 0: it has no stamp
+    std::uint32_t resolution = 0; ///< nanoseconds; 0: it has no stamp
     RequestId request{};
     trace::Kind kind = trace::Kind::Note;
     std::uint8_t detail = 0;
     std::uint16_t tag = 0;
-    Stamp::Since since = Stamp::Since::Anything;
+    Timestamp::Origin since = Timestamp::Origin::Anything;
     std::optional<std::int8_t> zone{}; ///< as in Stamp
     std::int8_t moved = 0; ///< Quarters, to the time zone of the lines around it
     bool inferred = false;
@@ -81,18 +81,18 @@ struct ContentKind
     describe::ShapePtr inferred;
 };
 
-struct Body
+struct EncodedBody
 {
     std::uint32_t kind = 0;
     std::string_view bytes{};
 };
 
 /// What the payloads of a run read. They share it, and it lives as long as they do.
-struct Archive
+struct PayloadStore
 {
-    std::deque<Entry> entries;
+    std::deque<DraftEvent> entries;
     std::vector<ContentKind> kinds;
-    std::vector<Body> bodies;
+    std::vector<EncodedBody> bodies;
     std::vector<std::string> files;
     NameTable topics;
     TextStore texts;
@@ -102,38 +102,38 @@ struct Archive
 struct DraftLane
 {
     std::string name{};
-    Mark first{};
-    Mark last{};
+    EventRef first{};
+    EventRef last{};
     std::uint32_t requests = 0;
     Duration shift{};
     Duration zone{}; ///< the part of the shift that is a time zone's
 };
 
 /// The end of a message that is still to be paired.
-struct LooseEnd
+struct UnpairedEnd
 {
-    Mark mark;
+    EventRef event;
     std::uint32_t key = 0;
     bool lossy = false;
 };
 
 struct FieldSetting
 {
-    Mark mark;
+    EventRef event;
     std::uint32_t field = 0;
     Scalar value;
 };
 
 struct VectorClock
 {
-    Mark mark;
+    EventRef event;
     std::size_t begin = 0; ///< in Draft::ticks, where its entries are ordered by node
     std::size_t end = 0;
 };
 
-struct Draft
+struct RunDraft
 {
-    std::shared_ptr<Archive> archive = std::make_shared<Archive>();
+    std::shared_ptr<PayloadStore> archive = std::make_shared<PayloadStore>();
     node::Card card{};
     trace::ImportReport report{};
     std::optional<Error> error{};
@@ -148,31 +148,31 @@ struct Draft
 
     NameTable kindKeys;
     NameTable messageKeys;
-    std::vector<LooseEnd> looseEnds{};
-    std::vector<std::pair<Mark, Mark>> waits{}; ///< effect and cause, beside Entry::cause
+    std::vector<UnpairedEnd> unpairedEnds{};
+    std::vector<std::pair<EventRef, EventRef>> waits{}; ///< effect and cause, beside Entry::cause
     std::vector<VectorClock> clocks{};
-    std::vector<Tick> ticks{};
-    std::map<Mark, node::Reason> reasons{};
-    std::vector<std::pair<Mark, analysis::requests::ImportedPath>> paths{}; ///< with their requests
+    std::vector<ClockEntry> ticks{};
+    std::map<EventRef, node::Reason> reasons{};
+    std::vector<std::pair<EventRef, analysis::requests::ImportedPath>> paths{}; ///< with their requests
 
     NameTable fieldNames;
     std::vector<describe::Facet> facets{};
     std::vector<FieldSetting> settings{};
-    std::vector<Builder::EventFacts> facts{};
+    std::vector<RunBuilder::EventFacts> facts{};
 
     /// Verdicts and remarks, by the event that they follow. They are on no lane.
-    std::multimap<Mark, Mark> afterwords{};
+    std::multimap<EventRef, EventRef> trailingEvents{};
 
-    std::map<Mark, explain::episodes::LoggedEpisode> summaries{}; ///< by their Say
-    std::vector<std::pair<Mark, explain::episodes::LoggedEpisode>> knownEpisodes{};
+    std::map<EventRef, explain::episodes::LoggedEpisode> summaries{}; ///< by their Say
+    std::vector<std::pair<EventRef, explain::episodes::LoggedEpisode>> knownEpisodes{};
 
     Duration beginning{}; ///< the stamp that the run's time 0 would have
-    Stamp::Since since = Stamp::Since::Anything; ///< of the fullest stamp
+    Timestamp::Origin since = Timestamp::Origin::Anything; ///< of the fullest stamp
 
-    std::vector<Mark> order{};
+    std::vector<EventRef> order{};
     std::vector<std::uint32_t> ranks{}; ///< by mark: its index in `order`
 
-    Entry& operator[](Mark mark) const { return archive->entries[mark.value - 1]; }
+    DraftEvent& operator[](EventRef eventRef) const { return archive->entries[eventRef.value - 1]; }
     [[nodiscard]] std::uint32_t size() const
     {
         return static_cast<std::uint32_t>(archive->entries.size());
@@ -191,43 +191,43 @@ struct Draft
     DraftLane& lane(NodeId id) { return lane(laneNumber(id)); }
 
     /// Adds the entry to no lane. None past the limit.
-    Mark add(const Entry&);
+    EventRef add(const DraftEvent&);
 
     /// Puts it on its lane after that event; after Mark {}, at the beginning.
-    void link(Mark, Mark after);
+    void link(EventRef, EventRef after);
 
-    Content content(std::string_view name, std::span<const Field>);
-    void set(Mark, std::string_view field, Scalar, describe::Facet);
-    void passLimit(std::size_t limit, std::string_view what);
+    ContentId content(std::string_view name, std::span<const Field>);
+    void setField(EventRef, std::string_view field, Scalar, describe::Facet);
+    void failOnLimit(std::size_t limit, std::string_view what);
 };
 
 /// Puts each lane into the order of its own count, and adds the messages that the clocks imply.
-void followVectorClocks(Draft&);
+void applyVectorClocks(RunDraft&);
 
 /// Brings all stamps to one axis, and gives events without one the time of their neighbours.
-void normaliseTimestamps(Draft&);
+void normaliseTimestamps(RunDraft&);
 
 /// Keeps stamps that do not fit the lines around them from moving those.
-void repairOutlierTimestamps(Draft&);
+void repairOutlierTimestamps(RunDraft&);
 
 /// Lets terms order what stamps cannot. Without stamps it adds `waits`. With them it returns, by
 /// mark, what decides between events of one time: the lowest comes first. Empty if all are zero.
-std::vector<std::uint32_t> orderByTerms(Draft&);
+std::vector<std::uint32_t> orderByTerms(RunDraft&);
 
 /// Counts the lines that have a time and a node, and those that gave facts.
-void countLines(Draft&);
+void countLines(RunDraft&);
 
 /// Gives receipts their sends as causes. An end that has no peer in the end becomes a note.
-void pairMessages(Draft&);
+void pairMessages(RunDraft&);
 
 /// Fills `order`, `ranks` and each `at`, adds the inferred ends of messages, and reports the
 /// corrections. False if it was cancelled.
-bool orderEvents(Draft&, const Progress&);
+bool orderEvents(RunDraft&, const Progress&);
 
 /// Sets the fields of Raft's state from the facts, which must be in the order of the trace.
-void setRaftFields(Draft&);
+void setRaftFields(RunDraft&);
 
-Result<Run> writeRun(Draft&, const Progress&);
+Result<ImportedRun> writeRun(RunDraft&, const Progress&);
 
 /// As trace::loggedOf(), but fast, for an event that writeRun() has made. Summaries have none.
 std::pair<std::string_view, std::uint32_t> fileAndLineOf(const trace::Event&);

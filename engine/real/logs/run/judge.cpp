@@ -64,11 +64,11 @@ void fillFact(analysis::checkers::raft::NodeFact& fact, const RaftFacts& reporte
 class RaftRuleChecker
 {
 public:
-    explicit RaftRuleChecker(Builder& builder)
+    explicit RaftRuleChecker(RunBuilder& builder)
         : m_builder(builder)
         , m_checker({showsStarts(builder)}, [&builder](NodeId node) { return builder.nameOf(node); })
         , m_onlyCampaignsHaveTerms(
-              std::ranges::all_of(builder.facts(), [](const Builder::EventFacts& each) {
+              std::ranges::all_of(builder.facts(), [](const RunBuilder::EventFacts& each) {
                   return !each.facts.term || (each.facts.termIsGuess && each.facts.timedOut);
               }))
     {
@@ -77,7 +77,7 @@ public:
     void listen()
     {
         for (const auto& [mark, reported] : m_builder.facts()) {
-            const analysis::checkers::raft::NodeFact plain{.node = m_builder.seen(mark).node,
+            const analysis::checkers::raft::NodeFact plain{.node = m_builder.eventInfo(mark).node,
                                                        .position = ++m_factCount};
             if (isClient(plain.node)) {
                 continue;
@@ -100,29 +100,29 @@ public:
         }
     }
 
-    void tellVerdicts()
+    void addVerdicts()
     {
         auto verdicts = m_checker.verdicts();
         const auto& options = m_builder.raftOptions();
-        for (std::size_t i = 0; i < (options.rules == Rules::All ? verdicts.size() : 1); ++i) {
+        for (std::size_t i = 0; i < (options.rules == RaftRuleSet::All ? verdicts.size() : 1); ++i) {
             auto verdict = withDoubts(
                 verdicts.at(i),
                 i == 0 && (options.mayBeSeveralClusters || areOfTwoTimes(verdicts.at(i))));
             const auto& card =
                 analysis::checkers::raft::cardOf(static_cast<analysis::checkers::raft::Rule>(i));
-            const auto rule = m_builder.rule(
+            const auto rule = m_builder.addRule(
                 {std::string(card.name), std::string(card.sentence), std::string(card.section)});
             if (verdict.earlier) {
-                const auto place = m_builder.seen(factsAt(verdict.earlier).mark).location;
+                const auto place = m_builder.eventInfo(factsAt(verdict.earlier).event).location;
                 verdict.text +=
                     fmt::format(" (against {}:{})", m_builder.fileOf(place), place.line);
             }
-            auto mark = verdict.event ? factsAt(verdict.event).mark : Mark();
+            auto mark = verdict.event ? factsAt(verdict.event).event : EventRef();
             if (i == 0 && options.onLeaders
                 && (verdict.isVacuous()
                     || verdict.status() == analysis::checkers::VerdictStatus::Holds)) {
                 verdict = *options.onLeaders;
-                mark = Mark(static_cast<std::uint32_t>(verdict.event.value));
+                mark = EventRef(static_cast<std::uint32_t>(verdict.event.value));
             }
             if (options.mayHaveOldNodes
                 && verdict.status() > analysis::checkers::VerdictStatus::Holds) {
@@ -136,9 +136,9 @@ public:
                     "this test restarts nodes, and no line shows when");
             }
             if (i == 0 && verdict.status() == analysis::checkers::VerdictStatus::Holds) {
-                tellScope(verdict.examined());
+                reportScope(verdict.examined());
             }
-            m_builder.record(mark, rule, verdict);
+            m_builder.addVerdict(mark, rule, verdict);
         }
     }
 
@@ -151,7 +151,7 @@ private:
         std::optional<std::uint64_t> term{};
     };
 
-    void tellScope(std::uint64_t terms)
+    void reportScope(std::uint64_t terms)
     {
         if (const auto lines = m_builder.raftOptions().unreadLines; lines > 0) {
             m_builder.report().remarks.push_back(
@@ -163,10 +163,10 @@ private:
     }
 
     /// A log without a single start may be one that leaves them out.
-    static bool showsStarts(const Builder& builder)
+    static bool showsStarts(const RunBuilder& builder)
     {
-        return std::ranges::any_of(builder.facts(), [&](const Builder::EventFacts& each) {
-            return each.facts.restarted && !builder.seen(each.mark).text.empty();
+        return std::ranges::any_of(builder.facts(), [&](const RunBuilder::EventFacts& each) {
+            return each.facts.restarted && !builder.eventInfo(each.event).text.empty();
         });
     }
 
@@ -207,7 +207,7 @@ private:
         }
     }
 
-    [[nodiscard]] const Builder::EventFacts& factsAt(EventId place) const
+    [[nodiscard]] const RunBuilder::EventFacts& factsAt(EventId place) const
     {
         return m_builder.facts()[place.value - 1];
     }
@@ -219,10 +219,10 @@ private:
             return false;
         }
         const auto endsOf = [this](EventId place) {
-            return m_builder.endsOf(m_builder.seen(factsAt(place).mark).node);
+            return m_builder.endsOf(m_builder.eventInfo(factsAt(place).event).node);
         };
-        const auto end = m_builder.seen(endsOf(verdict.earlier).second);
-        const auto begin = m_builder.seen(endsOf(verdict.event).first);
+        const auto end = m_builder.eventInfo(endsOf(verdict.earlier).second);
+        const auto begin = m_builder.eventInfo(endsOf(verdict.event).first);
         return end.location.input != begin.location.input && begin.at - end.at > std::chrono::minutes(1);
     }
 
@@ -245,7 +245,7 @@ private:
         return doubted;
     }
 
-    Builder& m_builder;
+    RunBuilder& m_builder;
     analysis::checkers::raft::RaftRuleChecker m_checker;
     bool m_onlyCampaignsHaveTerms;
     std::uint64_t m_factCount = 0; ///< Fact::place is the number in Builder::facts(), from 1
@@ -254,11 +254,11 @@ private:
 
 } // namespace
 
-void checkRaftRules(Builder& builder)
+void checkRaftRules(RunBuilder& builder)
 {
     RaftRuleChecker checker(builder);
     checker.listen();
-    checker.tellVerdicts();
+    checker.addVerdicts();
 }
 
 } // namespace lightcone::real::logs

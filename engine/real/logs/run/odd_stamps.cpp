@@ -15,14 +15,14 @@ constexpr Duration slackOfZones = std::chrono::minutes(5);
 constexpr std::size_t maxOddInARow = 3;
 
 /// The events with a stamp that one file gives one lane.
-using StampedEntries = std::vector<Entry*>;
+using StampedEntries = std::vector<DraftEvent*>;
 
 /// The first step back that is the difference of two time zones; zero if there is none.
-Quarters zoneStepIn(const StampedEntries& all)
+QuarterHours zoneStepIn(const StampedEntries& all)
 {
     for (std::size_t i = 1; i < all.size(); ++i) {
         const auto step = all[i - 1]->stamp - all[i]->stamp;
-        const auto zone = std::chrono::round<Quarters>(step);
+        const auto zone = std::chrono::round<QuarterHours>(step);
         if (zone >= std::chrono::hours(1) && zone <= std::chrono::hours(26)
             && step < zone + usualDisorder && step > zone - slackOfZones) {
             return zone;
@@ -37,8 +37,8 @@ StampedEntries joinZones(const StampedEntries& all)
     const auto zone = zoneStepIn(all);
     std::array<StampedEntries, 2> sides{StampedEntries{all.front()}, StampedEntries()};
     std::size_t turns = 0;
-    Quarters apart{}; // how far the second side is ahead
-    for (std::size_t i = 1; zone != Quarters() && i < all.size(); ++i) {
+    QuarterHours apart{}; // how far the second side is ahead
+    for (std::size_t i = 1; zone != QuarterHours() && i < all.size(); ++i) {
         const auto step = all[i]->stamp - all[i - 1]->stamp;
         if (abs(abs(step) - zone) < slackOfZones) {
             const auto ahead = (step > Duration()) == (turns % 2 == 0) ? zone : -zone;
@@ -56,7 +56,7 @@ StampedEntries joinZones(const StampedEntries& all)
     const auto& rarer = movesFirst ? sides[0] : sides[1];
     for (auto* entry : rarer) {
         entry->moved = static_cast<std::int8_t>((movesFirst ? apart : -apart).count());
-        entry->stamp += Quarters(entry->moved);
+        entry->stamp += QuarterHours(entry->moved);
     }
     return rarer;
 }
@@ -87,29 +87,29 @@ StampedEntries outliersIn(const StampedEntries& all)
     return odd;
 }
 
-void reportOddStamps(Draft& draft, const StampedEntries& odd, std::string_view what)
+void reportOddStamps(RunDraft& runDraft, const StampedEntries& odd, std::string_view what)
 {
-    if (!odd.empty() && odd.front()->location.input < draft.archive->files.size()) {
+    if (!odd.empty() && odd.front()->location.input < runDraft.archive->files.size()) {
         const auto place = odd.front()->location;
-        draft.report.remarks.push_back(
-            fmt::format("{}: {}:{}{}.", what, draft.archive->files[place.input], place.line,
+        runDraft.report.remarks.push_back(
+            fmt::format("{}: {}:{}{}.", what, runDraft.archive->files[place.input], place.line,
                         odd.size() > 1 ? fmt::format(" and {} more", odd.size() - 1) : ""));
     }
 }
 
 } // namespace
 
-void repairOutlierTimestamps(Draft& draft)
+void repairOutlierTimestamps(RunDraft& runDraft)
 {
     std::map<std::uint32_t, StampedEntries> files;
-    for (auto& entry : draft.archive->entries) {
-        if (entry.grain != 0) {
+    for (auto& entry : runDraft.archive->entries) {
+        if (entry.resolution != 0) {
             files[entry.location.input].push_back(&entry);
         }
     }
-    settleZones(files, &Entry::stamp);
+    reconcileTimeZones(files, &DraftEvent::stamp);
     // Vector clocks, and not the file, give the order of their lanes.
-    if (!draft.clocks.empty()) {
+    if (!runDraft.clocks.empty()) {
         return;
     }
     StampedEntries moved;
@@ -126,10 +126,10 @@ void repairOutlierTimestamps(Draft& draft)
     }
     for (auto* entry : odd) {
         entry->stamp = {};
-        entry->grain = 0;
+        entry->resolution = 0;
     }
-    reportOddStamps(draft, moved, "Lines of another time zone than those around them are moved");
-    reportOddStamps(draft, odd, "Stamps that do not fit the lines around them are not used");
+    reportOddStamps(runDraft, moved, "Lines of another time zone than those around them are moved");
+    reportOddStamps(runDraft, odd, "Stamps that do not fit the lines around them are not used");
 }
 
 } // namespace lightcone::real::logs

@@ -16,44 +16,44 @@ constexpr Duration coarseGrain = std::chrono::milliseconds(100);
 constexpr std::size_t maxShiftRounds = 64;
 constexpr Duration largestShift = latestStamp / 4;
 
-bool shareLine(const Entry& one, const Entry& other)
+bool shareLine(const DraftEvent& one, const DraftEvent& other)
 {
     return one.location.line != 0 && one.location.line == other.location.line
         && one.location.input == other.location.input;
 }
 
 /// By the lanes of cause and effect: how much later the effect's clock must at least be set.
-using ShiftNeeds = std::map<std::pair<std::size_t, std::size_t>, Duration>;
+using RequiredShifts = std::map<std::pair<std::size_t, std::size_t>, Duration>;
 
-ShiftNeeds shiftNeedsOf(const Draft& draft)
+RequiredShifts shiftNeedsOf(const RunDraft& runDraft)
 {
-    ShiftNeeds needs;
-    const auto add = [&](const Entry& effect, const Entry& cause) {
-        if (effect.lane == cause.lane || effect.grain == 0 || cause.grain == 0) {
+    RequiredShifts needs;
+    const auto add = [&](const DraftEvent& effect, const DraftEvent& cause) {
+        if (effect.lane == cause.lane || effect.resolution == 0 || cause.resolution == 0) {
             return;
         }
-        const auto need = cause.stamp - effect.stamp - Duration(effect.grain - 1);
-        const auto key = std::pair(draft.laneNumber(cause.lane), draft.laneNumber(effect.lane));
+        const auto need = cause.stamp - effect.stamp - Duration(effect.resolution - 1);
+        const auto key = std::pair(runDraft.laneNumber(cause.lane), runDraft.laneNumber(effect.lane));
         auto& known = needs.try_emplace(key, need).first->second;
         known = std::max(known, need);
     };
-    for (const auto& entry : draft.archive->entries) {
+    for (const auto& entry : runDraft.archive->entries) {
         if (entry.cause) {
-            add(entry, draft[entry.cause]);
+            add(entry, runDraft[entry.cause]);
         }
     }
-    for (const auto& [effect, cause] : draft.waits) {
-        add(draft[effect], draft[cause]);
+    for (const auto& [effect, cause] : runDraft.waits) {
+        add(runDraft[effect], runDraft[cause]);
     }
     return needs;
 }
 
 /// Finds the least constant shifts with which no effect precedes its cause. If there are none, as
 /// with a clock that drifts or jumps, no lane is shifted.
-void shiftLanes(Draft& draft)
+void shiftLanes(RunDraft& runDraft)
 {
-    const auto needs = shiftNeedsOf(draft);
-    std::vector<Duration> shifts(draft.laneCount());
+    const auto needs = shiftNeedsOf(runDraft);
+    std::vector<Duration> shifts(runDraft.laneCount());
     bool changed = true;
     for (std::size_t round = 0; changed; ++round) {
         changed = false;
@@ -76,7 +76,7 @@ void shiftLanes(Draft& draft)
                            [&](auto lane) { return shifts[lane]; });
     std::ranges::sort(sorted);
     for (const auto lane : linked) {
-        draft.lane(lane).shift = shifts[lane] - sorted[(sorted.size() - 1) / 2];
+        runDraft.lane(lane).shift = shifts[lane] - sorted[(sorted.size() - 1) / 2];
     }
 }
 
@@ -84,17 +84,17 @@ void shiftLanes(Draft& draft)
 class LaneMerger
 {
 public:
-    explicit LaneMerger(Draft& draft)
-        : m_draft(draft)
-        , m_delays(orderByTerms(draft))
-        , m_heads(draft.laneCount())
-        , m_placed(draft.size() + 1)
-        , m_awaited(draft.size() + 1)
+    explicit LaneMerger(RunDraft& runDraft)
+        : m_draft(runDraft)
+        , m_delays(orderByTerms(runDraft))
+        , m_heads(runDraft.laneCount())
+        , m_placed(runDraft.size() + 1)
+        , m_awaited(runDraft.size() + 1)
     {
-        std::ranges::sort(draft.waits);
-        draft.order.reserve(draft.size());
+        std::ranges::sort(runDraft.waits);
+        runDraft.order.reserve(runDraft.size());
         for (std::size_t lane = 0; lane < m_heads.size(); ++lane) {
-            m_heads[lane] = draft.lane(lane).first;
+            m_heads[lane] = runDraft.lane(lane).first;
             offer(lane);
         }
     }
@@ -110,7 +110,7 @@ public:
             }
             const auto [at, turn] = m_ready.top();
             m_ready.pop();
-            appendEvent(Mark(static_cast<std::uint32_t>(turn)), at);
+            appendEvent(EventRef(static_cast<std::uint32_t>(turn)), at);
             if (done % 16384 == 0) {
                 progress.report(std::min(static_cast<double>(done) / all, 1.0));
                 if (progress.cancelled()) {
@@ -124,12 +124,12 @@ public:
     [[nodiscard]] std::size_t brokenCircles() const { return m_brokenCircles; }
 
 private:
-    [[nodiscard]] std::span<std::pair<Mark, Mark>> waitsOf(Mark mark) const
+    [[nodiscard]] std::span<std::pair<EventRef, EventRef>> waitsOf(EventRef eventRef) const
     {
         auto& waits = m_draft.waits;
         return {
-            std::lower_bound(waits.begin(), waits.end(), std::pair(mark, Mark())),
-            std::lower_bound(waits.begin(), waits.end(), std::pair(Mark(mark.value + 1), Mark()))};
+            std::lower_bound(waits.begin(), waits.end(), std::pair(eventRef, EventRef())),
+            std::lower_bound(waits.begin(), waits.end(), std::pair(EventRef(eventRef.value + 1), EventRef()))};
     }
 
     void offer(std::size_t lane)
@@ -141,8 +141,8 @@ private:
         const auto& entry = m_draft[mark];
         const bool timed = m_draft.archive->hasTimes;
         auto at = timed ? entry.stamp + m_draft.lane(lane).shift : Duration{};
-        Mark missing;
-        const auto follow = [&](Mark earlier) {
+        EventRef missing;
+        const auto follow = [&](EventRef earlier) {
             if (earlier && !m_placed[earlier.value]) {
                 missing = earlier;
             } else if (earlier && (timed || !m_draft.oneClock)) {
@@ -154,7 +154,7 @@ private:
         follow(entry.previous);
         follow(entry.cause);
         for (const auto& wait : waitsOf(mark)) {
-            follow(wait.second == mark ? Mark() : wait.second);
+            follow(wait.second == mark ? EventRef() : wait.second);
         }
         if (missing) {
             m_awaited[missing.value] = true;
@@ -168,7 +168,7 @@ private:
     /// Every lane waits for another. The link that is most against the clocks is given up.
     void breakCircle()
     {
-        std::vector<Mark> awaits(m_heads.size());
+        std::vector<EventRef> awaits(m_heads.size());
         for (const auto& [mark, lane] : m_waiting) {
             awaits[lane] = mark;
         }
@@ -200,7 +200,7 @@ private:
     }
 
     /// The other end of a message, for which there is no line.
-    Mark addInferredEnd(Entry& known, Kind kind)
+    EventRef addInferredEnd(DraftEvent& known, Kind kind)
     {
         known.inferred = true;
         auto entry = known;
@@ -208,15 +208,15 @@ private:
         entry.node = entry.lane = known.peer;
         entry.peer = known.node;
         entry.cause = entry.previous = entry.next = {};
-        entry.grain = 0;
+        entry.resolution = 0;
         entry.topic = 0;
         entry.text = {};
         return m_draft.add(entry);
     }
 
-    void appendEvent(Mark mark, Duration at)
+    void appendEvent(EventRef eventRef, Duration at)
     {
-        auto& entry = m_draft[mark];
+        auto& entry = m_draft[eventRef];
         if (!m_draft.archive->hasTimes && m_draft.oneClock && !m_draft.order.empty()) {
             const auto& last = m_draft[m_draft.order.back()];
             at = last.at + (shareLine(last, entry) ? Duration{} : importedStep);
@@ -226,20 +226,20 @@ private:
             entry.cause = addInferredEnd(entry, Kind::Send);
             m_draft.order.push_back(entry.cause);
         }
-        m_draft.order.push_back(mark);
+        m_draft.order.push_back(eventRef);
         if (entry.kind == Kind::Send && entry.arrives && !entry.received) {
             if (const auto receipt = addInferredEnd(entry, Kind::Deliver)) {
-                m_draft[receipt].cause = mark;
+                m_draft[receipt].cause = eventRef;
                 m_draft.order.push_back(receipt);
             }
         }
-        m_placed[mark.value] = true;
+        m_placed[eventRef.value] = true;
         const auto lane = m_draft.laneNumber(entry.lane);
         m_heads[lane] = entry.next;
         offer(lane);
-        while (m_awaited[mark.value]) {
-            const auto waiting = m_waiting.lower_bound({mark, 0});
-            if (waiting == m_waiting.end() || waiting->first != mark) {
+        while (m_awaited[eventRef.value]) {
+            const auto waiting = m_waiting.lower_bound({eventRef, 0});
+            if (waiting == m_waiting.end() || waiting->first != eventRef) {
                 break;
             }
             offer(m_waiting.extract(waiting).value().second);
@@ -248,39 +248,39 @@ private:
 
     using Ready = std::pair<Duration, std::uint64_t>; ///< the delay, and below it the mark
 
-    Draft& m_draft;
+    RunDraft& m_draft;
     std::vector<std::uint32_t> m_delays;
-    std::vector<Mark> m_heads;
+    std::vector<EventRef> m_heads;
     std::vector<bool> m_placed;
     std::vector<bool> m_awaited;
     std::priority_queue<Ready, std::vector<Ready>, std::greater<>> m_ready;
-    std::set<std::pair<Mark, std::size_t>> m_waiting; ///< an event, and a lane that waits for it
+    std::set<std::pair<EventRef, std::size_t>> m_waiting; ///< an event, and a lane that waits for it
     Duration m_now = Duration::min();
     std::size_t m_brokenCircles = 0;
 };
 
 /// Spreads events that have one time only because their stamps are coarse. False if there are none.
-bool spreadCoarseTimes(Draft& draft)
+bool spreadCoarseTimes(RunDraft& runDraft)
 {
     bool spread = false;
     auto nextTime = Duration::max();
-    for (auto end = draft.order.size(); end > 0;) {
-        const auto at = draft[draft.order[end - 1]].at;
+    for (auto end = runDraft.order.size(); end > 0;) {
+        const auto at = runDraft[runDraft.order[end - 1]].at;
         auto limit = Duration::max();
         auto begin = end;
-        for (; begin > 0 && draft[draft.order[begin - 1]].at == at; --begin) {
-            const auto& entry = draft[draft.order[begin - 1]];
-            const auto latest = entry.stamp + draft.lane(entry.lane).shift + Duration(entry.grain);
-            if (entry.grain != 0 && (Duration(entry.grain) < coarseGrain || latest <= at)) {
+        for (; begin > 0 && runDraft[runDraft.order[begin - 1]].at == at; --begin) {
+            const auto& entry = runDraft[runDraft.order[begin - 1]];
+            const auto latest = entry.stamp + runDraft.lane(entry.lane).shift + Duration(entry.resolution);
+            if (entry.resolution != 0 && (Duration(entry.resolution) < coarseGrain || latest <= at)) {
                 break;
             }
-            limit = entry.grain != 0 ? std::min(limit, latest) : limit;
+            limit = entry.resolution != 0 ? std::min(limit, latest) : limit;
         }
         if (limit != Duration::max() && end - begin > 1) {
             const auto step =
                 (std::min(limit, nextTime) - at) / static_cast<std::int64_t>(end - begin);
             for (auto i = begin; i < end; ++i) {
-                draft[draft.order[i]].at += step * static_cast<std::int64_t>(i - begin);
+                runDraft[runDraft.order[i]].at += step * static_cast<std::int64_t>(i - begin);
             }
             spread = spread || step > Duration{};
         }
@@ -291,62 +291,62 @@ bool spreadCoarseTimes(Draft& draft)
 }
 
 /// A move within the grain of a stamp is no correction.
-void reportCorrections(Draft& draft)
+void reportCorrections(RunDraft& runDraft)
 {
-    std::vector<trace::ClockCorrection> lanes(draft.laneCount());
-    for (const auto& entry : draft.archive->entries) {
-        const auto moved = entry.at - entry.stamp - draft.lane(entry.lane).shift;
-        if (entry.grain != 0 && moved >= Duration(entry.grain)) {
-            auto& correction = lanes[draft.laneNumber(entry.lane)];
+    std::vector<trace::ClockCorrection> lanes(runDraft.laneCount());
+    for (const auto& entry : runDraft.archive->entries) {
+        const auto moved = entry.at - entry.stamp - runDraft.lane(entry.lane).shift;
+        if (entry.resolution != 0 && moved >= Duration(entry.resolution)) {
+            auto& correction = lanes[runDraft.laneNumber(entry.lane)];
             ++correction.events;
             correction.most = std::max(correction.most, moved);
         }
     }
     for (std::size_t lane = 1; lane < lanes.size(); ++lane) {
-        lanes[lane].node = draft.lane(lane).name;
-        lanes[lane].shift = draft.lane(lane).shift + draft.lane(lane).zone;
+        lanes[lane].node = runDraft.lane(lane).name;
+        lanes[lane].shift = runDraft.lane(lane).shift + runDraft.lane(lane).zone;
         if (lanes[lane].events > 0 || lanes[lane].shift != Duration{}) {
-            draft.report.corrections.push_back(std::move(lanes[lane]));
+            runDraft.report.corrections.push_back(std::move(lanes[lane]));
         }
     }
 }
 
 } // namespace
 
-bool orderEvents(Draft& draft, const Progress& progress)
+bool orderEvents(RunDraft& runDraft, const Progress& progress)
 {
-    if (draft.archive->hasTimes && !draft.oneClock) {
-        shiftLanes(draft);
+    if (runDraft.archive->hasTimes && !runDraft.oneClock) {
+        shiftLanes(runDraft);
     }
-    LaneMerger merger(draft);
+    LaneMerger merger(runDraft);
     if (!merger.merge(progress)) {
         return false;
     }
-    if (draft.error) {
+    if (runDraft.error) {
         return true;
     }
-    auto& remarks = draft.report.remarks;
+    auto& remarks = runDraft.report.remarks;
     if (merger.brokenCircles() > 0) {
         remarks.push_back(
             fmt::format("Links that would make an event its own cause are left out: {}.",
                         merger.brokenCircles()));
     }
-    if (draft.archive->hasTimes) {
-        reportCorrections(draft);
-        if (spreadCoarseTimes(draft)) {
+    if (runDraft.archive->hasTimes) {
+        reportCorrections(runDraft);
+        if (spreadCoarseTimes(runDraft)) {
             remarks.emplace_back(
                 "Events with the same coarse time are spread over it, in their order.");
         }
     }
     // A lane that was shifted back may begin before all stamps.
-    const auto first = draft.order.empty() ? Duration{} : draft[draft.order.front()].at;
-    draft.beginning += first;
-    draft.ranks.resize(draft.size() + 1);
-    for (std::uint32_t rank = 0; rank < draft.order.size(); ++rank) {
-        auto& entry = draft[draft.order[rank]];
+    const auto first = runDraft.order.empty() ? Duration{} : runDraft[runDraft.order.front()].at;
+    runDraft.beginning += first;
+    runDraft.ranks.resize(runDraft.size() + 1);
+    for (std::uint32_t rank = 0; rank < runDraft.order.size(); ++rank) {
+        auto& entry = runDraft[runDraft.order[rank]];
         entry.at -= first;
-        entry.stamp -= first + draft.lane(entry.lane).zone;
-        draft.ranks[draft.order[rank].value] = rank;
+        entry.stamp -= first + runDraft.lane(entry.lane).zone;
+        runDraft.ranks[runDraft.order[rank].value] = rank;
     }
     return true;
 }

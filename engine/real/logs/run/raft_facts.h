@@ -41,7 +41,7 @@ struct RaftFacts
     analysis::checkers::raft::Action seam =
         analysis::checkers::raft::Action::None; ///< Gap or Overlap: the line begins another excerpt
 
-    Clue clue = Clue::None;
+    ElectionClue clue = ElectionClue::None;
     NodeId lostLeader{}; ///< whom the node followed until this line
 
     // What an inferred part of a mapping says gives at most a suspicion.

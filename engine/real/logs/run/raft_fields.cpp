@@ -10,9 +10,9 @@ using describe::Facet;
 class RaftFieldSetter
 {
 public:
-    void take(Draft& draft, Mark mark, const RaftFacts& facts)
+    void take(RunDraft& runDraft, EventRef eventRef, const RaftFacts& facts)
     {
-        const bool restarts = draft[mark].kind == trace::Kind::Restart;
+        const bool restarts = runDraft[eventRef].kind == trace::Kind::Restart;
         const bool risen = facts.term && m_term && *facts.term > *m_term;
         // Nobody leads across a restart or into another term, whether the log says so or not.
         const bool forgets = restarts || (risen && m_role == RaftRole::Leader);
@@ -21,16 +21,16 @@ public:
                                      : std::nullopt;
         if (role && role != m_role) {
             m_role = role;
-            draft.set(mark, "role", raftRoleNames[static_cast<std::size_t>(*role)], Facet::Role);
+            runDraft.setField(eventRef, "role", raftRoleNames[static_cast<std::size_t>(*role)], Facet::Role);
         }
         const auto set = [&](std::string_view name, auto& known, const auto& now, Facet facet) {
             if (now && now != known) {
                 known = now;
-                draft.set(mark, name, *now, facet);
+                runDraft.setField(eventRef, name, *now, facet);
             }
         };
         const std::optional nobody = NodeId();
-        set(draft.raft.epoch, m_term, facts.term, Facet::Epoch);
+        set(runDraft.raft.epoch, m_term, facts.term, Facet::Epoch);
         set("votedFor", m_vote, !facts.vote && risen && m_vote ? nobody : facts.vote, Facet::Peer);
         set("leader", m_leader,
             !facts.leader && (risen || restarts) && m_leader ? nobody : facts.leader, Facet::None);
@@ -51,11 +51,11 @@ private:
 
 } // namespace
 
-void setRaftFields(Draft& draft)
+void setRaftFields(RunDraft& runDraft)
 {
-    std::vector<RaftFieldSetter> nodes(draft.laneCount());
-    for (const auto& reported : draft.facts) {
-        nodes[draft.laneNumber(draft[reported.mark].node)].take(draft, reported.mark, reported.facts);
+    std::vector<RaftFieldSetter> nodes(runDraft.laneCount());
+    for (const auto& reported : runDraft.facts) {
+        nodes[runDraft.laneNumber(runDraft[reported.event].node)].take(runDraft, reported.event, reported.facts);
     }
 }
 

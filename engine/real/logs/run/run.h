@@ -9,7 +9,7 @@
 namespace lightcone::real::logs {
 
 /// One imported run. session::Recording {run.trace, run.states} opens it.
-struct Run
+struct ImportedRun
 {
     trace::TracePtr trace;
     std::shared_ptr<const trace::StateSource> states;

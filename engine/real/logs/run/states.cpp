@@ -28,11 +28,11 @@ describe::Tone toneOfRole(std::string_view role)
 }
 
 /// Nothing if the field has too many values for a role.
-describe::ShapePtr roleShapeOf(const Draft& draft, std::uint32_t field)
+describe::ShapePtr roleShapeOf(const RunDraft& runDraft, std::uint32_t field)
 {
     NameTable names;
     names.add(raftRoleNames[0]);
-    for (const auto& setting : draft.settings) {
+    for (const auto& setting : runDraft.settings) {
         if (setting.field == field
             && names.add(std::get<std::string_view>(setting.value)) >= maxRoles) {
             return nullptr;
@@ -85,21 +85,21 @@ public:
     {
     }
 
-    void write(Draft& draft, std::span<const std::uint32_t> ids)
+    void write(RunDraft& runDraft, std::span<const std::uint32_t> ids)
     {
-        std::ranges::stable_sort(draft.settings, {},
-                                 [&](const auto& each) { return ids[each.mark.value]; });
+        std::ranges::stable_sort(runDraft.settings, {},
+                                 [&](const auto& each) { return ids[each.event.value]; });
         begin();
         std::map<NodeId, EventId> lastEvents;
         forEach(m_trace, EventId(1), EventId(m_trace.size()),
                 [&](EventId id, const auto& event) { lastEvents[event.node] = id; });
-        auto setting = draft.settings.begin();
+        auto setting = runDraft.settings.begin();
         forEach(m_trace, EventId(1), EventId(m_trace.size()), [&](EventId id, const auto& event) {
             passLink(id, event);
             bool changed = passLife(id, event);
-            for (; setting != draft.settings.end() && ids[setting->mark.value] == id.value;
+            for (; setting != runDraft.settings.end() && ids[setting->event.value] == id.value;
                  ++setting) {
-                changed |= passSetting(id, event.node, *setting, draft.fieldNames[setting->field]);
+                changed |= passSetting(id, event.node, *setting, runDraft.fieldNames[setting->field]);
             }
             if (changed) {
                 m_lanes.stepped(id, event.node, fieldOf(event.node, m_lanes.roleField()),
@@ -220,22 +220,22 @@ private:
 
 } // namespace
 
-describe::ShapePtr stateShapeOf(const Draft& draft)
+describe::ShapePtr stateShapeOf(const RunDraft& runDraft)
 {
-    std::vector<std::optional<ShapeKind>> kinds(draft.facets.size());
-    for (const auto& setting : draft.settings) {
+    std::vector<std::optional<ShapeKind>> kinds(runDraft.facets.size());
+    for (const auto& setting : runDraft.settings) {
         auto& kind = kinds[setting.field];
         kind = commonKind(kind.value_or(kindOf(setting.value)), kindOf(setting.value));
     }
     describe::Shape state{ShapeKind::Record, "State"};
     for (std::uint32_t field = 0; field < kinds.size(); ++field) {
         const auto kind = kinds[field].value_or(ShapeKind::Text);
-        auto facet = draft.facets[field];
+        auto facet = runDraft.facets[field];
         const bool isRole = facet == describe::Facet::Role
-            && std::ranges::all_of(draft.settings, [&](const FieldSetting& each) {
+            && std::ranges::all_of(runDraft.settings, [&](const FieldSetting& each) {
                                 return each.field != field || kindOf(each.value) == ShapeKind::Text;
                             });
-        auto shape = isRole ? roleShapeOf(draft, field) : nullptr;
+        auto shape = isRole ? roleShapeOf(runDraft, field) : nullptr;
         facet = facet == describe::Facet::Role && !shape ? describe::Facet::Badge : facet;
         if (!shape && kind == ShapeKind::Node) {
             shape = describe::shapeOfKind(kind);
@@ -243,7 +243,7 @@ describe::ShapePtr stateShapeOf(const Draft& draft)
             shape = std::make_shared<const describe::Shape>(
                 describe::Shape{.kind = ShapeKind::Optional, .of = describe::shapeOfKind(kind)});
         }
-        state.fields.push_back({draft.fieldNames[field], shape, facet});
+        state.fields.push_back({runDraft.fieldNames[field], shape, facet});
     }
     // Role and epoch come first, whichever line came first.
     std::ranges::stable_sort(state.fields, {}, [](const describe::FieldShape& field) {
@@ -254,12 +254,12 @@ describe::ShapePtr stateShapeOf(const Draft& draft)
     return std::make_shared<const describe::Shape>(std::move(state));
 }
 
-std::shared_ptr<const trace::StateSource> statesOf(Draft& draft, const describe::ShapePtr& state,
+std::shared_ptr<const trace::StateSource> statesOf(RunDraft& runDraft, const describe::ShapePtr& state,
                                                    std::span<const std::uint32_t> ids,
                                                    const std::shared_ptr<trace::Trace>& trace)
 {
     const auto log = std::make_shared<trace::StateLog>();
-    StateWriter(state, *trace, *log, draft.members.size()).write(draft, ids);
+    StateWriter(state, *trace, *log, runDraft.members.size()).write(runDraft, ids);
     return std::make_shared<const trace::LoggedStates>(trace, log);
 }
 

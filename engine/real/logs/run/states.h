@@ -13,10 +13,10 @@ constexpr std::array<std::string_view, 6> raftRoleNames{"unknown",   "follower",
 
 /// A record of the fields that the draft sets. A field is `none` until a line says it, and a role
 /// is `unknown`.
-describe::ShapePtr stateShapeOf(const Draft&);
+describe::ShapePtr stateShapeOf(const RunDraft&);
 
 /// The states of the whole trace. It also fills the trace's lanes. ids: the event of each mark.
-std::shared_ptr<const trace::StateSource> statesOf(Draft&, const describe::ShapePtr& state,
+std::shared_ptr<const trace::StateSource> statesOf(RunDraft&, const describe::ShapePtr& state,
                                                    std::span<const std::uint32_t> ids,
                                                    const std::shared_ptr<trace::Trace>&);
 

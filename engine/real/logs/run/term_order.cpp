@@ -10,16 +10,16 @@ namespace lightcone::real::logs {
 namespace {
 
 /// A line with a role waits for the win of the term before its own.
-void waitForEarlierTerms(Draft& draft)
+void waitForEarlierTerms(RunDraft& runDraft)
 {
-    std::map<std::uint64_t, Mark> wins;
+    std::map<std::uint64_t, EventRef> wins;
     std::map<NodeId, std::uint64_t> terms;
-    std::vector<std::pair<std::uint64_t, Mark>> rises;
-    for (const auto& [mark, facts] : draft.facts) {
+    std::vector<std::pair<std::uint64_t, EventRef>> rises;
+    for (const auto& [mark, facts] : runDraft.facts) {
         if (!facts.role || !facts.term) {
             continue;
         }
-        const auto before = std::exchange(terms[draft[mark].lane], *facts.term);
+        const auto before = std::exchange(terms[runDraft[mark].lane], *facts.term);
         if (before > *facts.term) { // Then terms are no clock.
             return;
         }
@@ -32,33 +32,33 @@ void waitForEarlierTerms(Draft& draft)
     }
     for (const auto& [term, mark] : rises) {
         if (const auto later = wins.lower_bound(term); later != wins.begin()) {
-            draft.waits.emplace_back(mark, std::prev(later)->second);
+            runDraft.waits.emplace_back(mark, std::prev(later)->second);
         }
     }
 }
 
-Duration shiftedStamp(Draft& draft, Mark mark)
+Duration shiftedStamp(RunDraft& runDraft, EventRef eventRef)
 {
-    return draft[mark].stamp + draft.lane(draft[mark].lane).shift;
+    return runDraft[eventRef].stamp + runDraft.lane(runDraft[eventRef].lane).shift;
 }
 
 /// The lowest term that is won or campaigned for, at each time whose order is in doubt. One file
 /// has an order of its own, which counts unless its wins contradict it.
-std::map<Duration, std::uint64_t> lowestTermsByTime(Draft& draft)
+std::map<Duration, std::uint64_t> lowestTermsByTime(RunDraft& runDraft)
 {
-    const bool isOneFile = draft.archive->files.size() == 1;
+    const bool isOneFile = runDraft.archive->files.size() == 1;
     std::map<Duration, std::uint64_t> lowest;
     std::map<Duration, std::uint64_t> highest;
     std::map<Duration, std::uint64_t> doubted;
     std::map<NodeId, std::pair<std::uint64_t, bool>> last;
-    for (const auto& [mark, facts] : draft.facts) {
+    for (const auto& [mark, facts] : runDraft.facts) {
         const bool leads = facts.role == RaftRole::Leader;
         if (!(leads || (!isOneFile && facts.role == RaftRole::Candidate)) || !facts.term) {
             continue;
         }
         const auto term = *facts.term;
-        if (const std::pair now(term, leads); std::exchange(last[draft[mark].lane], now) != now) {
-            const auto time = shiftedStamp(draft, mark);
+        if (const std::pair now(term, leads); std::exchange(last[runDraft[mark].lane], now) != now) {
+            const auto time = shiftedStamp(runDraft, mark);
             auto& low = lowest.try_emplace(time, term).first->second;
             low = std::min(low, term);
             highest[time] = std::max(highest[time], term);
@@ -72,24 +72,24 @@ std::map<Duration, std::uint64_t> lowestTermsByTime(Draft& draft)
 
 } // namespace
 
-std::vector<std::uint32_t> orderByTerms(Draft& draft)
+std::vector<std::uint32_t> orderByTerms(RunDraft& runDraft)
 {
-    if (!draft.archive->hasTimes) {
-        if (!draft.oneClock && draft.clocks.empty() && draft.messageKeys.size() == 1) {
-            waitForEarlierTerms(draft);
+    if (!runDraft.archive->hasTimes) {
+        if (!runDraft.oneClock && runDraft.clocks.empty() && runDraft.messageKeys.size() == 1) {
+            waitForEarlierTerms(runDraft);
         }
         return {};
     }
-    const auto lowest = lowestTermsByTime(draft);
+    const auto lowest = lowestTermsByTime(runDraft);
     if (lowest.empty()) {
         return {};
     }
     std::vector<std::uint32_t> delays;
-    for (const auto& [mark, facts] : draft.facts) {
+    for (const auto& [mark, facts] : runDraft.facts) {
         const auto term = facts.role || !facts.termIsGuess ? facts.term.value_or(0) : 0;
-        const auto low = term > 0 ? lowest.find(shiftedStamp(draft, mark)) : lowest.end();
+        const auto low = term > 0 ? lowest.find(shiftedStamp(runDraft, mark)) : lowest.end();
         if (low != lowest.end() && term > low->second) {
-            delays.resize(draft.size() + 1);
+            delays.resize(runDraft.size() + 1);
             delays[mark.value] = static_cast<std::uint32_t>(std::min<std::uint64_t>(
                 term - low->second, std::numeric_limits<std::uint32_t>::max()));
         }

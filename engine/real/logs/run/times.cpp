@@ -8,10 +8,10 @@ namespace lightcone::real::logs {
 namespace {
 
 /// The time that is nearest to `near`, of all that a stamp without a day or a year can mean.
-Duration completedStamp(const Entry& entry, Duration near)
+Duration completedStamp(const DraftEvent& entry, Duration near)
 {
     using namespace std::chrono;
-    if (entry.since == Stamp::Since::Midnight) {
+    if (entry.since == Timestamp::Origin::Midnight) {
         const auto time = entry.stamp % days(1);
         return time + round<days>(near - time);
     }
@@ -29,26 +29,26 @@ Duration completedStamp(const Entry& entry, Duration near)
 
 /// A stamp is completed by the one before it on its lane; the first by the run's fullest stamp.
 /// Returns whether a lane's stamps jump.
-bool completeStamps(Draft& draft, const Entry& fullest)
+bool completeStamps(RunDraft& runDraft, const DraftEvent& fullest)
 {
     using namespace std::chrono;
     constexpr Duration middle = sys_days(year(yearOfYearless) / July / 1).time_since_epoch();
-    const bool counts = fullest.since == Stamp::Since::Anything;
-    const auto anchor = counts || fullest.since == Stamp::Since::Epoch
+    const bool counts = fullest.since == Timestamp::Origin::Anything;
+    const auto anchor = counts || fullest.since == Timestamp::Origin::Epoch
         ? fullest.stamp
         : completedStamp(fullest, middle);
-    std::vector<Duration> near(draft.laneCount(), anchor);
+    std::vector<Duration> near(runDraft.laneCount(), anchor);
     std::optional<Duration> firstCount;
     bool jumps = false;
-    for (auto& entry : draft.archive->entries) {
-        if (entry.grain == 0 || counts) {
+    for (auto& entry : runDraft.archive->entries) {
+        if (entry.resolution == 0 || counts) {
             continue;
         }
-        auto& before = near[draft.laneNumber(entry.lane)];
-        if (entry.since == Stamp::Since::Anything) {
+        auto& before = near[runDraft.laneNumber(entry.lane)];
+        if (entry.since == Timestamp::Origin::Anything) {
             firstCount = firstCount.value_or(entry.stamp);
             entry.stamp = anchor + (entry.stamp - *firstCount);
-        } else if (entry.since != Stamp::Since::Epoch) {
+        } else if (entry.since != Timestamp::Origin::Epoch) {
             entry.stamp = completedStamp(entry, before);
         }
         jumps |= entry.stamp < before - minutes(1) || entry.stamp > before + minutes(10);
@@ -59,121 +59,121 @@ bool completeStamps(Draft& draft, const Entry& fullest)
 
 /// An event without a stamp follows the one before it in its file, where that says anything. The
 /// first ones of a lane stand at its first stamp.
-void fillMissingStamps(Draft& draft)
+void fillMissingStamps(RunDraft& runDraft)
 {
-    const Entry* before = nullptr;
-    for (auto& entry : draft.archive->entries) {
-        if (entry.grain != 0) {
+    const DraftEvent* before = nullptr;
+    for (auto& entry : runDraft.archive->entries) {
+        if (entry.resolution != 0) {
             before = &entry;
         } else if (before != nullptr && before->location.input == entry.location.input
-                   && (draft.oneClock || !entry.lane || !entry.previous)) {
+                   && (runDraft.oneClock || !entry.lane || !entry.previous)) {
             entry.stamp = before->stamp;
         }
     }
-    for (std::size_t lane = 1; lane < draft.laneCount() && !draft.oneClock; ++lane) {
-        auto first = draft.lane(lane).first;
-        while (first && draft[first].grain == 0) {
-            first = draft[first].next;
+    for (std::size_t lane = 1; lane < runDraft.laneCount() && !runDraft.oneClock; ++lane) {
+        auto first = runDraft.lane(lane).first;
+        while (first && runDraft[first].resolution == 0) {
+            first = runDraft[first].next;
         }
-        for (auto mark = first ? draft[first].previous : Mark(); mark;
-             mark = draft[mark].previous) {
-            draft[mark].stamp = draft[first].stamp;
+        for (auto mark = first ? runDraft[first].previous : EventRef(); mark;
+             mark = runDraft[mark].previous) {
+            runDraft[mark].stamp = runDraft[first].stamp;
         }
     }
 }
 
 /// Merges the events that several files have added to each member's lane. Those of a file without
 /// times stand at the end.
-void sortLanes(Draft& draft)
+void sortLanes(RunDraft& runDraft)
 {
-    const auto end = std::ranges::max(draft.archive->entries, {}, &Entry::stamp).stamp;
-    for (std::size_t number = 1; number < draft.members.size(); ++number) {
-        auto& lane = draft.members[number];
+    const auto end = std::ranges::max(runDraft.archive->entries, {}, &DraftEvent::stamp).stamp;
+    for (std::size_t number = 1; number < runDraft.members.size(); ++number) {
+        auto& lane = runDraft.members[number];
         std::map<std::uint32_t, Duration> newest; // by file
-        std::vector<std::pair<Duration, Mark>> order;
-        for (auto mark = lane.first; mark; mark = draft[mark].next) {
-            if (draft[mark].grain != 0) {
-                newest.try_emplace(draft[mark].location.input, draft[mark].stamp);
+        std::vector<std::pair<Duration, EventRef>> order;
+        for (auto mark = lane.first; mark; mark = runDraft[mark].next) {
+            if (runDraft[mark].resolution != 0) {
+                newest.try_emplace(runDraft[mark].location.input, runDraft[mark].stamp);
             }
         }
-        for (auto mark = lane.first; mark; mark = draft[mark].next) {
-            auto& entry = draft[mark];
+        for (auto mark = lane.first; mark; mark = runDraft[mark].next) {
+            auto& entry = runDraft[mark];
             auto& time = newest.try_emplace(entry.location.input, end).first->second;
-            time = entry.grain != 0 ? std::max(time, entry.stamp) : time;
-            entry.stamp = entry.grain != 0 ? entry.stamp : time;
+            time = entry.resolution != 0 ? std::max(time, entry.stamp) : time;
+            entry.stamp = entry.resolution != 0 ? entry.stamp : time;
             order.emplace_back(time, mark);
         }
         std::sort(order.begin(), order.end());
         lane.first = lane.last = {};
         for (const auto& each : order) {
-            draft[each.second].previous = draft[each.second].next = {};
-            draft.link(each.second, lane.last);
+            runDraft[each.second].previous = runDraft[each.second].next = {};
+            runDraft.link(each.second, lane.last);
         }
     }
 }
 
 } // namespace
 
-void normaliseTimestamps(Draft& draft)
+void normaliseTimestamps(RunDraft& runDraft)
 {
-    auto& entries = draft.archive->entries;
-    const Entry* fullest = nullptr;
+    auto& entries = runDraft.archive->entries;
+    const DraftEvent* fullest = nullptr;
     for (const auto& entry : entries) {
-        if (entry.grain != 0 && (fullest == nullptr || entry.since > fullest->since)) {
+        if (entry.resolution != 0 && (fullest == nullptr || entry.since > fullest->since)) {
             fullest = &entry;
         }
     }
     if (fullest == nullptr) {
         return;
     }
-    draft.archive->hasTimes = true;
-    if (completeStamps(draft, Entry(*fullest))) {
-        repairOutlierTimestamps(draft);
+    runDraft.archive->hasTimes = true;
+    if (completeStamps(runDraft, DraftEvent(*fullest))) {
+        repairOutlierTimestamps(runDraft);
     }
     auto first = Duration::max();
     for (const auto& entry : entries) {
-        first = entry.grain != 0 ? std::min(first, entry.stamp) : first;
+        first = entry.resolution != 0 ? std::min(first, entry.stamp) : first;
     }
     bool missing = false;
     for (auto& entry : entries) {
-        entry.stamp -= entry.grain != 0 ? first : Duration{};
-        missing |= entry.grain == 0;
+        entry.stamp -= entry.resolution != 0 ? first : Duration{};
+        missing |= entry.resolution == 0;
     }
-    draft.beginning = first;
-    draft.since = fullest->since;
+    runDraft.beginning = first;
+    runDraft.since = fullest->since;
     if (missing) {
-        fillMissingStamps(draft);
+        fillMissingStamps(runDraft);
     }
-    if (draft.mergesFiles) {
-        sortLanes(draft);
+    if (runDraft.mergesFiles) {
+        sortLanes(runDraft);
     }
 }
 
-std::string Builder::timeOf(Mark mark, bool withDate) const
+std::string RunBuilder::timeOf(EventRef eventRef, bool withDate) const
 {
     using namespace std::chrono;
     auto& draft = *m_draft;
-    const auto& entry = draft[mark];
-    if (entry.grain == 0) {
+    const auto& entry = draft[eventRef];
+    if (entry.resolution == 0) {
         return {};
     }
-    const auto time = entry.stamp + draft.lane(entry.lane).zone - Quarters(entry.moved);
-    if (draft.since == Stamp::Since::Anything) {
+    const auto time = entry.stamp + draft.lane(entry.lane).zone - QuarterHours(entry.moved);
+    if (draft.since == Timestamp::Origin::Anything) {
         return toText(time);
     }
     const auto day = floor<days>(draft.beginning + time);
     const year_month_day date{sys_days(day)};
     const hh_mm_ss clock(floor<milliseconds>(draft.beginning + time - day));
     std::string text;
-    if (withDate && draft.since >= Stamp::Since::NewYear) {
-        const bool hasYear = draft.since == Stamp::Since::Epoch;
+    if (withDate && draft.since >= Timestamp::Origin::NewYear) {
+        const bool hasYear = draft.since == Timestamp::Origin::Epoch;
         text = fmt::format("{}{:02}-{:02} ",
                            hasYear ? fmt::format("{}-", static_cast<int>(date.year())) : "",
                            static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()));
     }
     text += fmt::format("{:02}:{:02}:{:02}.{:03}", clock.hours().count(), clock.minutes().count(),
                         clock.seconds().count(), clock.subseconds().count());
-    for (Duration digit = milliseconds(1); digit < Duration(entry.grain); digit *= 10) {
+    for (Duration digit = milliseconds(1); digit < Duration(entry.resolution); digit *= 10) {
         text.pop_back();
     }
     text.resize(text.size() - (text.ends_with('.') ? 1 : 0));

@@ -7,22 +7,22 @@ namespace {
 
 /// Finds the messages in vector clocks. An entry that rises names an event of another node. The
 /// senders are those of these events that no other of them knows.
-class ClockFollower
+class VectorClockAnalyser
 {
 public:
-    explicit ClockFollower(Draft& draft)
-        : m_draft(draft)
-        , m_lanes(draft.laneCount())
-        , m_known(draft.laneCount())
+    explicit VectorClockAnalyser(RunDraft& runDraft)
+        : m_draft(runDraft)
+        , m_lanes(runDraft.laneCount())
+        , m_known(runDraft.laneCount())
     {
-        for (const auto& clock : draft.clocks) {
-            const auto lane = draft[clock.mark].lane;
-            Stamped stamped{&clock};
+        for (const auto& clock : runDraft.clocks) {
+            const auto lane = runDraft[clock.event].lane;
+            ClockedEvent stamped{&clock};
             for (const auto& tick : ticksOf(clock)) {
                 stamped.own = tick.node == lane ? tick.count : stamped.own;
                 stamped.sum += static_cast<double>(tick.count);
             }
-            m_lanes[draft.laneNumber(lane)].push_back(stamped);
+            m_lanes[runDraft.laneNumber(lane)].push_back(stamped);
         }
     }
 
@@ -45,7 +45,7 @@ public:
         for (const auto& arrow : m_arrows) {
             const auto send = arrow.send && arrow.receipt
                 ? endAt(arrow.send, trace::Kind::Send, m_draft[arrow.receipt].node, content)
-                : Mark();
+                : EventRef();
             if (send) {
                 m_draft[arrow.receipt].cause = send;
                 m_draft[send].received = true;
@@ -54,7 +54,7 @@ public:
     }
 
 private:
-    struct Stamped
+    struct ClockedEvent
     {
         const VectorClock* clock = nullptr;
         std::uint64_t own = 0;
@@ -64,11 +64,11 @@ private:
     struct Arrow
     {
         NodeId from;
-        Mark send; ///< none if the log lacks that event
-        Mark receipt;
+        EventRef send; ///< none if the log lacks that event
+        EventRef receipt;
     };
 
-    [[nodiscard]] std::span<const Tick> ticksOf(const VectorClock& clock) const
+    [[nodiscard]] std::span<const ClockEntry> ticksOf(const VectorClock& clock) const
     {
         return std::span(m_draft.ticks).subspan(clock.begin, clock.end - clock.begin);
     }
@@ -77,21 +77,21 @@ private:
     void sortLane(std::size_t number)
     {
         auto& stamped = m_lanes[number];
-        if (std::ranges::is_sorted(stamped, {}, &Stamped::own)) {
+        if (std::ranges::is_sorted(stamped, {}, &ClockedEvent::own)) {
             return;
         }
         auto sorted = stamped;
-        std::ranges::sort(sorted, {}, &Stamped::own);
-        if (std::ranges::adjacent_find(sorted, {}, &Stamped::own) != sorted.end()) {
+        std::ranges::sort(sorted, {}, &ClockedEvent::own);
+        if (std::ranges::adjacent_find(sorted, {}, &ClockedEvent::own) != sorted.end()) {
             m_restarted.emplace(number, std::move(sorted));
             return;
         }
-        std::vector<Mark> marks;
+        std::vector<EventRef> marks;
         auto& lane = m_draft.lane(number);
         std::size_t place = 0;
         for (auto mark = lane.first; mark; mark = m_draft[mark].next) {
-            const bool counted = place < stamped.size() && stamped[place].clock->mark == mark;
-            marks.push_back(counted ? sorted[place++].clock->mark : mark);
+            const bool counted = place < stamped.size() && stamped[place].clock->event == mark;
+            marks.push_back(counted ? sorted[place++].clock->event : mark);
         }
         lane.first = lane.last = {};
         for (const auto mark : marks) {
@@ -101,25 +101,25 @@ private:
     }
 
     /// The one event with that count.
-    [[nodiscard]] const Stamped* eventOf(const Tick& tick) const
+    [[nodiscard]] const ClockedEvent* eventOf(const ClockEntry& tick) const
     {
         const auto number = m_draft.laneNumber(tick.node);
         const auto restarted = m_restarted.find(number);
         const auto& lane = restarted != m_restarted.end() ? restarted->second : m_lanes[number];
-        const auto found = std::ranges::lower_bound(lane, tick.count, {}, &Stamped::own);
+        const auto found = std::ranges::lower_bound(lane, tick.count, {}, &ClockedEvent::own);
         return found != lane.end() && found->own == tick.count ? &*found : nullptr;
     }
 
-    void learn(const Tick& tick)
+    void learn(const ClockEntry& tick)
     {
         auto& known = m_known[m_draft.laneNumber(tick.node)];
         known = std::max(known, tick.count);
     }
 
-    void findSenders(const Stamped& receiver)
+    void findSenders(const ClockedEvent& receiver)
     {
-        const auto mark = receiver.clock->mark;
-        const auto isNews = [&](const Tick& tick) {
+        const auto mark = receiver.clock->event;
+        const auto isNews = [&](const ClockEntry& tick) {
             return tick.node != m_draft[mark].lane
                 && tick.count > m_known[m_draft.laneNumber(tick.node)];
         };
@@ -137,16 +137,16 @@ private:
             if (!isNews(tick)) {
                 continue;
             }
-            m_arrows.push_back({tick.node, sender ? sender->clock->mark : Mark(), mark});
+            m_arrows.push_back({tick.node, sender ? sender->clock->event : EventRef(), mark});
             learn(tick);
-            for (const auto& each : sender ? ticksOf(*sender->clock) : std::span<const Tick>()) {
+            for (const auto& each : sender ? ticksOf(*sender->clock) : std::span<const ClockEntry>()) {
                 learn(each);
             }
         }
     }
 
     /// Turns the line's note into an end of a message, or adds one beside it.
-    Mark endAt(Mark line, trace::Kind kind, NodeId peer, Content content)
+    EventRef endAt(EventRef line, trace::Kind kind, NodeId peer, ContentId content)
     {
         auto mark = line;
         if (m_draft[line].kind != trace::Kind::Note) {
@@ -157,7 +157,7 @@ private:
             m_draft.link(mark, kind == trace::Kind::Send ? line : m_draft[line].previous);
         }
         auto& entry = m_draft[mark];
-        entry.cause = kind == trace::Kind::Deliver ? Mark() : mark != line ? line : entry.cause;
+        entry.cause = kind == trace::Kind::Deliver ? EventRef() : mark != line ? line : entry.cause;
         entry.kind = kind;
         entry.detail = 0;
         entry.peer = peer;
@@ -165,20 +165,20 @@ private:
         return mark;
     }
 
-    Draft& m_draft;
-    std::vector<std::vector<Stamped>> m_lanes;
-    std::map<std::size_t, std::vector<Stamped>> m_restarted; ///< lanes, ordered by count
+    RunDraft& m_draft;
+    std::vector<std::vector<ClockedEvent>> m_lanes;
+    std::map<std::size_t, std::vector<ClockedEvent>> m_restarted; ///< lanes, ordered by count
     std::vector<std::uint64_t> m_known; ///< by lane: what the present lane knows of it
-    std::vector<std::pair<Tick, const Stamped*>> m_risen;
+    std::vector<std::pair<ClockEntry, const ClockedEvent*>> m_risen;
     std::vector<Arrow> m_arrows;
 };
 
 } // namespace
 
-void followVectorClocks(Draft& draft)
+void applyVectorClocks(RunDraft& runDraft)
 {
-    if (!draft.clocks.empty()) {
-        ClockFollower(draft).follow();
+    if (!runDraft.clocks.empty()) {
+        VectorClockAnalyser(runDraft).follow();
     }
 }
 

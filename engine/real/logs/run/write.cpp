@@ -20,7 +20,7 @@ constexpr std::size_t maxCardParts = 9'000;
 class ImportedPayload final : public node::Payload
 {
 public:
-    ImportedPayload(std::shared_ptr<const Archive> archive, std::uint32_t index)
+    ImportedPayload(std::shared_ptr<const PayloadStore> archive, std::uint32_t index)
         : Payload(std::in_place)
         , m_index(index)
         , m_archive(std::move(archive))
@@ -62,10 +62,10 @@ public:
         writer.text(m_archive->topics[own.topic]);
         writer.text(own.content ? own.text : "");
         writer.byte(own.inferred ? 1 : 0);
-        writer.zigzag(own.grain != 0 ? (own.at - own.stamp).count() : 0);
+        writer.zigzag(own.resolution != 0 ? (own.at - own.stamp).count() : 0);
     }
 
-    [[nodiscard]] const Entry& entry() const { return m_archive->entries[m_index]; }
+    [[nodiscard]] const DraftEvent& entry() const { return m_archive->entries[m_index]; }
     [[nodiscard]] std::string_view file() const
     {
         const auto input = entry().location.input;
@@ -73,10 +73,10 @@ public:
     }
 
 private:
-    [[nodiscard]] const Body& body() const { return m_archive->bodies[entry().content.value - 1]; }
+    [[nodiscard]] const EncodedBody& body() const { return m_archive->bodies[entry().content.value - 1]; }
 
     std::uint32_t m_index;
-    std::shared_ptr<const Archive> m_archive;
+    std::shared_ptr<const PayloadStore> m_archive;
 };
 
 /// n2 comes before n10.
@@ -99,7 +99,7 @@ std::size_t partsOfShape(const describe::Shape& shape)
         + (shape.key ? partsOfShape(*shape.key) : 0);
 }
 
-trace::Channel channelOfEntry(const Entry& entry)
+trace::Channel channelOfEntry(const DraftEvent& entry)
 {
     return entry.kind == Kind::Request ? trace::Channel::Request
         : entry.kind == Kind::Reply    ? trace::Channel::Reply
@@ -107,7 +107,7 @@ trace::Channel channelOfEntry(const Entry& entry)
 }
 
 /// One alternative for each name, with all fields that occur under that name.
-describe::ShapePtr variantOfKinds(const Archive& archive, const std::vector<bool>& used)
+describe::ShapePtr variantOfKinds(const PayloadStore& archive, const std::vector<bool>& used)
 {
     NameTable names;
     std::vector<describe::Shape> records;
@@ -137,10 +137,10 @@ describe::ShapePtr variantOfKinds(const Archive& archive, const std::vector<bool
 
 /// Fills the card's shapes of messages, requests and replies, and tags each entry with its
 /// alternative there.
-void describeContents(Draft& draft)
+void describeContents(RunDraft& runDraft)
 {
-    auto& archive = *draft.archive;
-    const std::array shapes{&draft.card.message, &draft.card.request, &draft.card.reply};
+    auto& archive = *runDraft.archive;
+    const std::array shapes{&runDraft.card.message, &runDraft.card.request, &runDraft.card.reply};
     std::vector used(shapes.size(), std::vector<bool>(archive.kinds.size()));
     const auto forEachContent = [&](auto see) {
         for (std::size_t i = 0; !archive.kinds.empty() && i < archive.entries.size(); ++i) {
@@ -152,7 +152,7 @@ void describeContents(Draft& draft)
         }
     };
     forEachContent(
-        [&](Entry&, std::size_t channel, std::size_t kind) { used[channel][kind] = true; });
+        [&](DraftEvent&, std::size_t channel, std::size_t kind) { used[channel][kind] = true; });
     std::vector tags(shapes.size(), std::vector<std::uint16_t>(archive.kinds.size()));
     for (std::size_t channel = 0; channel < shapes.size(); ++channel) {
         auto& shape = *shapes[channel];
@@ -162,43 +162,43 @@ void describeContents(Draft& draft)
                 shape->fieldIndex(archive.kinds[kind].bare->name).value_or(0));
         }
     }
-    forEachContent([&](Entry& entry, std::size_t channel, std::size_t kind) {
+    forEachContent([&](DraftEvent& entry, std::size_t channel, std::size_t kind) {
         entry.tag = tags[channel][kind];
     });
 }
 
-trace::About aboutOfDraft(Draft& draft, const describe::ShapePtr& state)
+trace::About aboutOfDraft(RunDraft& runDraft, const describe::ShapePtr& state)
 {
-    describeContents(draft);
+    describeContents(runDraft);
     trace::About about;
-    about.card = draft.card;
+    about.card = runDraft.card;
     about.card.id = about.card.id.empty() ? "imported" : about.card.id;
     if (about.card.title.empty()) {
-        about.card.title = draft.report.name.empty() ? "Imported run" : draft.report.name;
+        about.card.title = runDraft.report.name.empty() ? "Imported run" : runDraft.report.name;
     }
     about.card.family = trace::importedFamily;
     about.card.state = about.card.state ? about.card.state : state;
-    for (std::uint32_t id = 1; id < draft.members.size(); ++id) {
-        about.members.push_back({NodeId(id), draft.members[id].name, {}});
+    for (std::uint32_t id = 1; id < runDraft.members.size(); ++id) {
+        about.members.push_back({NodeId(id), runDraft.members[id].name, {}});
     }
     std::ranges::stable_sort(about.members, precedesByName, &node::Member::name);
-    for (const auto& client : draft.clients) {
+    for (const auto& client : runDraft.clients) {
         about.clients.push_back(client.name);
     }
-    about.origin = draft.archive->hasTimes ? trace::importedOrigin : trace::importedWithoutTimes;
+    about.origin = runDraft.archive->hasTimes ? trace::importedOrigin : trace::importedWithoutTimes;
     return about;
 }
 
 /// The files that gave an event, or a line that is listed as not understood.
-std::vector<std::string> filesOfDraft(const Draft& draft)
+std::vector<std::string> filesOfDraft(const RunDraft& runDraft)
 {
-    const auto& all = draft.archive->files;
+    const auto& all = runDraft.archive->files;
     std::vector<bool> used(all.size() + 1);
-    for (const auto mark : draft.order) {
-        used[std::min<std::size_t>(draft[mark].location.input, all.size())] = true;
+    for (const auto mark : runDraft.order) {
+        used[std::min<std::size_t>(runDraft[mark].location.input, all.size())] = true;
     }
     NameTable unread;
-    for (const auto& line : draft.report.unread) {
+    for (const auto& line : runDraft.report.unread) {
         unread.add(line.file);
     }
     const auto withUnread = unread.size();
@@ -214,38 +214,38 @@ std::vector<std::string> filesOfDraft(const Draft& draft)
 class DraftWriter
 {
 public:
-    DraftWriter(Draft& draft, trace::Trace& trace)
-        : ids(draft.size() + 1)
-        , m_draft(draft)
+    DraftWriter(RunDraft& runDraft, trace::Trace& trace)
+        : ids(runDraft.size() + 1)
+        , m_draft(runDraft)
         , m_trace(trace)
     {
-        const auto& report = draft.report;
+        const auto& report = runDraft.report;
         const auto text = fmt::format("read as {}: {} of {} lines gave facts", report.format,
                                       report.withFacts.value_or(0), report.lines);
         record({.payload = trace::reportPayload(text, report)});
-        if (draft.since == Stamp::Since::Epoch) {
-            const trace::TimeOfDay time(draft.beginning);
+        if (runDraft.since == Timestamp::Origin::Epoch) {
+            const trace::TimeOfDay time(runDraft.beginning);
             record({.payload = node::makePayload(node::Text{trace::beginningNote(time)})});
         }
     }
 
-    void write(Mark mark)
+    void write(EventRef eventRef)
     {
-        const auto& entry = m_draft[mark];
+        const auto& entry = m_draft[eventRef];
         m_now = std::max(m_now, Instant(entry.at));
-        ids[mark.value] =
+        ids[eventRef.value] =
             record({EventId(ids[entry.cause.value]), m_now, entry.node, entry.peer, entry.kind,
-                    entry.detail, entry.tag, entry.request, payloadOf(mark)});
-        if (const auto reason = m_draft.reasons.find(mark); reason != m_draft.reasons.end()) {
-            m_trace.explain(EventId(ids[mark.value]), reason->second);
+                    entry.detail, entry.tag, entry.request, payloadOf(eventRef)});
+        if (const auto reason = m_draft.reasons.find(eventRef); reason != m_draft.reasons.end()) {
+            m_trace.explain(EventId(ids[eventRef.value]), reason->second);
         }
-        writeAfter(mark);
+        writeAfter(eventRef);
     }
 
-    void writeAfter(Mark mark)
+    void writeAfter(EventRef eventRef)
     {
-        const auto& all = m_draft.afterwords;
-        for (auto each = all.lower_bound(mark); each != all.end() && each->first == mark; ++each) {
+        const auto& all = m_draft.trailingEvents;
+        for (auto each = all.lower_bound(eventRef); each != all.end() && each->first == eventRef; ++each) {
             write(each->second);
         }
     }
@@ -267,13 +267,13 @@ public:
     std::vector<std::uint32_t> ids; ///< by mark
 
 private:
-    node::PayloadPtr payloadOf(Mark mark)
+    node::PayloadPtr payloadOf(EventRef eventRef)
     {
-        const auto& entry = m_draft[mark];
+        const auto& entry = m_draft[eventRef];
         const auto summary =
-            entry.kind == Kind::Say ? m_draft.summaries.find(mark) : m_draft.summaries.end();
+            entry.kind == Kind::Say ? m_draft.summaries.find(eventRef) : m_draft.summaries.end();
         if (summary == m_draft.summaries.end()) {
-            return {new ImportedPayload(m_draft.archive, mark.value - 1), false};
+            return {new ImportedPayload(m_draft.archive, eventRef.value - 1), false};
         }
         for (auto& event : summary->second.evidence) {
             event = EventId(ids[event.value]);
@@ -290,7 +290,7 @@ private:
         return m_size;
     }
 
-    Draft& m_draft;
+    RunDraft& m_draft;
     trace::Trace& m_trace;
     std::uint32_t m_size = 0;
     Instant m_now{};
@@ -306,16 +306,16 @@ std::pair<std::string_view, std::uint32_t> fileAndLineOf(const trace::Event& eve
     return {};
 }
 
-Result<Run> writeRun(Draft& draft, const Progress& progress)
+Result<ImportedRun> writeRun(RunDraft& runDraft, const Progress& progress)
 {
-    draft.report.files = draft.report.files.empty() ? filesOfDraft(draft) : draft.report.files;
-    const auto state = stateShapeOf(draft);
-    const auto trace = std::make_shared<trace::Trace>(aboutOfDraft(draft, state));
-    DraftWriter writer(draft, *trace);
-    for (std::size_t i = 0; i < draft.order.size(); ++i) {
-        writer.write(draft.order[i]);
+    runDraft.report.files = runDraft.report.files.empty() ? filesOfDraft(runDraft) : runDraft.report.files;
+    const auto state = stateShapeOf(runDraft);
+    const auto trace = std::make_shared<trace::Trace>(aboutOfDraft(runDraft, state));
+    DraftWriter writer(runDraft, *trace);
+    for (std::size_t i = 0; i < runDraft.order.size(); ++i) {
+        writer.write(runDraft.order[i]);
         if (i % 16384 == 0) {
-            progress.report(static_cast<double>(i) / static_cast<double>(draft.order.size()));
+            progress.report(static_cast<double>(i) / static_cast<double>(runDraft.order.size()));
             if (progress.cancelled()) {
                 return fail("cancelled");
             }
@@ -323,9 +323,9 @@ Result<Run> writeRun(Draft& draft, const Progress& progress)
     }
     writer.writeAfter({});
     writer.writePaths();
-    auto states = statesOf(draft, state, writer.ids, trace);
+    auto states = statesOf(runDraft, state, writer.ids, trace);
     progress.report(1);
-    return Run{trace, std::move(states), std::move(draft.report)};
+    return ImportedRun{trace, std::move(states), std::move(runDraft.report)};
 }
 
 } // namespace lightcone::real::logs

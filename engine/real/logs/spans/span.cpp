@@ -55,18 +55,18 @@ bool callsOut(const TracedSpan& span)
 class SpanWriter
 {
 public:
-    SpanWriter(std::vector<TracedSpan> spans, Builder& builder)
+    SpanWriter(std::vector<TracedSpan> spans, RunBuilder& builder)
         : m_spans(std::move(spans))
         , m_builder(builder)
         , m_links(m_spans.size())
     {
     }
 
-    void tell()
+    void write()
     {
         findParents();
         findTimes();
-        tellOperations();
+        addOperations();
         for (std::size_t i = 0; i < m_spans.size(); ++i) {
             if (isCalled(i)) {
                 m_links[m_links[i].parent].hasCallee = true;
@@ -82,25 +82,25 @@ public:
             take(step);
         }
         for (const auto& link : m_links) {
-            m_builder.cause(link.request, link.begin);
-            m_builder.cause(link.end, link.reply);
+            m_builder.addCause(link.request, link.begin);
+            m_builder.addCause(link.end, link.reply);
             if (link.parent != noSpan) {
-                m_builder.cause(m_links[link.parent].begin, link.call ? link.call : link.begin);
+                m_builder.addCause(m_links[link.parent].begin, link.call ? link.call : link.begin);
             }
         }
-        tellPaths();
-        tellHiddenFailures();
+        addPaths();
+        addHiddenFailures();
     }
 
 private:
-    enum class What : std::uint8_t { Call, Begin, End, Return };
+    enum class StepKind : std::uint8_t { Call, Begin, End, Return };
 
     struct Step
     {
         Duration time;
         std::int64_t rank; ///< at one time, outer spans begin first and end last
         std::size_t span;
-        What what;
+        StepKind what;
     };
 
     struct Link
@@ -109,11 +109,11 @@ private:
         std::int64_t depth = 0;
         Duration start{};
         bool hasCallee = false;
-        Mark request{};
-        Mark reply{};
-        Mark call{};
-        Mark begin{};
-        Mark end{};
+        EventRef request{};
+        EventRef reply{};
+        EventRef call{};
+        EventRef begin{};
+        EventRef end{};
     };
 
     /// Client and server may share an id. Then the server is the client's child, and the parent of
@@ -182,7 +182,7 @@ private:
     }
 
     /// The earliest span of a trace that has no parent is its operation.
-    void tellOperations()
+    void addOperations()
     {
         std::vector<std::size_t> roots;
         for (std::size_t i = 0; i < m_spans.size(); ++i) {
@@ -266,7 +266,7 @@ private:
     }
 
     /// A span without times leaves its children to its parent.
-    void tellPaths()
+    void addPaths()
     {
         std::vector<std::size_t> order(m_spans.size());
         std::iota(order.begin(), order.end(), 0);
@@ -296,7 +296,7 @@ private:
 
     /// An operation that failed tells its cause itself. Of other traces, the failed spans without a
     /// failed child are told, once for each service and name.
-    void tellHiddenFailures()
+    void addHiddenFailures()
     {
         std::set<std::string_view> failedTraces;
         std::set<std::size_t> parentsOfFailed;
@@ -334,24 +334,24 @@ private:
     {
         const auto& link = m_links[i];
         const auto& span = m_spans[i];
-        const auto add = [&](What what, Duration time) {
+        const auto add = [&](StepKind what, Duration time) {
             const auto rank =
-                what <= What::Begin ? link.depth : (std::int64_t{1} << 40) - link.depth;
+                what <= StepKind::Begin ? link.depth : (std::int64_t{1} << 40) - link.depth;
             m_steps.push_back({time, rank, i, what});
         };
         const bool stated = link.parent != noSpan && callsOut(m_spans[link.parent]);
         if (isCalled(i)) {
-            add(What::Call, stated ? m_links[link.parent].start : link.start);
+            add(StepKind::Call, stated ? m_links[link.parent].start : link.start);
         }
         if (!link.hasCallee || !callsOut(span) || isCalled(i) || link.request) {
-            add(What::Begin, link.start);
+            add(StepKind::Begin, link.start);
         }
         if (returns(i) || link.reply
             || (callsUntraced(i) && !isCalled(i) && span.length && span.kind == SpanKind::Client)) {
-            add(What::End, endOf(i));
+            add(StepKind::End, endOf(i));
         }
         if (returns(i)) {
-            add(What::Return, endOf(stated ? link.parent : i));
+            add(StepKind::Return, endOf(stated ? link.parent : i));
         }
     }
 
@@ -360,19 +360,19 @@ private:
         return m_builder.node(span.service.empty() ? "unknown" : span.service);
     }
 
-    Line lineOf(std::size_t i, Duration time)
+    EventLine lineOf(std::size_t i, Duration time)
     {
         const auto& span = m_spans[i];
         m_text = span.name + (span.length ? ", " + toText(*span.length) : "")
             + (span.failed ? ", failed" : "");
         return {nodeOf(span), span.location,
                 time < latestStamp ? std::optional(
-                    Stamp{time, span.start ? span.start->grain : Duration(1), Stamp::Since::Epoch})
+                    Timestamp{time, span.start ? span.start->resolution : Duration(1), Timestamp::Origin::Epoch})
                                    : std::nullopt,
                 m_text, span.failed ? "error" : ""};
     }
 
-    Content returnOf(const TracedSpan& span)
+    ContentId returnOf(const TracedSpan& span)
     {
         return m_builder.content("Return",
                                  {{"name", std::string_view(span.name)}, {"failed", span.failed}});
@@ -383,13 +383,13 @@ private:
         const auto i = step.span;
         const auto& span = m_spans[i];
         auto& link = m_links[i];
-        const bool forth = step.what <= What::Begin;
-        const bool atCaller = step.what == What::Call || step.what == What::Return;
+        const bool forth = step.what <= StepKind::Begin;
+        const bool atCaller = step.what == StepKind::Call || step.what == StepKind::Return;
         const bool untraced = !isCalled(i) && callsUntraced(i);
         if (!isCalled(i) && !untraced) {
             auto line = lineOf(i, step.time);
             line.text = forth ? line.text : m_text.insert(0, "end of ");
-            (forth ? link.begin : link.end) = m_builder.note(line);
+            (forth ? link.begin : link.end) = m_builder.addNote(line);
             return;
         }
         const auto key = fmt::format("{}{}", forth ? 'c' : 'r', i);
@@ -397,7 +397,7 @@ private:
             untraced ? m_builder.node(span.remote) : lineOf(atCaller ? i : link.parent, {}).node;
         const auto line = lineOf(atCaller ? link.parent : i, step.time);
         const auto operation = m_operations.find(span.trace);
-        const Message message{
+        const MessageEnd message{
             .peer = peer,
             .content = forth ? m_builder.content("Call", {{"name", std::string_view(span.name)}})
                              : returnOf(span),
@@ -407,17 +407,17 @@ private:
             .request = operation != m_operations.end() ? operation->second : RequestId()};
         const bool sends = forth == (atCaller || untraced);
         const auto mark = sends ? m_builder.send(line, message) : m_builder.receive(line, message);
-        if (step.what != What::Return) {
-            (step.what == What::Call ? link.call : forth ? link.begin : link.end) = mark;
+        if (step.what != StepKind::Return) {
+            (step.what == StepKind::Call ? link.call : forth ? link.begin : link.end) = mark;
         }
-        if (step.what == What::Call && !m_links[link.parent].begin
+        if (step.what == StepKind::Call && !m_links[link.parent].begin
             && m_links[link.parent].parent != noSpan && callsOut(m_spans[link.parent])) {
             m_links[link.parent].begin = mark; // The call is the beginning of a client's span.
         }
     }
 
     std::vector<TracedSpan> m_spans; ///< by trace and id
-    Builder& m_builder;
+    RunBuilder& m_builder;
     std::vector<Link> m_links;
     std::vector<Step> m_steps;
     std::map<std::string_view, RequestId> m_operations; ///< by trace
@@ -426,7 +426,7 @@ private:
 
 } // namespace
 
-void tellSpans(std::vector<TracedSpan> spans, Builder& builder)
+void addSpans(std::vector<TracedSpan> spans, RunBuilder& builder)
 {
     mergeSpanPieces(spans);
     if (const auto timeless =
@@ -445,7 +445,7 @@ void tellSpans(std::vector<TracedSpan> spans, Builder& builder)
                                           {"tone", "bad"},
                                           {"title", "The request “{name}” failed"},
                                           {"many", "{count} traced requests failed"}}}};
-    SpanWriter(std::move(spans), builder).tell();
+    SpanWriter(std::move(spans), builder).write();
 }
 
 } // namespace lightcone::real::logs

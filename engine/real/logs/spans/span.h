@@ -20,7 +20,7 @@ struct TracedSpan
     std::string name{};
     std::string remote{}; ///< the service that a client or producer talks to
     Kind kind = Kind::Internal;
-    std::optional<Stamp> start{};
+    std::optional<Timestamp> start{};
     std::optional<Duration> length{};
     bool failed = false;
     bool follows = false; ///< its parent does not wait for it
@@ -28,6 +28,6 @@ struct TracedSpan
 };
 
 /// Services become lanes, calls arrows, and traces operations.
-void tellSpans(std::vector<TracedSpan>, Builder&);
+void addSpans(std::vector<TracedSpan>, RunBuilder&);
 
 } // namespace lightcone::real::logs

@@ -32,7 +32,7 @@ Duration slackInSpan(const SpanTree::Span& parent, Duration child)
 struct SpanTree::Visit
 {
     std::size_t span = 0;
-    std::vector<Placed> children{}; ///< not passed yet
+    std::vector<ChildInterval> children{}; ///< not passed yet
     Duration start{};
     Duration lowerBound{}; ///< its start, or that of an ancestor that began later
     bool isOfFailedTry = false;
@@ -60,9 +60,9 @@ NodeId SpanTree::calleeOf(const Span& span) const
         : span.remote;
 }
 
-std::vector<SpanTree::Placed> SpanTree::childrenOf(const Span& parent) const
+std::vector<SpanTree::ChildInterval> SpanTree::childrenOf(const Span& parent) const
 {
-    std::vector<Placed> all;
+    std::vector<ChildInterval> all;
     for (const auto i : parent.children) {
         const auto from = startInParent(parent, m_spans[i]);
         if (from <= parent.length && from >= -m_spans[i].length) {
@@ -70,8 +70,8 @@ std::vector<SpanTree::Placed> SpanTree::childrenOf(const Span& parent) const
         }
     }
     std::ranges::sort(
-        all, {}, [](const Placed& each) { return std::tuple(each.to, -each.from, each.span); });
-    std::map<std::pair<std::string_view, NodeId>, Placed*> newest;
+        all, {}, [](const ChildInterval& each) { return std::tuple(each.to, -each.from, each.span); });
+    std::map<std::pair<std::string_view, NodeId>, ChildInterval*> newest;
     for (auto& each : all) {
         const auto& span = m_spans[each.span];
         auto* before = std::exchange(newest[{span.traced->name, span.node}], &each);
@@ -86,7 +86,7 @@ std::vector<SpanTree::Placed> SpanTree::childrenOf(const Span& parent) const
 }
 
 /// What a span did between two children on the path. Either may be missing.
-analysis::requests::PathSegment SpanTree::ownSegment(const Visit& visit, const Placed* earlier) const
+analysis::requests::PathSegment SpanTree::ownSegment(const Visit& visit, const ChildInterval* earlier) const
 {
     using Is = analysis::requests::PathSegment::Kind;
     const auto& span = m_spans[visit.span];
@@ -125,7 +125,7 @@ std::vector<analysis::requests::PathSegment> SpanTree::segmentsOf(std::size_t ro
     while (!visits.empty()) {
         auto& visit = visits.back();
         const auto now = reached - visit.start;
-        const auto ranBeside = [&](const Placed& each) {
+        const auto ranBeside = [&](const ChildInterval& each) {
             return each.from >= now
                 || (visit.later
                     && each.to - now > slackInSpan(m_spans[visit.span], each.to - each.from));
@@ -162,14 +162,14 @@ std::vector<analysis::requests::PathSegment> SpanTree::segmentsOf(std::size_t ro
 /// because later ones may be its effects: a call that was cancelled, or one that was to undo.
 analysis::requests::Wait SpanTree::failureOf(std::size_t root)
 {
-    struct Failed
+    struct FailedSpan
     {
         const Span* span = nullptr;
         NodeId caller{};
         std::size_t calls = 0;
     };
-    Failed deepest;
-    for (std::vector<Failed> open{{&m_spans[root]}}; !open.empty();) {
+    FailedSpan deepest;
+    for (std::vector<FailedSpan> open{{&m_spans[root]}}; !open.empty();) {
         auto each = open.back();
         open.pop_back();
         const auto& span = *each.span;

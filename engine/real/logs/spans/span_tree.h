@@ -19,9 +19,9 @@ public:
         Duration start{}; ///< by its own clock
         Duration length{};
         bool isCalled = false; ///< a message has begun it
-        Mark call{};
-        Mark begin{};
-        Mark end{};
+        EventRef call{};
+        EventRef begin{};
+        EventRef end{};
         std::vector<std::size_t> children{}; ///< those that it may wait for
     };
 
@@ -33,7 +33,7 @@ public:
 
 private:
     /// A child on its parent's clock, from the parent's start.
-    struct Placed
+    struct ChildInterval
     {
         std::size_t span = 0;
         Duration from{};
@@ -43,9 +43,9 @@ private:
     struct Visit;
 
     /// Those that overlap it, in the order of their ends.
-    [[nodiscard]] std::vector<Placed> childrenOf(const Span&) const;
+    [[nodiscard]] std::vector<ChildInterval> childrenOf(const Span&) const;
     [[nodiscard]] NodeId calleeOf(const Span&) const;
-    [[nodiscard]] analysis::requests::PathSegment ownSegment(const Visit&, const Placed* earlier) const;
+    [[nodiscard]] analysis::requests::PathSegment ownSegment(const Visit&, const ChildInterval* earlier) const;
     [[nodiscard]] std::vector<analysis::requests::PathSegment> segmentsOf(std::size_t root) const;
     analysis::requests::Wait failureOf(std::size_t root);
     std::uint32_t rowOf(const std::string& name, bool isCall);

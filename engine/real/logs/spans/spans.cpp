@@ -25,7 +25,7 @@ struct DocumentSpans
     void add(Json json, TracedSpan span)
     {
         span.location = {input, json.line()};
-        if (!json.isWhole() || span.id.empty() || span.trace.empty()) {
+        if (!json.isComplete() || span.id.empty() || span.trace.empty()) {
             unread.push_back(json);
         } else {
             spans.push_back(std::move(span));
@@ -62,14 +62,14 @@ TracedSpan::Kind spanKindOf(std::string_view word)
                                           : Internal;
 }
 
-std::optional<Stamp> spanStampOf(Json json, Duration unit)
+std::optional<Timestamp> spanStampOf(Json json, Duration unit)
 {
-    return json.number() == 0U ? std::nullopt : readStamp(json.raw(), unit);
+    return json.number() == 0U ? std::nullopt : parseTimestamp(json.raw(), unit);
 }
 
 std::optional<Duration> spanLengthOf(Json json)
 {
-    const auto stamp = readStamp(json.raw(), spanMicrosecond);
+    const auto stamp = parseTimestamp(json.raw(), spanMicrosecond);
     return stamp ? std::optional(stamp->time) : std::nullopt;
 }
 
@@ -215,7 +215,7 @@ void harvestZipkin(Json list, DocumentSpans& harvest)
 using SpanHarvester = void (*)(Json, DocumentSpans&);
 
 /// Whether the start of the input has a span, or the beginning of one, with that member.
-Fit fitsSpans(const Input& input, SpanHarvester harvester, std::string_view member)
+FormatMatch fitsSpans(const InputFile& input, SpanHarvester harvester, std::string_view member)
 {
     JsonTree tree;
     const auto document = tree.read(input.head());
@@ -223,14 +223,14 @@ Fit fitsSpans(const Input& input, SpanHarvester harvester, std::string_view memb
     std::vector<Json> unread;
     DocumentSpans harvest{0, spans, unread};
     harvester(document ? *document : Json(), harvest);
-    return (!spans.empty() || !unread.empty()) && hasPart(input.head(), member) ? Fit::Sure
-                                                                                : Fit::No;
+    return (!spans.empty() || !unread.empty()) && containsText(input.head(), member) ? FormatMatch::Sure
+                                                                                : FormatMatch::No;
 }
 
-Result<std::vector<Run>> readSpans(const Job& job, const std::string& format,
+Result<std::vector<ImportedRun>> readSpans(const ImportJob& job, const std::string& format,
                                    SpanHarvester harvester)
 {
-    Builder builder(format, job.inputs);
+    RunBuilder builder(format, job.inputs);
     std::vector<TracedSpan> spans;
     const auto read = readJsonDocuments(
         job, builder, [&](Json document, std::uint32_t input, std::vector<Json>& unread) {
@@ -248,40 +248,40 @@ Result<std::vector<Run>> readSpans(const Job& job, const std::string& format,
         return Error{fmt::format("this is {}, but it contains no spans with ids", format),
                      job.inputs.front().name};
     }
-    tellSpans(std::move(spans), builder);
-    return finishedAlone(builder, job);
+    addSpans(std::move(spans), builder);
+    return finishSingleRun(builder, job);
 }
 
 } // namespace
 
-Fit recogniseOpenTelemetry(const Input& input)
+FormatMatch recogniseOpenTelemetry(const InputFile& input)
 {
     JsonTree tree;
     const auto document = tree.read(input.head());
-    return document && openTelemetryResources(*document).isArray() ? Fit::Sure : Fit::No;
+    return document && openTelemetryResources(*document).isArray() ? FormatMatch::Sure : FormatMatch::No;
 }
 
-Fit recogniseJaeger(const Input& input)
+FormatMatch recogniseJaeger(const InputFile& input)
 {
     return fitsSpans(input, harvestJaeger, "\"operationName\"");
 }
 
-Fit recogniseZipkin(const Input& input)
+FormatMatch recogniseZipkin(const InputFile& input)
 {
     return fitsSpans(input, harvestZipkin, "\"localEndpoint\"");
 }
 
-Result<std::vector<Run>> readOpenTelemetry(const Job& job)
+Result<std::vector<ImportedRun>> readOpenTelemetry(const ImportJob& job)
 {
     return readSpans(job, "an OpenTelemetry trace", harvestOpenTelemetry);
 }
 
-Result<std::vector<Run>> readJaeger(const Job& job)
+Result<std::vector<ImportedRun>> readJaeger(const ImportJob& job)
 {
     return readSpans(job, "a Jaeger trace", harvestJaeger);
 }
 
-Result<std::vector<Run>> readZipkin(const Job& job)
+Result<std::vector<ImportedRun>> readZipkin(const ImportJob& job)
 {
     return readSpans(job, "a Zipkin trace", harvestZipkin);
 }

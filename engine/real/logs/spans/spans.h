@@ -5,11 +5,11 @@
 namespace lightcone::real::logs {
 
 /// Distributed traces in JSON: one model in three spellings.
-Fit recogniseOpenTelemetry(const Input&);
-Fit recogniseJaeger(const Input&);
-Fit recogniseZipkin(const Input&);
-Result<std::vector<Run>> readOpenTelemetry(const Job&);
-Result<std::vector<Run>> readJaeger(const Job&);
-Result<std::vector<Run>> readZipkin(const Job&);
+FormatMatch recogniseOpenTelemetry(const InputFile&);
+FormatMatch recogniseJaeger(const InputFile&);
+FormatMatch recogniseZipkin(const InputFile&);
+Result<std::vector<ImportedRun>> readOpenTelemetry(const ImportJob&);
+Result<std::vector<ImportedRun>> readJaeger(const ImportJob&);
+Result<std::vector<ImportedRun>> readZipkin(const ImportJob&);
 
 } // namespace lightcone::real::logs

@@ -27,17 +27,17 @@ constexpr std::size_t maxWaitingCampaigns = 1'000;
 class LeadershipFinder
 {
 public:
-    explicit LeadershipFinder(const Builder& builder)
+    explicit LeadershipFinder(const RunBuilder& builder)
         : m_builder(builder)
     {
     }
 
-    Leaderships find() &&
+    LeadershipHistory find() &&
     {
         for (const auto& [mark, facts] : m_builder.facts()) {
-            const auto seen = m_builder.seen(mark);
+            const auto seen = m_builder.eventInfo(mark);
             if (!isClient(seen.node)) {
-                add({mark, seen.node, facts.peer, facts.clue, seen.rank, seen.at, seen.grain,
+                add({mark, seen.node, facts.peer, facts.clue, seen.rank, seen.at, seen.resolution,
                      facts.isGuess},
                     facts);
             }
@@ -58,16 +58,16 @@ private:
         bool announced = false; ///< its campaign has no role yet
         NodeId follows{};
         bool knowsLeader = false; ///< since `boot`
-        Cited last{};
-        Cited boot{};
-        Cited stop{};
-        Cited higherTerm{};
-        std::vector<Unreached> unreached{};
+        CitedLine last{};
+        CitedLine boot{};
+        CitedLine stop{};
+        CitedLine higherTerm{};
+        std::vector<UnreachablePeer> unreached{};
     };
 
     using Series = std::vector<std::vector<std::size_t>>;
 
-    void add(const Cited& line, const RaftFacts& facts)
+    void add(const CitedLine& line, const RaftFacts& facts)
     {
         auto& member = m_members[line.node];
         if (facts.restarted) {
@@ -82,7 +82,7 @@ private:
             }
         }
         // A supervisor goes on as before when it has started its database again.
-        if (member.stop.clue == Clue::Shutdown && facts.role && facts.role == member.role
+        if (member.stop.clue == ElectionClue::Shutdown && facts.role && facts.role == member.role
             && !facts.term && line.at - member.stop.at > sameMoment) {
             member.stop = {};
         }
@@ -105,19 +105,19 @@ private:
                                                    : std::optional(m_found.all.size() - 1);
     }
 
-    void boot(Cited line, Member& member)
+    void boot(CitedLine line, Member& member)
     {
-        line.clue = Clue::None;
+        line.clue = ElectionClue::None;
         endLeadership(line, member);
         member = {.hasOtherRoles = member.hasOtherRoles, .boot = line};
     }
 
-    static bool isStopping(const Member& member, const Cited& line)
+    static bool isStopping(const Member& member, const CitedLine& line)
     {
         return member.stop && line.at - member.stop.at < longestStop;
     }
 
-    void endLeadership(const Cited& line, const Member& member)
+    void endLeadership(const CitedLine& line, const Member& member)
     {
         if (member.leads && !m_found.all[*member.leads].end) {
             m_found.all[*member.leads].end = line;
@@ -125,82 +125,82 @@ private:
         }
     }
 
-    void addClue(Cited line, const RaftFacts& facts, Member& member)
+    void addClue(CitedLine line, const RaftFacts& facts, Member& member)
     {
         switch (line.clue) {
-        case Clue::Shutdown:
-        case Clue::Fatal:
+        case ElectionClue::Shutdown:
+        case ElectionClue::Fatal:
             if (!isStopping(member, line) || member.stop.clue < line.clue) {
                 m_found.notices.push_back(member.stop = line);
                 endLeadership(line, member);
             }
             break;
-        case Clue::HandOver:
-        case Clue::LostQuorum:
+        case ElectionClue::LeadershipTransfer:
+        case ElectionClue::LostQuorum:
             if (!member.leads && member.role.value_or(RaftRole::Leader) == RaftRole::Leader) {
                 imply(line.node, facts.term, line);
             }
-            if (line.clue == Clue::LostQuorum) {
+            if (line.clue == ElectionClue::LostQuorum) {
                 endLeadership(line, member);
             } else if (member.leads) {
-                auto& handOver = m_found.all[*member.leads].handOver;
+                auto& handOver = m_found.all[*member.leads].transfer;
                 handOver = handOver && line.at - handOver.at < sameMoment ? handOver : line;
             }
             break;
-        case Clue::LostLock:
-        case Clue::Stated:
+        case ElectionClue::LostLock:
+        case ElectionClue::OtherReason:
             endLeadership(line, member);
             break;
-        case Clue::Recovery:
+        case ElectionClue::Recovery:
             endLeadership(line, member);
             if (member.leads) {
                 m_found.all[*member.leads].recovery = line;
             }
             break;
-        case Clue::Request:
+        case ElectionClue::Request:
             m_found.requests.push_back(line);
             break;
-        case Clue::SlowDisk:
-        case Clue::LateHeartbeats:
+        case ElectionClue::SlowDisk:
+        case ElectionClue::LateHeartbeats:
             m_found.delays[line.node].push_back(line);
             break;
-        case Clue::ProbeFailed:
+        case ElectionClue::ProbeFailed:
             m_found.contacts[line.node].push_back(line);
             break;
-        case Clue::Unreachable:
-        case Clue::Reached:
+        case ElectionClue::Unreachable:
+        case ElectionClue::Reached:
             m_found.contacts[line.node].push_back(line);
             addReach(line, member);
             break;
-        case Clue::Added:
-        case Clue::Removed:
+        case ElectionClue::Added:
+        case ElectionClue::Removed:
             line.peer = line.peer ? line.peer : line.node;
             addMembership(line, member);
             break;
-        case Clue::Full:
+        case ElectionClue::Full:
             if (!m_full || line.at - m_full.at > calmAfterFull) {
                 m_found.notices.push_back(line);
             }
             m_full = line;
             break;
-        case Clue::TakeOver:
+        case ElectionClue::TakeOver:
             imply(line.peer, facts.term, line);
             break;
-        case Clue::HigherTerm:
+        case ElectionClue::HigherTerm:
             member.higherTerm = line;
             break;
-        case Clue::NoHeartbeat:
-        case Clue::None:
+        case ElectionClue::NoHeartbeat:
+        case ElectionClue::None:
             break;
         }
     }
 
-    void addReach(const Cited& line, Member& member)
+    void addReach(const CitedLine& line, Member& member)
     {
         auto& all = member.unreached;
         const auto known =
-            std::ranges::find(all, line.peer, [](const Unreached& each) { return each.last.peer; });
-        if (line.clue == Clue::Reached) {
+            std::ranges::find(all, line.peer, [](const UnreachablePeer& each) { return each.last.peer; });
+        if (line.clue == ElectionClue::Reached) {
             all.erase(known, known == all.end() ? known : std::next(known));
         } else if (isStopping(member, line)) { // It closes its own connections.
             return;
@@ -217,30 +217,30 @@ private:
         }
     }
 
-    static std::vector<Unreached> recentlyUnreached(const Member& member, const Cited& line)
+    static std::vector<UnreachablePeer> recentlyUnreached(const Member& member, const CitedLine& line)
     {
         auto recent = member.unreached;
         std::erase_if(recent,
-                      [&](const Unreached& each) { return line.at - each.last.at > longestStop; });
+                      [&](const UnreachablePeer& each) { return line.at - each.last.at > longestStop; });
         return recent;
     }
 
     /// Each member logs the change, and it is told once.
-    void addMembership(const Cited& line, Member& member)
+    void addMembership(const CitedLine& line, Member& member)
     {
         if (std::exchange(m_memberships[line.peer], line.clue) != line.clue) {
             m_found.notices.push_back(line);
-            if (line.clue == Clue::Removed) {
+            if (line.clue == ElectionClue::Removed) {
                 m_found.removals[line.peer].push_back(line);
             }
         }
-        if (line.clue == Clue::Removed && line.peer == line.node) {
+        if (line.clue == ElectionClue::Removed && line.peer == line.node) {
             endLeadership(line, member);
             member.stop = member.stop ? member.stop : line;
         }
     }
 
-    void stepDown(const Cited& line, Member& member)
+    void stepDown(const CitedLine& line, Member& member)
     {
         if (const auto leads = std::exchange(member.leads, std::nullopt)) {
             auto& leadership = m_found.all[*leads];
@@ -252,7 +252,7 @@ private:
     }
 
     /// Whether the line shows that its node no longer leads.
-    [[nodiscard]] static bool deposes(const Cited& line, const RaftFacts& facts,
+    [[nodiscard]] static bool deposes(const CitedLine& line, const RaftFacts& facts,
                                       const Leadership& leadership)
     {
         if (facts.term && leadership.term && *facts.term > *leadership.term) {
@@ -264,7 +264,7 @@ private:
                 || line.at - leadership.begin.at > sameMoment);
     }
 
-    void addRole(const Cited& line, const RaftFacts& facts, Member& member)
+    void addRole(const CitedLine& line, const RaftFacts& facts, Member& member)
     {
         if (member.leads && deposes(line, facts, m_found.all[*member.leads])) {
             stepDown(line, member);
@@ -292,7 +292,7 @@ private:
 
     /// A node that has followed for a while since its last campaign has had a leader. Unless a line
     /// has named that one, it need not be the newest that is known.
-    void noteEarlierCampaign(const Cited& line, Member& member)
+    void noteEarlierCampaign(const CitedLine& line, Member& member)
     {
         const auto* last = member.campaign ? &m_found.campaigns[*member.campaign] : nullptr;
         member.follows = {};
@@ -303,13 +303,13 @@ private:
         }
     }
 
-    void confirm(const Cited& line)
+    void confirm(const CitedLine& line)
     {
         m_confirmed = line;
         m_isOutdated = false;
     }
 
-    void addCampaign(const Cited& line, const RaftFacts& facts, Member& member)
+    void addCampaign(const CitedLine& line, const RaftFacts& facts, Member& member)
     {
         const bool announces = facts.action == Action::Campaign || facts.timedOut;
         // A column of roles says "candidate" in each line of a campaign.
@@ -320,13 +320,13 @@ private:
                 && facts.role == RaftRole::Candidate);
         if (!goesOn || !member.campaign) {
             noteEarlierCampaign(line, member);
-            const bool isTrigger = line.clue == Clue::NoHeartbeat || line.clue == Clue::TakeOver;
+            const bool isTrigger = line.clue == ElectionClue::NoHeartbeat || line.clue == ElectionClue::TakeOver;
             member.campaign = m_found.campaigns.size();
             m_found.campaigns.push_back({.node = line.node,
                                          .line = line,
                                          .leadership = newest(),
-                                         .trigger = isTrigger ? line : Cited(),
-                                         .boot = member.knowsLeader ? Cited() : member.boot,
+                                         .trigger = isTrigger ? line : CitedLine(),
+                                         .boot = member.knowsLeader ? CitedLine() : member.boot,
                                          .unreached = recentlyUnreached(member, line)});
             m_pending.push_back(*member.campaign);
         }
@@ -359,14 +359,14 @@ private:
         }
     }
 
-    void lead(const Cited& line, const RaftFacts& facts, Member& member)
+    void lead(const CitedLine& line, const RaftFacts& facts, Member& member)
     {
         member.knowsLeader = true;
         if (member.leads && m_found.all[*member.leads].isFirstHand) {
             m_confirmed = *member.leads + 1 == m_found.all.size() ? line : m_confirmed;
             // What seemed to end it has not.
             auto& leadership = m_found.all[*member.leads];
-            leadership.end = leadership.end.clue == Clue::Fatal ? leadership.end : Cited();
+            leadership.end = leadership.end.clue == ElectionClue::Fatal ? leadership.end : CitedLine();
             leadership.term = leadership.term ? leadership.term : facts.term;
             return;
         }
@@ -378,7 +378,7 @@ private:
     }
 
     /// Votes, and from them the campaigns of nodes whose own lines are missing.
-    void addVote(const Cited& line, const RaftFacts& facts, const Member& member)
+    void addVote(const CitedLine& line, const RaftFacts& facts, const Member& member)
     {
         const bool hears = facts.action == Action::ReceiveGrant || facts.action == Action::ReceiveRefusal;
         const bool answers = facts.action == Action::Grant || facts.action == Action::Refuse;
@@ -425,7 +425,7 @@ private:
     }
 
     /// The node must have led, though no line has said so.
-    void imply(NodeId node, std::optional<std::uint64_t> term, const Cited& line)
+    void imply(NodeId node, std::optional<std::uint64_t> term, const CitedLine& line)
     {
         const auto recent =
             std::span(m_found.all).last(std::min(m_found.all.size(), leadershipsSearched));
@@ -444,7 +444,7 @@ private:
                                .term = term,
                                .begin = line,
                                .isImplied = true,
-                               .end = isStopping(member, line) ? member.stop : Cited()});
+                               .end = isStopping(member, line) ? member.stop : CitedLine()});
         if (term) {
             m_byTerm[*term] = m_found.all.size() - 1;
         }
@@ -472,7 +472,7 @@ private:
 
     /// What a node says of a leader can be out of date.
     [[nodiscard]] bool isStale(NodeId node, std::optional<std::uint64_t> term,
-                               const Cited& line) const
+                               const CitedLine& line) const
     {
         const auto& all = m_found.all;
         if (term) {
@@ -482,7 +482,7 @@ private:
             && line.at - all.back().begin.at < sameMoment;
     }
 
-    void claim(NodeId node, std::optional<std::uint64_t> term, const Cited& line, bool isFirstHand)
+    void claim(NodeId node, std::optional<std::uint64_t> term, const CitedLine& line, bool isFirstHand)
     {
         auto place = leadershipOf(node, term, isFirstHand);
         if (!place && !isFirstHand && isStale(node, term, line)) {
@@ -513,25 +513,25 @@ private:
         if (isNew || confirms) {
             m_members[node].leads = place;
         }
-        if (leadership.election && (isNew || (confirms && leadership.begin.mark == line.mark))) {
+        if (leadership.election && (isNew || (confirms && leadership.begin.event == line.event))) {
             takeCampaigns(leadership, m_found.elections[*leadership.election]);
         }
     }
 
     /// Without terms, nodes whose lines all come much later may be those of another cluster.
-    [[nodiscard]] bool areStrangers(NodeId node, const Cited& line) const
+    [[nodiscard]] bool areStrangers(NodeId node, const CitedLine& line) const
     {
         const auto isLate = [this](NodeId each) {
             const auto first = m_builder.endsOf(each).first;
-            return !first || m_builder.seen(first).at - m_confirmed.at > gapOfClusters;
+            return !first || m_builder.eventInfo(first).at - m_confirmed.at > gapOfClusters;
         };
         const auto last = m_builder.endsOf(m_found.all.back().node).second;
         return isLate(node) && isLate(line.node) && m_found.all.back().node != node
-            && (!last || line.node != node || line.at - m_builder.seen(last).at > gapOfClusters);
+            && (!last || line.node != node || line.at - m_builder.eventInfo(last).at > gapOfClusters);
     }
 
     [[nodiscard]] std::optional<std::size_t> formerOf(std::optional<std::uint64_t> term,
-                                                      NodeId node, const Cited& line) const
+                                                      NodeId node, const CitedLine& line) const
     {
         const auto& all = m_found.all;
         if (!newest() || (!term && areStrangers(node, line))) {
@@ -582,8 +582,8 @@ private:
     {
         return !m_builder.hasTimes() && !campaign.ballot && !campaign.term
             && campaign.node != leadership.node
-            && m_builder.seen(campaign.line.mark).location.input
-            != m_builder.seen(leadership.begin.mark).location.input;
+            && m_builder.eventInfo(campaign.line.event).location.input
+            != m_builder.eventInfo(leadership.begin.event).location.input;
     }
 
     void takeCampaigns(const Leadership& leadership, Election& election)
@@ -613,27 +613,27 @@ private:
         addUnwon(series);
     }
 
-    const Builder& m_builder;
-    Leaderships m_found;
+    const RunBuilder& m_builder;
+    LeadershipHistory m_found;
     std::map<NodeId, Member> m_members;
     std::map<std::uint64_t, std::size_t> m_byTerm; ///< the newest leadership of each
     std::vector<std::size_t> m_pending; ///< campaigns without an election
-    std::map<NodeId, Clue> m_memberships; ///< the last change of each
-    Cited m_full;
-    Cited m_confirmed; ///< the newest line that names the newest leader
+    std::map<NodeId, ElectionClue> m_memberships; ///< the last change of each
+    CitedLine m_full;
+    CitedLine m_confirmed; ///< the newest line that names the newest leader
     bool m_isOutdated = false; ///< an election with an unknown winner has come since
 };
 
 } // namespace
 
-bool mayPrecede(const Cited& one, const Cited& other)
+bool mayPrecede(const CitedLine& one, const CitedLine& other)
 {
-    return one.node == other.node || other.grain == Duration::zero()
+    return one.node == other.node || other.resolution == Duration::zero()
         ? one.rank < other.rank
-        : one.at < other.at + other.grain;
+        : one.at < other.at + other.resolution;
 }
 
-Leaderships leadershipsOf(const Builder& builder)
+LeadershipHistory leadershipsOf(const RunBuilder& builder)
 {
     return LeadershipFinder(builder).find();
 }

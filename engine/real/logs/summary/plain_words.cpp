@@ -7,7 +7,7 @@ namespace {
 
 Pattern compilePhrase(const std::string& source)
 {
-    return Pattern::compile("(?i)" + source, Pattern::Ends::Text).value();
+    return Pattern::compile("(?i)" + source, Pattern::Anchors::Text).value();
 }
 
 std::string_view firstSentenceOf(std::string_view text)

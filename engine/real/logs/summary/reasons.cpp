@@ -30,7 +30,7 @@ Duration delayIn(std::string_view text)
         if (const auto delay = parseDuration(word)) {
             return *delay;
         }
-        if (Scan scan; scan(word, "%dm%d")) { // Go's "1m2.5s"
+        if (FormatScanner scan; scan(word, "%dm%d")) { // Go's "1m2.5s"
             return std::chrono::minutes(std::min<std::uint64_t>(scan.number(0), 1'000) + 1);
         }
     }
@@ -41,7 +41,7 @@ Duration delayIn(std::string_view text)
 class ReasonFinder
 {
 public:
-    ReasonFinder(const Election& election, const Leaderships& found, const Builder& builder)
+    ReasonFinder(const Election& election, const LeadershipHistory& found, const RunBuilder& builder)
         : m_found(found)
         , m_builder(builder)
         , m_former(election.former ? &found.all[*election.former] : nullptr)
@@ -67,10 +67,10 @@ public:
         }
     }
 
-    Explanation find() &&
+    ElectionExplanation find() &&
     {
         const bool isKnown = removal() || handOver()
-            || (m_ending.clue != Clue::LostQuorum && ending()) || delay() || ending() || request()
+            || (m_ending.clue != ElectionClue::LostQuorum && ending()) || delay() || ending() || request()
             || higherTerm() || lastLeaderLines();
         if (!isKnown) {
             const bool isOfCandidate =
@@ -86,45 +86,45 @@ public:
     }
 
 private:
-    bool give(LoggedReason reason, std::vector<Cited> lines, NodeId witness = {})
+    bool give(LoggedReason reason, std::vector<CitedLine> lines, NodeId witness = {})
     {
-        std::erase_if(lines, [](const Cited& line) { return !line; });
+        std::erase_if(lines, [](const CitedLine& line) { return !line; });
         m_result = {reason, witness, std::move(lines)};
         return true;
     }
 
-    [[nodiscard]] bool isOfFormer(const Cited& line) const
+    [[nodiscard]] bool isOfFormer(const CitedLine& line) const
     {
         return m_former == nullptr || m_former->isImplied || line.rank > m_former->begin.rank;
     }
 
     /// The newest of these lines before the election's end, unless it is old.
-    [[nodiscard]] Cited recentOf(const std::vector<Cited>& lines) const
+    [[nodiscard]] CitedLine recentOf(const std::vector<CitedLine>& lines) const
     {
-        const auto after = std::ranges::upper_bound(lines, m_end.rank, {}, &Cited::rank);
-        const auto line = after != lines.begin() ? *std::prev(after) : Cited();
-        return line && isOfFormer(line) && m_begin.at - line.at < reachOfClues ? line : Cited();
+        const auto after = std::ranges::upper_bound(lines, m_end.rank, {}, &CitedLine::rank);
+        const auto line = after != lines.begin() ? *std::prev(after) : CitedLine();
+        return line && isOfFormer(line) && m_begin.at - line.at < reachOfClues ? line : CitedLine();
     }
 
     bool removal()
     {
         const auto lines =
             m_former != nullptr ? m_found.removals.find(m_former->node) : m_found.removals.end();
-        const auto line = lines != m_found.removals.end() ? recentOf(lines->second) : Cited();
+        const auto line = lines != m_found.removals.end() ? recentOf(lines->second) : CitedLine();
         const bool endedBefore =
-            m_ending && m_ending.clue != Clue::Removed && m_ending.rank < line.rank;
+            m_ending && m_ending.clue != ElectionClue::Removed && m_ending.rank < line.rank;
         return line && !endedBefore && give(LoggedReason::Removed, {line});
     }
 
     bool handOver()
     {
         const auto reported = std::ranges::find(
-            m_campaigns, Clue::TakeOver, [](const Campaign* each) { return each->trigger.clue; });
-        const auto received = reported != m_campaigns.end() ? (*reported)->trigger : Cited();
-        auto sent = m_former != nullptr ? m_former->handOver : Cited();
+            m_campaigns, ElectionClue::TakeOver, [](const Campaign* each) { return each->trigger.clue; });
+        const auto received = reported != m_campaigns.end() ? (*reported)->trigger : CitedLine();
+        auto sent = m_former != nullptr ? m_former->transfer : CitedLine();
         const bool reachesWinner =
             received || !sent.peer || m_winner == nullptr || sent.peer == m_winner->node;
-        const bool failed = !received && m_ending.clue == Clue::LostQuorum;
+        const bool failed = !received && m_ending.clue == ElectionClue::LostQuorum;
         if (!mayPrecede(sent, m_end) || m_begin.at - sent.at > reachOfClues || !reachesWinner
             || failed) {
             sent = {};
@@ -132,9 +132,9 @@ private:
         if (!sent && !received) {
             return false;
         }
-        const bool stops = m_ending.clue == Clue::Shutdown;
+        const bool stops = m_ending.clue == ElectionClue::Shutdown;
         give(stops ? LoggedReason::ShutdownAndHandOver : LoggedReason::HandOver,
-             {stops ? m_ending : Cited(), sent ? sent : received});
+             {stops ? m_ending : CitedLine(), sent ? sent : received});
         if (!sent && !stops) {
             addGap();
         }
@@ -143,25 +143,25 @@ private:
 
     bool ending()
     {
-        if (m_ending.clue == Clue::Stated && m_former->recovery) {
+        if (m_ending.clue == ElectionClue::OtherReason && m_former->recovery) {
             return give(LoggedReason::Fatal, {m_ending, m_former->recovery});
         }
         return m_ending && give(reasonOfEnd(m_ending.clue), {m_ending});
     }
 
-    [[nodiscard]] std::string_view textOf(const Cited& line) const
+    [[nodiscard]] std::string_view textOf(const CitedLine& line) const
     {
-        return line ? m_builder.seen(line.mark).text : std::string_view();
+        return line ? m_builder.eventInfo(line.event).text : std::string_view();
     }
 
-    [[nodiscard]] Cited lineBefore(NodeId node, const Cited& line) const
+    [[nodiscard]] CitedLine lineBefore(NodeId node, const CitedLine& line) const
     {
         const auto mark = m_builder.lineBefore(node, line.rank);
         if (!mark) {
             return {};
         }
-        const auto seen = m_builder.seen(mark);
-        return {.mark = mark, .node = node, .rank = seen.rank, .at = seen.at, .grain = seen.grain};
+        const auto seen = m_builder.eventInfo(mark);
+        return {.event = mark, .node = node, .rank = seen.rank, .at = seen.at, .resolution = seen.resolution};
     }
 
     /// Where no reader knows the program's words, the leader's last lines may have the usual ones.
@@ -193,19 +193,19 @@ private:
         }
         const auto begin = m_ending ? std::min(m_ending.at, m_begin.at) : m_begin.at;
         const std::span all(lines->second);
-        const auto first = std::partition_point(all.begin(), all.end(), [&](const Cited& line) {
+        const auto first = std::partition_point(all.begin(), all.end(), [&](const CitedLine& line) {
             return line.at < begin - slackOfDelays;
         });
-        Cited best;
+        CitedLine best;
         const auto later = all.subspan(static_cast<std::size_t>(first - all.begin()));
         for (const auto& line : later.first(std::min(later.size(), delaysSearched))) {
-            const auto length = delayIn(m_builder.seen(line.mark).text);
-            const bool covers = length >= minDelay && line.grain != Duration::zero()
-                && line.at - length < begin + m_begin.grain && isOfFormer(line);
+            const auto length = delayIn(m_builder.eventInfo(line.event).text);
+            const bool covers = length >= minDelay && line.resolution != Duration::zero()
+                && line.at - length < begin + m_begin.resolution && isOfFormer(line);
             best = covers && (!best || line.clue < best.clue) ? line : best;
         }
         return best
-            && give(best.clue == Clue::SlowDisk ? LoggedReason::SlowDisk
+            && give(best.clue == ElectionClue::SlowDisk ? LoggedReason::SlowDisk
                                                 : LoggedReason::LateHeartbeats,
                     {best, m_ending});
     }
@@ -227,12 +227,12 @@ private:
         const auto& first = *m_campaigns.front(); // Another node may have passed its term on.
         std::size_t campaigns = 0;
         for (const auto* each : m_campaigns) {
-            const bool isBefore = each->line.at + each->line.grain < deposed.at;
+            const bool isBefore = each->line.at + each->line.resolution < deposed.at;
             if (isBefore && each->node != first.node) {
                 return false;
             }
             campaigns += each->node == first.node && each->isFirstHand()
-                    && each->line.at < deposed.at + deposed.grain
+                    && each->line.at < deposed.at + deposed.resolution
                 ? 1
                 : 0;
         }
@@ -243,7 +243,7 @@ private:
     [[nodiscard]] bool isDeposedEarlier() const
     {
         return m_former != nullptr && m_former->deposedBy
-            && m_former->deposedBy.at + m_begin.grain + minDelay < m_begin.at
+            && m_former->deposedBy.at + m_begin.resolution + minDelay < m_begin.at
             && m_campaigns.size() > 1;
     }
 
@@ -264,8 +264,8 @@ private:
 
     bool unreachable()
     {
-        Cited best;
-        const auto search = [&](const std::vector<Unreached>& all) {
+        CitedLine best;
+        const auto search = [&](const std::vector<UnreachablePeer>& all) {
             for (const auto& [first, last] : all) {
                 const auto& line = isOfFormer(first) ? first : last;
                 const bool isLeader = m_former != nullptr
@@ -285,26 +285,26 @@ private:
 
     bool silence()
     {
-        return m_campaign != nullptr && m_campaign->trigger.clue == Clue::NoHeartbeat
+        return m_campaign != nullptr && m_campaign->trigger.clue == ElectionClue::NoHeartbeat
             && (m_former != nullptr ? m_former->node != m_campaign->node : !m_campaign->boot)
             && give(LoggedReason::HeartbeatsStopped, {m_campaign->trigger}, m_campaign->node);
     }
 
     /// The candidate's line that says that its timer ran out: the campaign's, or the one before.
-    [[nodiscard]] Cited timerLine() const
+    [[nodiscard]] CitedLine timerLine() const
     {
         if (m_campaign != nullptr ? !m_campaign->isFirstHand() : m_begin.node != m_winner->node) {
             return {};
         }
-        if (m_begin.clue == Clue::NoHeartbeat
+        if (m_begin.clue == ElectionClue::NoHeartbeat
             || mentionsTimerExpiry(textOf(m_begin), m_campaign != nullptr)) {
             return m_begin;
         }
-        const auto before = m_builder.hasClues() ? Cited() : lineBefore(m_begin.node, m_begin);
-        return before && m_begin.at - before.at <= minDelay + before.grain
+        const auto before = m_builder.hasClues() ? CitedLine() : lineBefore(m_begin.node, m_begin);
+        return before && m_begin.at - before.at <= minDelay + before.resolution
                 && mentionsTimerExpiry(textOf(before), false)
             ? before
-            : Cited();
+            : CitedLine();
     }
 
     bool timer()
@@ -319,7 +319,7 @@ private:
         const auto term = own || m_winner == nullptr ? own : m_winner->term;
         m_result.namesFormer = m_former != nullptr && m_former->node != line.node
             && !m_builder.hasClues() && m_former->term && term == *m_former->term + 1
-            && line.at - m_former->begin.at > line.grain + minDelay;
+            && line.at - m_former->begin.at > line.resolution + minDelay;
         return true;
     }
 
@@ -341,7 +341,7 @@ private:
     [[nodiscard]] bool lacksLines(NodeId node) const
     {
         const auto first = m_builder.endsOf(node).first;
-        return !first || m_builder.seen(first).rank > m_end.rank;
+        return !first || m_builder.eventInfo(first).rank > m_end.rank;
     }
 
     /// Names the log that could say more.
@@ -350,7 +350,7 @@ private:
         auto& result = m_result;
         const bool isUnknown =
             result.reason == LoggedReason::Unknown || result.reason == LoggedReason::Stated;
-        const auto set = [&](LogGap gap, NodeId node, Mark line = {}) {
+        const auto set = [&](LogGap gap, NodeId node, EventRef line = {}) {
             result.gap = gap;
             result.gapOf = node;
             result.gapLine = line;
@@ -366,55 +366,55 @@ private:
                    || result.reason == LoggedReason::Start
                    || result.reason == LoggedReason::Stated) {
             return;
-        } else if (m_former->end.clue != Clue::None) { // It has noticed only afterwards.
+        } else if (m_former->end.clue != ElectionClue::None) { // It has noticed only afterwards.
             result.lines.push_back(m_former->end);
         } else if (m_former->end && m_former->beforeEnd.rank < m_begin.rank) {
-            set(LogGap::Restarts, m_former->node, m_former->end.mark);
+            set(LogGap::Restarts, m_former->node, m_former->end.event);
         } else if (const auto last = m_builder.endsOf(m_former->node).second;
-                   m_builder.seen(last).rank < m_begin.rank) {
+                   m_builder.eventInfo(last).rank < m_begin.rank) {
             set(LogGap::Ends, m_former->node, last);
         } else if (!isUnknown && m_builder.hasClues()) {
             set(LogGap::Silent, m_former->node);
         }
     }
 
-    const Leaderships& m_found;
-    const Builder& m_builder;
+    const LeadershipHistory& m_found;
+    const RunBuilder& m_builder;
     const Leadership* m_former;
     const Leadership* m_winner;
     std::vector<const Campaign*> m_campaigns;
     const Campaign* m_campaign = nullptr; ///< the one that is explained
-    Cited m_begin;
-    Cited m_end;
-    Cited m_ending; ///< the former leader's own, if it came before the election's end
-    Explanation m_result;
+    CitedLine m_begin;
+    CitedLine m_end;
+    CitedLine m_ending; ///< the former leader's own, if it came before the election's end
+    ElectionExplanation m_result;
 };
 
 } // namespace
 
-LoggedReason reasonOfEnd(Clue clue)
+LoggedReason reasonOfEnd(ElectionClue clue)
 {
     switch (clue) {
-    case Clue::None:
+    case ElectionClue::None:
         return LoggedReason::Restart;
-    case Clue::Shutdown:
+    case ElectionClue::Shutdown:
         return LoggedReason::Shutdown;
-    case Clue::Fatal:
-    case Clue::Recovery:
+    case ElectionClue::Fatal:
+    case ElectionClue::Recovery:
         return LoggedReason::Fatal;
-    case Clue::LostQuorum:
+    case ElectionClue::LostQuorum:
         return LoggedReason::LostQuorum;
-    case Clue::LostLock:
+    case ElectionClue::LostLock:
         return LoggedReason::LostLock;
-    case Clue::Removed:
+    case ElectionClue::Removed:
         return LoggedReason::Removed;
     default:
         return LoggedReason::Stated;
     }
 }
 
-Explanation explanationOf(const Election& election, const Leaderships& found,
-                          const Builder& builder)
+ElectionExplanation explanationOf(const Election& election, const LeadershipHistory& found,
+                          const RunBuilder& builder)
 {
     return ReasonFinder(election, found, builder).find();
 }

@@ -5,20 +5,20 @@
 namespace lightcone::real::logs {
 
 /// Why there was an election, and the lines that show it.
-struct Explanation
+struct ElectionExplanation
 {
     explain::episodes::LoggedReason reason = explain::episodes::LoggedReason::Unknown;
     NodeId witness{};
-    std::vector<Cited> lines{};
+    std::vector<CitedLine> lines{};
     explain::episodes::LogGap gap = explain::episodes::LogGap::None;
     NodeId gapOf{};
-    Mark gapLine{};
+    EventRef gapLine{};
     bool namesFormer = true; ///< false if the leader that the witness missed may be another
 };
 
-Explanation explanationOf(const Election&, const Leaderships&, const Builder&);
+ElectionExplanation explanationOf(const Election&, const LeadershipHistory&, const RunBuilder&);
 
 /// The reason that a leader's own last word gives.
-explain::episodes::LoggedReason reasonOfEnd(Clue);
+explain::episodes::LoggedReason reasonOfEnd(ElectionClue);
 
 } // namespace lightcone::real::logs

@@ -16,7 +16,7 @@ using explain::episodes::LoggedKind;
 constexpr std::size_t longestQuote = 110;
 constexpr std::size_t maxRefusals = 4;
 
-void addOnce(std::vector<NodeId>& nodes, NodeId node, const Builder& builder)
+void addOnce(std::vector<NodeId>& nodes, NodeId node, const RunBuilder& builder)
 {
     const auto nameOf = [&](NodeId each) { return std::string_view(builder.nameOf(each)); };
     const auto place = std::ranges::lower_bound(nodes, nameOf(node), {}, nameOf);
@@ -26,14 +26,14 @@ void addOnce(std::vector<NodeId>& nodes, NodeId node, const Builder& builder)
 }
 
 /// From one stamp to the other, as if both were as coarse as the coarser one.
-std::optional<Duration> timeBetween(const Cited& from, const Cited& to, Duration& grain)
+std::optional<Duration> timeBetween(const CitedLine& from, const CitedLine& to, Duration& grain)
 {
-    if (from.grain == Duration::zero() || to.grain == Duration::zero()) {
+    if (from.resolution == Duration::zero() || to.resolution == Duration::zero()) {
         return std::nullopt;
     }
-    const auto coarser = std::max(from.grain, to.grain);
+    const auto coarser = std::max(from.resolution, to.resolution);
     const auto time =
-        to.at - from.at + (to.grain > from.grain ? coarser - Duration(1) : Duration());
+        to.at - from.at + (to.resolution > from.resolution ? coarser - Duration(1) : Duration());
     if (time < Duration::zero()) {
         return std::nullopt;
     }
@@ -44,7 +44,7 @@ std::optional<Duration> timeBetween(const Cited& from, const Cited& to, Duration
 class SummaryWriter
 {
 public:
-    explicit SummaryWriter(Builder& builder)
+    explicit SummaryWriter(RunBuilder& builder)
         : m_builder(builder)
         , m_found(leadershipsOf(builder))
     {
@@ -53,20 +53,20 @@ public:
     void write()
     {
         for (const auto& [mark, episode] : m_builder.knownEpisodes()) {
-            const Cited line{mark, m_builder.seen(mark).node};
-            tell(episode, {line}, line);
+            const CitedLine line{mark, m_builder.eventInfo(mark).node};
+            addSummary(episode, {line}, line);
         }
         if (!m_builder.raftOptions().summarises) {
             return;
         }
         for (const auto& election : m_found.elections) {
-            tellElection(election);
+            addElection(election);
         }
         for (const auto& leadership : m_found.all) {
             const auto clue = leadership.end.clue;
-            if ((clue == Clue::LostQuorum || clue == Clue::LostLock || clue == Clue::Stated)
-                && !m_quoted.contains(leadership.end.mark)) {
-                tell({.kind = LoggedKind::StepDown,
+            if ((clue == ElectionClue::LostQuorum || clue == ElectionClue::LostLock || clue == ElectionClue::OtherReason)
+                && !m_quoted.contains(leadership.end.event)) {
+                addSummary({.kind = LoggedKind::StepDown,
                       .node = leadership.node,
                       .former = leadership.node,
                       .formerTerm = leadership.term,
@@ -75,47 +75,47 @@ public:
             }
         }
         for (const auto& line : m_found.notices) {
-            const auto kind = line.clue == Clue::Shutdown ? LoggedKind::Stop
-                : line.clue == Clue::Fatal                ? LoggedKind::Crash
-                : line.clue == Clue::Added                ? LoggedKind::Added
-                : line.clue == Clue::Removed              ? LoggedKind::Removed
+            const auto kind = line.clue == ElectionClue::Shutdown ? LoggedKind::Stop
+                : line.clue == ElectionClue::Fatal                ? LoggedKind::Crash
+                : line.clue == ElectionClue::Added                ? LoggedKind::Added
+                : line.clue == ElectionClue::Removed              ? LoggedKind::Removed
                                                           : LoggedKind::Full;
             const bool isOfPeer = kind == LoggedKind::Added || kind == LoggedKind::Removed;
-            if (!m_quoted.contains(line.mark)) {
-                tell({.kind = kind, .node = isOfPeer ? line.peer : line.node}, {line}, line);
+            if (!m_quoted.contains(line.event)) {
+                addSummary({.kind = kind, .node = isOfPeer ? line.peer : line.node}, {line}, line);
             }
         }
     }
 
 private:
-    [[nodiscard]] explain::episodes::Quote quoteOf(const Cited& line, bool withDate) const
+    [[nodiscard]] explain::episodes::Quote quoteOf(const CitedLine& line, bool withDate) const
     {
-        const auto seen = m_builder.seen(line.mark);
+        const auto seen = m_builder.eventInfo(line.event);
         auto text = seen.text.substr(0, seen.text.find('\n'));
         text = text.substr(0, text.find_last_not_of(" \t") + 1);
         text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
         const std::string_view file = m_builder.fileOf(seen.location);
-        return {line.node, m_builder.timeOf(line.mark, withDate),
+        return {line.node, m_builder.timeOf(line.event, withDate),
                 std::string(describe::utf8Prefix(text, longestQuote))
                     + (text.size() > longestQuote ? "…" : ""),
                 fmt::format("{}:{}", file.substr(file.rfind('/') + 1), seen.location.line)};
     }
 
     /// The summary stands after `last`.
-    void tell(LoggedEpisode episode, std::vector<Cited> lines, const Cited& last)
+    void addSummary(LoggedEpisode episode, std::vector<CitedLine> lines, const CitedLine& last)
     {
 
         std::string day;
         for (std::size_t i = 0; i < lines.size(); ++i) {
-            if (std::ranges::count(std::span(lines).first(i), lines[i].mark, &Cited::mark) == 0) {
-                const auto time = m_builder.timeOf(lines[i].mark, true);
+            if (std::ranges::count(std::span(lines).first(i), lines[i].event, &CitedLine::event) == 0) {
+                const auto time = m_builder.timeOf(lines[i].event, true);
                 const auto own = time.empty() ? day : time.substr(0, time.find(' '));
                 episode.quotes.push_back(quoteOf(lines[i], std::exchange(day, own) != own));
-                m_quoted.insert(lines[i].mark);
+                m_quoted.insert(lines[i].event);
             }
         }
-        episode.evidence.emplace_back(last.mark.value);
-        m_builder.summarise(last.mark, std::move(episode));
+        episode.evidence.emplace_back(last.event.value);
+        m_builder.addSummary(last.event, std::move(episode));
     }
 
     void addCampaigns(const Election& election, LoggedEpisode& episode) const
@@ -138,7 +138,7 @@ private:
         if (!election.campaigns.empty()) {
             episode.campaigns = isCounted ? election.campaigns.size() : 1;
             episode.evidence.emplace_back(
-                m_found.campaigns[election.campaigns.front()].line.mark.value);
+                m_found.campaigns[election.campaigns.front()].line.event.value);
         }
     }
 
@@ -165,10 +165,10 @@ private:
             && (*episode.term == *episode.formerTerm + 1
                 || (episode.campaigns > 1 && !episode.skipsTerms))) {
             const auto& former = m_found.all[*election.former];
-            const auto& end = former.end.clue == Clue::Fatal ? former.end : former.stepDown;
+            const auto& end = former.end.clue == ElectionClue::Fatal ? former.end : former.stepDown;
             // A node that campaigns has stepped down at some earlier time.
             const bool isCampaign = std::ranges::any_of(election.campaigns, [&](std::size_t place) {
-                return m_found.campaigns[place].line.mark == end.mark;
+                return m_found.campaigns[place].line.event == end.event;
             });
             // No line has the time of a crash that only its recovery shows.
             if (end && !former.recovery && !isCampaign && mayPrecede(end, winner.begin)) {
@@ -189,7 +189,7 @@ private:
 
     /// The peers that the candidate failed to reach while it campaigned, and did not reach again.
     void addUnreached(const Election& election, LoggedEpisode& episode,
-                      std::vector<Cited>& lines) const
+                      std::vector<CitedLine>& lines) const
     {
         const auto contacts = m_found.contacts.find(episode.node);
         if (contacts == m_found.contacts.end()) {
@@ -198,16 +198,16 @@ private:
         const auto& all = contacts->second;
         const auto first = m_found.campaigns[election.campaigns.front()].line.rank;
         const auto last = m_found.campaigns[election.campaigns.back()].line.rank;
-        std::map<std::string, Cited> newest;
-        for (auto line = std::ranges::upper_bound(all, first, {}, &Cited::rank);
+        std::map<std::string, CitedLine> newest;
+        for (auto line = std::ranges::upper_bound(all, first, {}, &CitedLine::rank);
              line != all.end() && line->rank < last; ++line) {
             if (line->peer) {
                 newest[m_builder.nameOf(line->peer)] = *line;
             }
         }
         for (const auto& [name, line] : newest) {
-            if (line.clue != Clue::Reached) {
-                const auto text = m_builder.seen(line.mark).text;
+            if (line.clue != ElectionClue::Reached) {
+                const auto text = m_builder.eventInfo(line.event).text;
                 (mentionsRefusedConnection(text) ? episode.refusedConnections : episode.unreached)
                     .push_back(line.peer);
                 lines.push_back(line);
@@ -236,7 +236,7 @@ private:
         });
     }
 
-    void tellElection(const Election& election)
+    void addElection(const Election& election)
     {
         LoggedEpisode episode;
         const auto* winner = election.winner ? &m_found.all[*election.winner] : nullptr;
@@ -257,7 +257,7 @@ private:
         if (winner != nullptr && !election.former
             && (election.campaigns.empty() || (!winner->isFirstHand && isRoutine(election)))) {
             episode.kind = LoggedKind::Leads;
-            return tell(std::move(episode), {winner->begin}, winner->begin);
+            return addSummary(std::move(episode), {winner->begin}, winner->begin);
         }
         if (election.former) {
             episode.former = m_found.all[*election.former].node;
@@ -292,17 +292,17 @@ private:
             episode.formerTerm.reset();
         }
         explanation.lines.push_back(last);
-        tell(std::move(episode), std::move(explanation.lines), last);
+        addSummary(std::move(episode), std::move(explanation.lines), last);
     }
 
-    Builder& m_builder;
-    Leaderships m_found;
-    std::set<Mark> m_quoted;
+    RunBuilder& m_builder;
+    LeadershipHistory m_found;
+    std::set<EventRef> m_quoted;
 };
 
 } // namespace
 
-void summariseLog(Builder& builder)
+void summariseLog(RunBuilder& builder)
 {
     SummaryWriter(builder).write();
 }

@@ -15,81 +15,81 @@ constexpr std::size_t maxCredit = 5 * lookAheadCost;
 /// A node that has written this many lines since the first leader has heard of its term.
 constexpr std::size_t linesToSettle = 5;
 
-bool isSilence(const std::optional<Stamp>& from, const std::optional<Stamp>& to)
+bool isSilence(const std::optional<Timestamp>& from, const std::optional<Timestamp>& to)
 {
-    return from && to && abs(to->time - from->time) >= silenceBetweenRuns + to->grain;
+    return from && to && abs(to->time - from->time) >= silenceBetweenRuns + to->resolution;
 }
 
-bool hasRole(const Reading& reading, char initial)
+bool hasRole(const ParsedLine& line, char initial)
 {
-    return reading.has(Slot::Role) && (reading[Slot::Role].front() | 0x20) == initial;
+    return line.has(MeaningSlot::Role) && (line[MeaningSlot::Role].front() | 0x20) == initial;
 }
 
-bool showsLeader(const Reading& reading)
+bool showsLeader(const ParsedLine& line)
 {
-    return hasRole(reading, 'l') || reading.has(Slot::SeenWinner) || reading.has(Slot::SeenLeader);
+    return hasRole(line, 'l') || line.has(MeaningSlot::SeenWinner) || line.has(MeaningSlot::SeenLeader);
 }
 
-std::string_view anyTermOf(const Reading& reading)
+std::string_view anyTermOf(const ParsedLine& line)
 {
-    const auto term = reading[reading.has(Slot::Term) ? Slot::Term : Slot::SeenTerm];
+    const auto term = line[line.has(MeaningSlot::Term) ? MeaningSlot::Term : MeaningSlot::SeenTerm];
     return term.empty() ? term
                         : term.substr(std::min(term.find_first_not_of('0'), term.size() - 1));
 }
 
 } // namespace
 
-AppendedRuns::AppendedRuns(const Mapping& mapping, LineReader reader)
+RunBoundaryFinder::RunBoundaryFinder(const Mapping& mapping, LineReader reader)
     : m_unit(mapping.unit)
     , m_reader(std::move(reader))
     , m_termZero(
-          Pattern::compile(R"((?<![A-Za-z{])(?:[Tt]erm|T)[ :=]{0,3}0\b)", Pattern::Ends::Text)
+          Pattern::compile(R"((?<![A-Za-z{])(?:[Tt]erm|T)[ :=]{0,3}0\b)", Pattern::Anchors::Text)
               .value())
 {
 }
 
-std::optional<Stamp> AppendedRuns::stampOf(const Reading& reading) const
+std::optional<Timestamp> RunBoundaryFinder::stampOf(const ParsedLine& line) const
 {
-    return reading.has(Slot::Time) ? readStamp(reading[Slot::Time], m_unit) : reading.line.stamp;
+    return line.has(MeaningSlot::Time) ? parseTimestamp(line[MeaningSlot::Time], m_unit) : line.line.stamp;
 }
 
 /// Other lines may tell of a vote long after it, so they count only in a log without that role.
-bool AppendedRuns::showsCampaign(const Reading& reading) const
+bool RunBoundaryFinder::showsCampaign(const ParsedLine& line) const
 {
-    return m_hasCandidates ? hasRole(reading, 'c') : reading.has(Slot::SeenCandidate);
+    return m_hasCandidates ? hasRole(line, 'c') : line.has(MeaningSlot::SeenCandidate);
 }
 
-bool AppendedRuns::isBackInTermZero(const Reading& reading)
+bool RunBoundaryFinder::isBackInTermZero(const ParsedLine& line)
 {
-    const auto node = m_linesSinceLeader.find(reading[Slot::Node]);
+    const auto node = m_linesSinceLeader.find(line[MeaningSlot::Node]);
     return node != m_linesSinceLeader.end() && node->second >= linesToSettle
-        && m_termZero.search(reading.searched);
+        && m_termZero.search(line.searched);
 }
 
-AppendedRuns::Boundary AppendedRuns::lookAhead(Lines lines, bool followsSilence)
+RunBoundaryFinder::Boundary RunBoundaryFinder::lookAhead(LineIterator lines, bool followsSilence)
 {
     std::set<std::string> inTermZero;
-    std::optional<Stamp> first;
+    std::optional<Timestamp> first;
     bool campaigns = false;
     bool isFirstElection = false;
-    Reading reading;
-    for (std::size_t i = 0; i < linesAhead && m_reader.read(lines, reading); ++i) {
-        const auto stamp = stampOf(reading);
+    ParsedLine line;
+    for (std::size_t i = 0; i < linesAhead && m_reader.read(lines, line); ++i) {
+        const auto stamp = stampOf(line);
         first = first ? first : stamp;
         if (isSilence(first, stamp)) {
             break;
         }
-        if (isBackInTermZero(reading)) {
-            inTermZero.emplace(reading[Slot::Node]);
+        if (isBackInTermZero(line)) {
+            inTermZero.emplace(line[MeaningSlot::Node]);
         }
-        const auto term = anyTermOf(reading);
+        const auto term = anyTermOf(line);
         const bool isLater = !term.empty() && term != "0" && term != "1";
-        campaigns = campaigns || showsCampaign(reading);
+        campaigns = campaigns || showsCampaign(line);
         if (!isFirstElection && campaigns && isLater) {
             break;
         }
         isFirstElection = isFirstElection || (campaigns && term == "1");
-        followsSilence = followsSilence && (campaigns || (!isLater && !showsLeader(reading)));
+        followsSilence = followsSilence && (campaigns || (!isLater && !showsLeader(line)));
         if (isFirstElection && (followsSilence || inTermZero.size() > 1)) {
             return followsSilence ? Boundary::Silence : Boundary::TermZero;
         }
@@ -97,28 +97,28 @@ AppendedRuns::Boundary AppendedRuns::lookAhead(Lines lines, bool followsSilence)
     return Boundary::None;
 }
 
-AppendedRuns::Boundary AppendedRuns::before(const Reading& reading, const Lines& from)
+RunBoundaryFinder::Boundary RunBoundaryFinder::boundaryBefore(const ParsedLine& line, const LineIterator& from)
 {
-    const auto stamp = stampOf(reading);
+    const auto stamp = stampOf(line);
     const bool followsSilence = isSilence(m_last, stamp);
     m_last = stamp ? stamp : m_last;
     auto boundary = Boundary::None;
-    m_hasCandidates = m_hasCandidates || hasRole(reading, 'c');
+    m_hasCandidates = m_hasCandidates || hasRole(line, 'c');
     m_credit = std::min(m_credit + 1, maxCredit);
     // A column of roles says "candidate" in many lines, which must not each cost a look.
     if (m_hasLeader
         && (followsSilence
             || (m_credit >= lookAheadCost
-                && (showsCampaign(reading) || isBackInTermZero(reading))))) {
+                && (showsCampaign(line) || isBackInTermZero(line))))) {
         m_credit -= std::min(m_credit, lookAheadCost);
         boundary = lookAhead(from, followsSilence);
     }
     if (boundary != Boundary::None) {
         m_hasLeader = false;
         m_linesSinceLeader.clear();
-    } else if (m_hasLeader = m_hasLeader || showsLeader(reading);
-               m_hasLeader && reading.has(Slot::Node)) {
-        ++m_linesSinceLeader[std::string(reading[Slot::Node])];
+    } else if (m_hasLeader = m_hasLeader || showsLeader(line);
+               m_hasLeader && line.has(MeaningSlot::Node)) {
+        ++m_linesSinceLeader[std::string(line[MeaningSlot::Node])];
     }
     return boundary;
 }

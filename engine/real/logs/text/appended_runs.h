@@ -9,7 +9,7 @@ namespace lightcone::real::logs {
 
 /// Finds where the next run begins in a file that holds several runs of a whole cluster, with no
 /// line between them. A run that has had a leader is followed by an election for term 1.
-class AppendedRuns
+class RunBoundaryFinder
 {
 public:
     enum class Boundary : std::uint8_t {
@@ -19,21 +19,21 @@ public:
     };
 
     /// The reader is its own, because it looks ahead.
-    AppendedRuns(const Mapping&, LineReader);
+    RunBoundaryFinder(const Mapping&, LineReader);
 
     /// Takes each event in turn. `from` begins with its line.
-    Boundary before(const Reading&, const Lines& from);
+    Boundary boundaryBefore(const ParsedLine&, const LineIterator& from);
 
 private:
-    [[nodiscard]] std::optional<Stamp> stampOf(const Reading&) const;
-    [[nodiscard]] bool showsCampaign(const Reading&) const;
-    bool isBackInTermZero(const Reading&);
-    Boundary lookAhead(Lines, bool followsSilence);
+    [[nodiscard]] std::optional<Timestamp> stampOf(const ParsedLine&) const;
+    [[nodiscard]] bool showsCampaign(const ParsedLine&) const;
+    bool isBackInTermZero(const ParsedLine&);
+    Boundary lookAhead(LineIterator, bool followsSilence);
 
     Duration m_unit;
     LineReader m_reader;
     Pattern m_termZero;
-    std::optional<Stamp> m_last;
+    std::optional<Timestamp> m_last;
     bool m_hasLeader = false;
     bool m_hasCandidates = false;
     std::map<std::string, std::size_t, std::less<>> m_linesSinceLeader; ///< by node

@@ -65,16 +65,16 @@ std::string_view subjectOfRole(std::string_view text, bool wins)
 
 } // namespace
 
-std::string Hearsay::otherWinner(const Reading& reading, std::string_view writer)
+std::string ReportedWinDetector::otherWinner(const ParsedLine& line, std::string_view writer)
 {
-    const auto own = reading.has(Slot::Role) ? numberAtEnd(writer) : std::nullopt;
+    const auto own = line.has(MeaningSlot::Role) ? numberAtEnd(writer) : std::nullopt;
     if (!own) {
         return {};
     }
-    const bool wins = raftRoleIn(reading[Slot::Role]) == RaftRole::Leader;
+    const bool wins = raftRoleIn(line[MeaningSlot::Role]) == RaftRole::Leader;
     const auto known = m_ownNumbers.find(writer);
     const bool isKnown = known != m_ownNumbers.end();
-    const auto subject = wins || !isKnown ? subjectOfRole(reading[Slot::Text], wins) : "";
+    const auto subject = wins || !isKnown ? subjectOfRole(line[MeaningSlot::Text], wins) : "";
     const auto number = numberAtEnd(subject);
     if (!number) {
         return {};

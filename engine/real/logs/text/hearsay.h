@@ -7,12 +7,12 @@
 namespace lightcone::real::logs {
 
 /// Tells a node's own win from one that it reports: "Node 2 became leader" in the file of node 1.
-class Hearsay
+class ReportedWinDetector
 {
 public:
     /// The winner, named like the writer, if the line gives the leader's role and is about another
     /// node than `writer`. Otherwise empty. It needs each writer's lines in their order.
-    std::string otherWinner(const Reading&, std::string_view writer);
+    std::string otherWinner(const ParsedLine&, std::string_view writer);
 
 private:
     /// What each writer calls itself when it first campaigns or follows. Files may be numbered from

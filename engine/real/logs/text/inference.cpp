@@ -26,7 +26,7 @@ constexpr std::size_t minLinesOfRun = 20;
 constexpr std::string_view roleWord = "(?i:follower|candidate|leader)";
 
 /// A line, with what the mapping reads in it so far.
-struct Specimen
+struct InferenceLine
 {
     std::string line;
     std::size_t textAt = 0;
@@ -38,22 +38,22 @@ struct Specimen
     bool isHearsay = false; ///< the role is that of another node
 };
 
-bool isHearsay(const Reading& reading, std::string_view file, Hearsay& hearsay)
+bool isHearsay(const ParsedLine& line, std::string_view file, ReportedWinDetector& hearsay)
 {
-    const auto origin = reading.line.source.empty() ? file : reading.line.source;
-    return !hearsay.otherWinner(reading, reading.has(Slot::Node) ? reading[Slot::Node] : origin)
+    const auto origin = line.line.source.empty() ? file : line.line.source;
+    return !hearsay.otherWinner(line, line.has(MeaningSlot::Node) ? line[MeaningSlot::Node] : origin)
                 .empty();
 }
 
 /// The order in which files were named must not change what is inferred.
-std::vector<std::reference_wrapper<const Input>> firstByName(std::span<const Input> inputs,
+std::vector<std::reference_wrapper<const InputFile>> firstByName(std::span<const InputFile> inputs,
                                                              std::size_t maximum)
 {
-    std::multimap<std::string_view, const Input*> byName;
+    std::multimap<std::string_view, const InputFile*> byName;
     for (const auto& input : inputs) {
         byName.emplace(input.name, &input);
     }
-    std::vector<std::reference_wrapper<const Input>> first;
+    std::vector<std::reference_wrapper<const InputFile>> first;
     for (auto each = byName.begin(); each != byName.end() && first.size() < maximum; ++each) {
         first.emplace_back(*each->second);
     }
@@ -61,48 +61,48 @@ std::vector<std::reference_wrapper<const Input>> firstByName(std::span<const Inp
 }
 
 /// unread: gets the lines that fit no form. separatesRuns: also those without a line between them.
-std::vector<Specimen> specimensOf(const Mapping& mapping, std::span<const Input> inputs,
+std::vector<InferenceLine> specimensOf(const Mapping& mapping, std::span<const InputFile> inputs,
                                   std::vector<std::string>* unread = nullptr,
                                   bool separatesRuns = false)
 {
-    std::vector<Specimen> all;
-    auto reader = LineReader::of(mapping);
+    std::vector<InferenceLine> all;
+    auto reader = LineReader::compile(mapping);
     const auto sample = firstByName(inputs, reader ? inputsForInference : 0);
     const auto files = nodesOfFiles(inputs);
     std::string room;
-    Hearsay hearsay;
-    for (const Input& input : sample) {
+    ReportedWinDetector hearsay;
+    for (const InputFile& input : sample) {
         const auto& file = files[static_cast<std::size_t>(&input - inputs.data())];
-        Lines lines(input.binary ? "" : std::string_view(input.text));
+        LineIterator lines(input.binary ? "" : std::string_view(input.text));
         std::size_t run = 0;
         auto left = linesForInference / sample.size();
-        std::optional<AppendedRuns> appended;
+        std::optional<RunBoundaryFinder> appended;
         if (separatesRuns) {
-            appended.emplace(mapping, LineReader::of(mapping).value());
+            appended.emplace(mapping, LineReader::compile(mapping).value());
         }
         auto from = lines;
-        for (Reading reading; left-- > 0 && reader->read(lines, reading); from = lines) {
-            run += reading.is == Reading::Is::Begins || reading.is == Reading::Is::Ends ? 1 : 0;
-            if (reading.is == Reading::Is::NotUnderstood && unread != nullptr) {
-                unread->emplace_back(reading.line.text.substr(0, bytesOfInferredLine));
+        for (ParsedLine parsedLine; left-- > 0 && reader->read(lines, parsedLine); from = lines) {
+            run += parsedLine.kind == ParsedLine::Kind::Begins || parsedLine.kind == ParsedLine::Kind::Ends ? 1 : 0;
+            if (parsedLine.kind == ParsedLine::Kind::NotUnderstood && unread != nullptr) {
+                unread->emplace_back(parsedLine.line.text.substr(0, bytesOfInferredLine));
             }
-            if (reading.is != Reading::Is::Event) {
+            if (parsedLine.kind != ParsedLine::Kind::Event) {
                 continue;
             }
             run +=
-                appended && appended->before(reading, from) != AppendedRuns::Boundary::None ? 1 : 0;
+                appended && appended->boundaryBefore(parsedLine, from) != RunBoundaryFinder::Boundary::None ? 1 : 0;
             const auto whole =
-                mapping.fields.empty() ? reading.searched : compactJson(reading.searched, room);
+                mapping.fields.empty() ? parsedLine.searched : compactJson(parsedLine.searched, room);
             const auto line = whole.substr(0, bytesOfInferredLine);
-            const auto role = reading[Slot::Role];
+            const auto role = parsedLine[MeaningSlot::Role];
             const auto textAt =
-                mapping.fields.empty() ? line.find(reading[Slot::Text].substr(0, 40)) : 0;
+                mapping.fields.empty() ? line.find(parsedLine[MeaningSlot::Text].substr(0, 40)) : 0;
             all.push_back({std::string(line), textAt == line.npos ? 0 : textAt, run,
-                           reading.has(Slot::Node) ? std::string(reading[Slot::Node])
-                                                   : input.name + std::string(reading.line.source),
-                           reading.has(Slot::Node),
+                           parsedLine.has(MeaningSlot::Node) ? std::string(parsedLine[MeaningSlot::Node])
+                                                   : input.name + std::string(parsedLine.line.source),
+                           parsedLine.has(MeaningSlot::Node),
                            role.empty() ? '\0' : static_cast<char>(role.front() | 0x20),
-                           std::string(reading[Slot::Term]), isHearsay(reading, file, hearsay)});
+                           std::string(parsedLine[MeaningSlot::Term]), isHearsay(parsedLine, file, hearsay)});
         }
     }
     return all;
@@ -122,7 +122,7 @@ std::string withoutNames(std::string pattern)
 class ColumnInference
 {
 public:
-    ColumnInference(Mapping& mapping, std::span<const Input> inputs)
+    ColumnInference(Mapping& mapping, std::span<const InputFile> inputs)
         : m_mapping(mapping)
         , m_inputs(inputs)
         , m_lines(specimensOf(mapping, inputs, &m_unread))
@@ -144,7 +144,7 @@ public:
         inferNode();
         inferGroup();
         // The output of a test has several nodes, which would seem to be one.
-        if (share([](const Specimen& each) { return each.hasNode; }) < 0.3 && !m_hasOrigins
+        if (share([](const InferenceLine& each) { return each.hasNode; }) < 0.3 && !m_hasOrigins
             && m_lines.back().run > 0) {
             inferEvidence();
             return;
@@ -156,7 +156,7 @@ public:
             || (sharedTerms().first > 0 && !inferRuns() && !hasAppendedRuns()
                 && contradictsItself())) {
             m_mapping.rules.resize(before);
-            std::erase_if(m_mapping.fields, [](const Assignment& each) { return each.isGuess; });
+            std::erase_if(m_mapping.fields, [](const MeaningAssignment& each) { return each.isGuess; });
         } else {
             inferEvidence();
         }
@@ -181,8 +181,8 @@ private:
 
     [[nodiscard]] std::size_t count(const std::string& source, bool withoutRole = false) const
     {
-        auto pattern = Pattern::compile(source, Pattern::Ends::Text);
-        return static_cast<std::size_t>(std::ranges::count_if(m_lines, [&](const Specimen& each) {
+        auto pattern = Pattern::compile(source, Pattern::Anchors::Text);
+        return static_cast<std::size_t>(std::ranges::count_if(m_lines, [&](const InferenceLine& each) {
             return pattern && (!withoutRole || each.role == 0) && pattern->search(each.line);
         }));
     }
@@ -190,17 +190,17 @@ private:
     /// Whether any line matches, also one that fits no form.
     [[nodiscard]] bool occurs(const std::string& source) const
     {
-        auto pattern = Pattern::compile(source, Pattern::Ends::Text);
+        auto pattern = Pattern::compile(source, Pattern::Anchors::Text);
         const auto matches = [&](const std::string& line) { return pattern->search(line); };
         return pattern
-            && (std::ranges::any_of(m_lines, matches, &Specimen::line)
+            && (std::ranges::any_of(m_lines, matches, &InferenceLine::line)
                 || std::ranges::any_of(m_unread, matches));
     }
 
     [[nodiscard]] Column columnOf(std::string source, std::string_view group) const
     {
         Column column{std::move(source), std::vector<std::string_view>(m_lines.size())};
-        auto pattern = Pattern::compile(column.pattern, Pattern::Ends::Text);
+        auto pattern = Pattern::compile(column.pattern, Pattern::Anchors::Text);
         double found = 0;
         for (std::size_t i = 0; pattern && i < m_lines.size(); ++i) {
             if (pattern->search(m_lines[i].line) && !pattern->group(group).empty()) {
@@ -224,7 +224,7 @@ private:
 
     [[nodiscard]] bool hasKey(std::string_view meaning) const
     {
-        return std::ranges::count(m_mapping.fields, meaning, &Assignment::meaning) > 0;
+        return std::ranges::count(m_mapping.fields, meaning, &MeaningAssignment::meaning) > 0;
     }
 
     void readAgain() { m_lines = specimensOf(m_mapping, m_inputs); }
@@ -279,10 +279,10 @@ private:
     {
         const auto number = R"((?<node>\d{1,5})(?!\.?\d))" + std::string(beginsNoStamp);
         std::vector<std::string> patterns{
-            nodeInSentence().pattern, fmt::format(R"(\b{}\W{{1,4}}{})", roleWord, number),
+            nodeNameRule().pattern, fmt::format(R"(\b{}\W{{1,4}}{})", roleWord, number),
             R"((?:^|\d\]? |[A-Z]{4} |\.go:\d+: )(?<node>\d{1,2})(?=[ :,\]])(?!:\d))"};
         for (const auto& label : m_labels) {
-            if (label.names == NumberLabel::Names::Anything) {
+            if (label.kind == NumberLabel::Kind::Anything) {
                 patterns.push_back(label.pattern + number);
             }
         }
@@ -311,8 +311,8 @@ private:
     void inferNode()
     {
         m_hasOrigins = !m_mapping.oneClock && !originsOf(m_inputs).empty();
-        const auto known = share([](const Specimen& each) { return each.hasNode; });
-        const auto sentence = std::ranges::find(m_mapping.rules, nodeInSentence());
+        const auto known = share([](const InferenceLine& each) { return each.hasNode; });
+        const auto sentence = std::ranges::find(m_mapping.rules, nodeNameRule());
         if (known > 0.3 && sentence == m_mapping.rules.end()) { // The form has it.
             m_node = nodeOfForm();
             return;
@@ -334,7 +334,7 @@ private:
         }
         m_node = withoutNames(best->pattern);
         if (sentence == m_mapping.rules.end() || best->pattern != sentence->pattern) {
-            std::erase(m_mapping.rules, nodeInSentence());
+            std::erase(m_mapping.rules, nodeNameRule());
             add({best->pattern}, true);
             readAgain();
             inferOtherNode(R"((?:^|:\d\d |\.\d{3,6} )(?<node>\d{1,2}) [a-z])");
@@ -369,18 +369,18 @@ private:
     /// A pattern for the node that the form reads, with the sign or the letter before it.
     [[nodiscard]] std::string nodeOfForm() const
     {
-        const auto line = std::ranges::find_if(m_lines, &Specimen::hasNode);
+        const auto line = std::ranges::find_if(m_lines, &InferenceLine::hasNode);
         const auto letters =
             line->writer.substr(0, line->writer.find_last_not_of("0123456789") + 1);
         return !letters.empty() && letters != line->writer
             ? "\\b" + Pattern::escape(letters) + "\\d+"
-            : withoutNames(nodeInSentence().pattern);
+            : withoutNames(nodeNameRule().pattern);
     }
 
     void inferGroup()
     {
         for (const auto& label : m_labels) {
-            if (label.names != NumberLabel::Names::Group || !m_mapping.groups.empty()) {
+            if (label.kind != NumberLabel::Kind::Group || !m_mapping.groups.empty()) {
                 continue;
             }
             auto column =
@@ -473,7 +473,7 @@ private:
     void inferRoles()
     {
         auto phrases = rolePhrases();
-        std::ranges::move(boldPhrases(m_node), std::back_inserter(phrases));
+        std::ranges::move(speculativePhrases(m_node), std::back_inserter(phrases));
         for (auto& phrase : phrases) {
             if (std::ranges::count(m_mapping.rules, phrase) == 0
                 && count(phrase.pattern, true) > 0) {
@@ -482,7 +482,7 @@ private:
             }
         }
         m_phrases = m_mapping.rules;
-        if (!hasKey("role") && share([](const Specimen& each) { return each.role != 0; }) < 0.4) {
+        if (!hasKey("role") && share([](const InferenceLine& each) { return each.role != 0; }) < 0.4) {
             inferRoleColumn();
         }
         if (m_mapping.rules.size() > m_phrases.size()) {
@@ -528,7 +528,7 @@ private:
                         first + R"([^\w ]{1,2})" + role + number};
         }
         for (const auto& label : m_labels) {
-            if (label.names == NumberLabel::Names::Term) {
+            if (label.kind == NumberLabel::Kind::Term) {
                 patterns.push_back(label.pattern + number);
             }
         }
@@ -549,13 +549,13 @@ private:
     void inferTerm()
     {
         if (!hasKey("term")
-            && share([](const Specimen& each) { return !each.term.empty(); }) < 0.5) {
+            && share([](const InferenceLine& each) { return !each.term.empty(); }) < 0.5) {
             inferTermColumn();
         }
         // The term may stand anywhere in the line with which a node takes the lead.
         for (const auto& phrase : m_phrases) {
             const bool isOfRole = phrase.pattern.find("(?<role>") != std::string::npos
-                || std::ranges::count(phrase.sets, Assignment{"role", "leader"}) > 0;
+                || std::ranges::count(phrase.sets, MeaningAssignment{"role", "leader"}) > 0;
             // Its tests of the words before are slow, and needless within a word.
             const auto* start = phrase.pattern.starts_with("(?<![a-z,]") ? R"(\b)" : "";
             const auto column = columnOf(
@@ -579,7 +579,7 @@ private:
     /// Without a line in which a winner states its term, other lines must tell who led.
     void inferEvidence()
     {
-        const bool hasWins = std::ranges::any_of(m_lines, [this](const Specimen& each) {
+        const bool hasWins = std::ranges::any_of(m_lines, [this](const InferenceLine& each) {
             return each.role == 'l' && !each.term.empty() && (each.hasNode || m_hasOrigins);
         });
         // A long sample may end before the first leader.
@@ -627,7 +627,7 @@ private:
     [[nodiscard]] bool mixesNodes() const
     {
         constexpr std::size_t end = 20;
-        const auto isRepeated = [this](const Specimen& one, const Specimen& next) {
+        const auto isRepeated = [this](const InferenceLine& one, const InferenceLine& next) {
             const bool isOnce = one.term.empty()
                 ? one.role == 'l' && !m_hasOrigins && one.line.find("lection") != one.line.npos
                 : one.role == 'c';
@@ -662,9 +662,9 @@ private:
     }
 
     Mapping& m_mapping;
-    std::span<const Input> m_inputs;
+    std::span<const InputFile> m_inputs;
     std::vector<std::string> m_unread; ///< the lines that fit no form
-    std::vector<Specimen> m_lines;
+    std::vector<InferenceLine> m_lines;
     std::vector<NumberLabel> m_labels;
     std::vector<MappingRule> m_phrases; ///< the rules before any column of roles
     std::string m_node; ///< a pattern without groups for the writer's name; may be empty
@@ -673,7 +673,7 @@ private:
 
 } // namespace
 
-void inferColumns(Mapping& mapping, std::span<const Input> inputs)
+void inferColumns(Mapping& mapping, std::span<const InputFile> inputs)
 {
     const bool hasClocks = std::ranges::any_of(mapping.lines, [](const std::string& form) {
         return form.find("(?<clock>") != std::string::npos;

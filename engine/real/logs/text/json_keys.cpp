@@ -48,12 +48,12 @@ std::size_t positionAmongKeys(std::string_view keys, const std::string& key)
 
 } // namespace
 
-bool JsonKeys::add(std::string_view line)
+bool JsonKeyGuesser::add(std::string_view line)
 {
     return visitJsonObject(line, [this](auto path, auto written) { addValue(path, written); });
 }
 
-void JsonKeys::addValue(std::string_view path, std::string_view written)
+void JsonKeyGuesser::addValue(std::string_view path, std::string_view written)
 {
     const auto lower = inLowerCase(path);
     if ((written[0] == '{' || written[0] == '[') && lower.find("clock") == lower.npos
@@ -61,7 +61,7 @@ void JsonKeys::addValue(std::string_view path, std::string_view written)
         return;
     }
     std::string room;
-    auto value = plainJson(written, room);
+    auto value = unquoteJson(written, room);
     const auto role = raftRoleIn(value);
     auto& key = m_keys.try_emplace(lower, Key{std::string(path)}).first->second;
     ++key.values;
@@ -70,12 +70,12 @@ void JsonKeys::addValue(std::string_view path, std::string_view written)
     m_hasCandidates = m_hasCandidates || role == RaftRole::Candidate;
     m_speaksOfLeaders =
         m_speaksOfLeaders || role || inLowerCase(value).find("leader") != value.npos;
-    if (m_dated.empty() && takeStamp(value) && value.empty()) {
+    if (m_dated.empty() && takeTimestamp(value) && value.empty()) {
         m_dated = path;
     }
 }
 
-const JsonKeys::Key* JsonKeys::usualKeyFor(std::string_view meaning) const
+const JsonKeyGuesser::Key* JsonKeyGuesser::usualKeyFor(std::string_view meaning) const
 {
     const auto keys = std::ranges::find(usualKeys, meaning, &UsualKeys::meaning)->keys;
     const auto placeOf = [&](const auto& each) { return positionAmongKeys(keys, each.first); };
@@ -85,7 +85,7 @@ const JsonKeys::Key* JsonKeys::usualKeyFor(std::string_view meaning) const
 
 /// Each key with one of these names and a fitting value. It may be that of a message, so it is a
 /// guess.
-std::vector<Assignment> JsonKeys::ofRaft(std::string_view meaning, std::string_view names,
+std::vector<MeaningAssignment> JsonKeyGuesser::raftFields(std::string_view meaning, std::string_view names,
                                          std::size_t Key::*fitting) const
 {
     std::multimap<std::pair<bool, std::size_t>, std::string> found;
@@ -101,23 +101,23 @@ std::vector<Assignment> JsonKeys::ofRaft(std::string_view meaning, std::string_v
             found.emplace(std::pair(isInner, place), key.path);
         }
     }
-    std::vector<Assignment> fields;
+    std::vector<MeaningAssignment> fields;
     for (const auto& each : found) {
         fields.push_back({std::string(meaning), each.second, true});
     }
     return fields;
 }
 
-std::vector<Assignment> JsonKeys::ofLogger() const
+std::vector<MeaningAssignment> JsonKeyGuesser::loggerFields() const
 {
-    auto fields = usualKeyFor("text") != nullptr ? all(false) : std::vector<Assignment>();
-    std::erase_if(fields, [](const Assignment& each) {
+    auto fields = usualKeyFor("text") != nullptr ? allFields(false) : std::vector<MeaningAssignment>();
+    std::erase_if(fields, [](const MeaningAssignment& each) {
         return each.meaning != "time" && each.meaning != "topic" && each.meaning != "text";
     });
     return fields;
 }
 
-std::vector<Assignment> JsonKeys::all(bool needsNode) const
+std::vector<MeaningAssignment> JsonKeyGuesser::allFields(bool needsNode) const
 {
     // Where no node ever is a candidate, "leader" may be the name of one.
     const auto* node = usualKeyFor("node");
@@ -125,14 +125,14 @@ std::vector<Assignment> JsonKeys::all(bool needsNode) const
     const auto* to = usualKeyFor("to");
     const bool changesRoles = m_hasCandidates || to == nullptr || to->roles == 0
         || (from != nullptr && from->roles > 0 && node != nullptr && node->roles == 0);
-    std::vector<Assignment> fields;
-    const auto add = [&](std::vector<Assignment> more) {
+    std::vector<MeaningAssignment> fields;
+    const auto add = [&](std::vector<MeaningAssignment> more) {
         std::ranges::move(more, std::back_inserter(fields));
     };
     for (const auto& usual : usualKeys) {
         const auto* key = usualKeyFor(usual.meaning);
         if (usual.meaning == "role" && changesRoles) {
-            add(ofRaft("role", keysOfNewRole, &Key::roles));
+            add(raftFields("role", keysOfNewRole, &Key::roles));
         }
         if (key == nullptr) {
             if (usual.meaning == "time" && !m_dated.empty()) {
@@ -149,8 +149,8 @@ std::vector<Assignment> JsonKeys::all(bool needsNode) const
         }
     }
     if (m_speaksOfLeaders) {
-        add(ofRaft("role", keysOfRole, &Key::roles));
-        add(ofRaft("term", keysOfTerm, &Key::counts));
+        add(raftFields("role", keysOfRole, &Key::roles));
+        add(raftFields("term", keysOfTerm, &Key::counts));
     }
     return fields;
 }

@@ -7,17 +7,17 @@
 namespace lightcone::real::logs {
 
 /// Finds what the keys of JSON lines mean, by their names and their values.
-class JsonKeys
+class JsonKeyGuesser
 {
 public:
     /// False if the line is no JSON object.
     bool add(std::string_view line);
 
     /// The time, the topic and the text; none without a text.
-    [[nodiscard]] std::vector<Assignment> ofLogger() const;
+    [[nodiscard]] std::vector<MeaningAssignment> loggerFields() const;
 
     /// needsNode: no files or prefixes tell the nodes apart.
-    [[nodiscard]] std::vector<Assignment> all(bool needsNode) const;
+    [[nodiscard]] std::vector<MeaningAssignment> allFields(bool needsNode) const;
 
 private:
     struct Key
@@ -30,7 +30,7 @@ private:
 
     void addValue(std::string_view path, std::string_view written);
     [[nodiscard]] const Key* usualKeyFor(std::string_view meaning) const;
-    [[nodiscard]] std::vector<Assignment> ofRaft(std::string_view meaning, std::string_view names,
+    [[nodiscard]] std::vector<MeaningAssignment> raftFields(std::string_view meaning, std::string_view names,
                                                  std::size_t Key::*fitting) const;
 
     std::map<std::string, Key> m_keys; ///< by the path in lower case

@@ -26,9 +26,9 @@ bool isLabelLetter(char letter)
     return ascii::isAlpha(letter) || letter == '_';
 }
 
-NumberLabel::Names meaningOfLabel(std::string word)
+NumberLabel::Kind meaningOfLabel(std::string word)
 {
-    using Names = NumberLabel::Names;
+    using Names = NumberLabel::Kind;
     std::ranges::transform(word, word.begin(), ascii::toLower);
     const auto has = [&](std::initializer_list<std::string_view> parts) {
         return std::ranges::any_of(parts, [&](auto part) { return word.find(part) != word.npos; });
@@ -120,7 +120,7 @@ std::vector<NumberLabel> labelsIn(const std::vector<std::string_view>& texts)
         for (std::size_t at = 0; at < text.size() && numbers < numbersOfALine; ++at) {
             const bool mayBeStamp = hasColon && (at == 0 || !isLabelDigit(text[at - 1]))
                 && text[at] >= '0' && text[at] <= 'Z';
-            if (auto rest = text.substr(at); mayBeStamp && takeStamp(rest)) {
+            if (auto rest = text.substr(at); mayBeStamp && takeTimestamp(rest)) {
                 at = text.size() - rest.size() - 1;
                 continue;
             }
@@ -136,7 +136,7 @@ std::vector<NumberLabel> labelsIn(const std::vector<std::string_view>& texts)
     }
     std::vector<std::pair<std::size_t, NumberLabel>> sorted;
     for (auto& each : counted) {
-        if (each.second.first * (each.second.second.names == NumberLabel::Names::Term ? 20 : 5)
+        if (each.second.first * (each.second.second.kind == NumberLabel::Kind::Term ? 20 : 5)
             >= texts.size()) {
             sorted.push_back(std::move(each.second));
         }

@@ -12,11 +12,11 @@ constexpr std::string_view beginsNoStamp = R"((?!:\d\d:\d\d(?!:)|[-/]\d\d[-/]\d\
 /// What stands before a number in the lines of a log: "S", "term: ", "[".
 struct NumberLabel
 {
-    enum class Names : std::uint8_t { Anything, Term, Group, Other };
+    enum class Kind : std::uint8_t { Anything, Term, Group, Other };
 
     std::string word{}; ///< in lower case, unless it is one letter
     std::string pattern{}; ///< up to the number
-    Names names = Names::Anything;
+    Kind kind = Kind::Anything;
 };
 
 /// The labels that many of the texts have, the most frequent first.

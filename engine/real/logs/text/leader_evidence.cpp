@@ -61,8 +61,8 @@ std::vector<MappingRule> indirectPhrases()
     // Most lines fail the first of these tests, which is quick.
     const std::string noVoter = R"((?i)^(?=.*(?:didate|elect|vot|选举|投票)))"
                                 R"((?!.*(?:receiv|recv|reject|deny|denied|reset|\bgrant)))";
-    const Assignment campaigns{"seenCandidate", std::string(ownNode)};
-    const Assignment leads{"seenLeader", std::string(ownNode)};
+    const MeaningAssignment campaigns{"seenCandidate", std::string(ownNode)};
+    const MeaningAssignment leads{"seenLeader", std::string(ownNode)};
     return {
         {"(?i)^(?=.*(?:lead|elect|领导))(?=.*?" + subjectNode("seenWinner") + win + ")(?:.*?" + term
          + ")?"},
@@ -85,73 +85,73 @@ std::vector<MappingRule> indirectPhrases()
     };
 }
 
-void LeaderEvidence::add(const Reading& reading, Mark mark, std::string_view writer,
+void LeaderEvidence::add(const ParsedLine& parsedLine, EventRef eventRef, std::string_view writer,
                          std::optional<RaftRole> role)
 {
-    const auto nodeOf = [&](Slot slot) {
-        return identityOf(reading[slot] == ownNode ? writer : reading[slot]);
+    const auto nodeOf = [&](MeaningSlot slot) {
+        return identityOf(parsedLine[slot] == ownNode ? writer : parsedLine[slot]);
     };
-    const auto note = [](std::vector<Claim>& claims, const Claim& claim) {
-        if (claims.size() < 2 && std::ranges::count(claims, claim.node, &Claim::node) == 0) {
-            claims.push_back(claim);
+    const auto note = [](std::vector<LeaderSighting>& claims, const LeaderSighting& leaderSighting) {
+        if (claims.size() < 2 && std::ranges::count(claims, leaderSighting.node, &LeaderSighting::node) == 0) {
+            claims.push_back(leaderSighting);
         }
     };
-    const auto line = static_cast<std::uint32_t>(reading.line.number);
+    const auto line = static_cast<std::uint32_t>(parsedLine.line.number);
     if (!writer.empty()) {
         m_names.try_emplace(identityOf(writer), writer);
     }
-    const auto ownTerm = termIn(reading[Slot::Term]);
-    const auto term = termIn(reading[Slot::SeenTerm]);
-    const auto winner = reading.has(Slot::SeenWinner) ? nodeOf(Slot::SeenWinner)
+    const auto ownTerm = termIn(parsedLine[MeaningSlot::Term]);
+    const auto term = termIn(parsedLine[MeaningSlot::SeenTerm]);
+    const auto winner = parsedLine.has(MeaningSlot::SeenWinner) ? nodeOf(MeaningSlot::SeenWinner)
         : role == RaftRole::Leader                    ? identityOf(writer)
                                                       : "";
     m_hasLeaderRole = m_hasLeaderRole || (role == RaftRole::Leader && !writer.empty());
     if (!winner.empty()) {
-        const Claim claim{winner, mark, line};
+        const LeaderSighting claim{winner, eventRef, line};
         if (ownTerm && role == RaftRole::Leader && !writer.empty()) {
             m_hasRole = true;
             note(m_stated[*ownTerm], claim);
         }
-        const auto won = reading.has(Slot::SeenWinner) ? term : std::nullopt;
+        const auto won = parsedLine.has(MeaningSlot::SeenWinner) ? term : std::nullopt;
         if (won) {
             m_campaigns[winner].insert(*won);
         }
         m_leaders.erase(winner); // A node that says so itself may lead a second time.
-        addLeader({winner, mark, line, won.has_value(), true}, won);
-    } else if (const auto candidate = nodeOf(Slot::SeenCandidate); !candidate.empty() && term) {
+        addLeader({winner, eventRef, line, won.has_value(), true}, won);
+    } else if (const auto candidate = nodeOf(MeaningSlot::SeenCandidate); !candidate.empty() && term) {
         if (m_campaigns[candidate].insert(*term).second) {
             m_unclaimed.insert(candidate);
         }
-    } else if (const Claim claim{nodeOf(Slot::SeenLeader), mark, line, term.has_value()};
-               !claim.node.empty()) {
-        if (term && !role && reading[Slot::SeenLeader] == ownNode) {
-            note(m_stated[*term], claim);
+    } else if (const LeaderSighting sighting{nodeOf(MeaningSlot::SeenLeader), eventRef, line, term.has_value()};
+               !sighting.node.empty()) {
+        if (term && !role && parsedLine[MeaningSlot::SeenLeader] == ownNode) {
+            note(m_stated[*term], sighting);
         }
-        addLeader(claim, term);
+        addLeader(sighting, term);
     }
 }
 
 /// A line may give the term of its reader, or tell of a leader long after its time. So a term
 /// counts only if the node has campaigned for it, and a line without one counts only for the first
 /// lead.
-void LeaderEvidence::addLeader(Claim claim, std::optional<std::uint64_t> term)
+void LeaderEvidence::addLeader(LeaderSighting sighting, std::optional<std::uint64_t> term)
 {
-    const auto campaigns = m_campaigns.find(claim.node);
+    const auto campaigns = m_campaigns.find(sighting.node);
     const bool hasCampaigned = campaigns != m_campaigns.end();
     if (term && !(hasCampaigned ? campaigns->second.contains(*term) : m_campaigns.empty())) {
         return;
     }
-    const bool isFirst = m_leaders.insert(claim.node).second;
-    const bool isFresh = m_unclaimed.erase(claim.node) > 0;
+    const bool isFirst = m_leaders.insert(sighting.node).second;
+    const bool isFresh = m_unclaimed.erase(sighting.node) > 0;
     if (!term && (!isFirst || !isFresh)) {
         return;
     }
     auto& claims = m_claims[term ? *term : *campaigns->second.rbegin()];
-    const auto known = std::ranges::find(claims, claim.node, &Claim::node);
+    const auto known = std::ranges::find(claims, sighting.node, &LeaderSighting::node);
     if (known == claims.end() && claims.size() < 2) {
-        claims.push_back(std::move(claim));
-    } else if (known != claims.end() && claim.hasOwnTerm && !known->hasOwnTerm) {
-        *known = std::move(claim);
+        claims.push_back(std::move(sighting));
+    } else if (known != claims.end() && sighting.hasOwnTerm && !known->hasOwnTerm) {
+        *known = std::move(sighting);
     }
 }
 
@@ -162,7 +162,7 @@ std::optional<analysis::checkers::Verdict> LeaderEvidence::contradiction() const
             continue;
         }
         const auto [first, second] = std::minmax(
-            claims[0], claims[1], [](const Claim& a, const Claim& b) { return a.line < b.line; });
+            claims[0], claims[1], [](const LeaderSighting& a, const LeaderSighting& b) { return a.line < b.line; });
         const auto both = fmt::format("lines {} and {} may show two leaders of term {}", first.line,
                                       second.line, term);
         const EventId event(second.mark.value);
@@ -193,7 +193,7 @@ LeadersByTerm LeaderEvidence::leaders() const
     return all;
 }
 
-void LeaderEvidence::tell(Builder& builder) const
+void LeaderEvidence::reportTo(RunBuilder& builder) const
 {
     auto& verdict = builder.raftOptions().onLeaders;
     verdict = contradiction();

@@ -19,7 +19,7 @@ class LeaderEvidence
 {
 public:
     /// writer: the name of the line's node; may be empty. role: the one that the line gives it.
-    void add(const Reading&, Mark, std::string_view writer, std::optional<RaftRole> role);
+    void add(const ParsedLine&, EventRef, std::string_view writer, std::optional<RaftRole> role);
 
     /// Nodes of the run before may still write.
     void followAnotherRun() { m_followsRun = true; }
@@ -27,27 +27,27 @@ public:
     [[nodiscard]] LeadersByTerm leaders() const;
 
     /// Sets the builder's RaftOptions::onLeaders, and adds a remark with an example.
-    void tell(Builder&) const;
+    void reportTo(RunBuilder&) const;
 
 private:
-    struct Claim
+    struct LeaderSighting
     {
         std::string node; ///< its number, or else its name
-        Mark mark{};
+        EventRef mark{};
         std::uint32_t line = 0;
         bool hasOwnTerm = false; ///< the term stands in the same line
         bool isWin = false; ///< the line says that the node takes the lead
     };
 
-    void addLeader(Claim, std::optional<std::uint64_t> term);
+    void addLeader(LeaderSighting, std::optional<std::uint64_t> term);
     [[nodiscard]] std::optional<analysis::checkers::Verdict> contradiction() const;
 
     std::map<std::string, std::set<std::uint64_t>> m_campaigns; ///< the terms, by node
     std::set<std::string> m_unclaimed; ///< they have campaigned since they last led
     std::map<std::string, std::string> m_names; ///< of the nodes that write, by Claim::node
     std::set<std::string> m_leaders;
-    std::map<std::uint64_t, std::vector<Claim>> m_claims; ///< at most two nodes for each term
-    std::map<std::uint64_t, std::vector<Claim>> m_stated; ///< by the node itself, with its term
+    std::map<std::uint64_t, std::vector<LeaderSighting>> m_claims; ///< at most two nodes for each term
+    std::map<std::uint64_t, std::vector<LeaderSighting>> m_stated; ///< by the node itself, with its term
     bool m_hasRole = false; ///< a line has given a node the leader's role, and a term
     bool m_hasLeaderRole = false; ///< also without a term
     bool m_followsRun = false;

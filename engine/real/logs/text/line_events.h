@@ -13,13 +13,13 @@ namespace lightcone::real::logs {
 std::string_view laneName(const Mapping&, std::string_view written, std::string& room);
 
 /// The node that a line says it is from; empty if it says none.
-std::string_view writerOf(const Reading&);
+std::string_view writerOf(const ParsedLine&);
 
 /// Turns what a mapping reads into the events of one run.
-class LineEvents
+class LineEventWriter
 {
 public:
-    LineEvents(const Mapping&, const LineReader&, Builder);
+    LineEventWriter(const Mapping&, const LineReader&, RunBuilder);
 
     /// What the rules may learn from a line.
     enum class Scope : std::uint8_t {
@@ -30,17 +30,17 @@ public:
 
     /// writer: the node, if the line names none; may be empty. The first event of the line; none if
     /// its time or its clock cannot be read.
-    Mark add(const Reading&, std::uint32_t input, std::string_view writer, Scope);
+    EventRef add(const ParsedLine&, std::uint32_t input, std::string_view writer, Scope);
 
     /// add() calls this. A line that fits no form can still show a leader.
-    void addEvidence(const Reading&, Mark, NodeId writer, Scope);
+    void addEvidence(const ParsedLine&, EventRef, NodeId writer, Scope);
 
-    Builder finish() &&;
+    RunBuilder finish() &&;
 
     /// The nodes of that run may still write for a while, under the same names.
-    void follow(const LineEvents& before);
+    void continueAfter(const LineEventWriter& before);
 
-    Builder builder;
+    RunBuilder builder;
     bool hasLines = false; ///< that a form has read
     bool hasCutLine = false;
 
@@ -59,43 +59,43 @@ private:
         bool doubted = false; ///< a campaign began it that may be the old node's
     };
 
-    struct Life
+    struct NodeLifecycle
     {
         bool hasLines = false;
         bool isUp = false; ///< its first start is over
         std::optional<Duration> since{};
         std::optional<std::string> start{}; ///< the line that has told of it
         bool leads = false;
-        std::array<Mark, 3> lastLines{}; ///< from the last one with a role on; the newest is last
+        std::array<EventRef, 3> lastLines{}; ///< from the last one with a role on; the newest is last
     };
 
-    Mark addOwn(const Reading&, std::uint32_t input, std::string_view name, Scope);
-    void followLead(const Reading&, Mark, NodeId);
+    EventRef addOwn(const ParsedLine&, std::uint32_t input, std::string_view name, Scope);
+    void trackLeadership(const ParsedLine&, EventRef, NodeId);
     void addShutdowns();
 
-    trace::Kind followStart(const Reading&, const Line&);
+    trace::Kind trackStart(const ParsedLine&, const EventLine&);
     NodeId nodeOf(std::string_view written);
     NodeId peerOf(std::string_view written);
     bool readClock(std::string_view written);
-    Mark addMessages(const Reading&, const Line&);
-    Content contentOf(const Reading&);
-    Author authorOf(const Reading&, const Line&);
-    bool isCut(const Reading&, Slot);
-    bool isAheadOfRun(const Reading&);
-    bool isOldLeader(const Reading&, NodeId);
-    void addRaft(const Reading&, Mark, Author);
+    EventRef addMessages(const ParsedLine&, const EventLine&);
+    ContentId contentOf(const ParsedLine&);
+    Author authorOf(const ParsedLine&, const EventLine&);
+    bool isTruncated(const ParsedLine&, MeaningSlot);
+    bool isAheadOfRun(const ParsedLine&);
+    bool isOldLeader(const ParsedLine&, NodeId);
+    void addRaft(const ParsedLine&, EventRef, Author);
 
-    void showGuess(const Reading&, const Line&);
+    void addInferenceRemark(const ParsedLine&, const EventLine&);
 
     const Mapping* m_mapping;
     bool m_logsReceipts;
     bool m_weighsEvidence;
     bool m_checksTerms; ///< Raft's, in lines of any wording
     LeaderEvidence m_evidence;
-    UnreadClaims m_unread;
-    Hearsay m_hearsay;
+    UnparsedLeaderDetector m_unread;
+    ReportedWinDetector m_reportedWins;
     std::string m_buffer;
-    std::vector<Tick> m_ticks;
+    std::vector<ClockEntry> m_ticks;
     std::vector<Field> m_fields;
     std::array<std::uint64_t, slotCount> m_highest{}; ///< of the counts so far
     bool m_hasGuesses = false;
@@ -110,7 +110,7 @@ private:
     std::optional<std::uint64_t> m_nextBallot; ///< the highest that one can have; after a run
     std::set<std::string, std::less<>> m_writers;
     std::set<std::string, std::less<>> m_oldWriters; ///< of the runs before
-    std::vector<Life> m_lives; ///< by node
+    std::vector<NodeLifecycle> m_lives; ///< by node
 };
 
 } // namespace lightcone::real::logs

@@ -39,17 +39,17 @@ bool spellsJsonBlanks(std::string_view pattern)
 }
 
 /// No part of the line's stamp is a node or a term, whatever stands before it.
-void forgetGuessesInStamp(Reading& reading)
+void forgetGuessesInStamp(ParsedLine& line)
 {
-    const auto stamp = reading[Slot::Time];
+    const auto stamp = line[MeaningSlot::Time];
     const std::less<const char*> precedes;
-    for (auto left = reading.guessed; left != 0; left &= left - 1) {
-        const auto slot = static_cast<Slot>(std::countr_zero(left));
-        const auto* value = reading[slot].data();
-        if (slot != Slot::Time && !precedes(value, stamp.data())
+    for (auto left = line.guessedSlots; left != 0; left &= left - 1) {
+        const auto slot = static_cast<MeaningSlot>(std::countr_zero(left));
+        const auto* value = line[slot].data();
+        if (slot != MeaningSlot::Time && !precedes(value, stamp.data())
             && precedes(value, endOfView(stamp)) && stamp.find(':') != stamp.npos) {
-            reading.filledSlots &= ~(1U << static_cast<unsigned>(slot));
-            reading.guessed &= reading.filledSlots;
+            line.filledSlots &= ~(1U << static_cast<unsigned>(slot));
+            line.guessedSlots &= line.filledSlots;
         }
     }
 }
@@ -57,11 +57,11 @@ void forgetGuessesInStamp(Reading& reading)
 /// Of the slots that one guess has filled. In "became leader for term 7" the term is the node's
 /// own, unlike that of a column, so only the role is in doubt. A campaign may name its term in
 /// advance.
-std::uint32_t guessesAmong(std::uint32_t slots, const Reading& reading)
+std::uint32_t guessesAmong(std::uint32_t slots, const ParsedLine& line)
 {
-    constexpr auto term = 1U << static_cast<unsigned>(Slot::Term);
-    constexpr auto both = term | 1U << static_cast<unsigned>(Slot::Role);
-    return (slots & both) == both && !reading.has(Slot::TimedOut) ? slots & ~term : slots;
+    constexpr auto term = 1U << static_cast<unsigned>(MeaningSlot::Term);
+    constexpr auto both = term | 1U << static_cast<unsigned>(MeaningSlot::Role);
+    return (slots & both) == both && !line.has(MeaningSlot::TimedOut) ? slots & ~term : slots;
 }
 
 } // namespace
@@ -88,7 +88,7 @@ std::optional<RaftRole> raftRoleIn(std::string_view written)
                                  : std::nullopt;
 }
 
-LineReader::Target LineReader::targetOf(std::string_view meaning, unsigned group,
+LineReader::SlotBinding LineReader::targetOf(std::string_view meaning, unsigned group,
                                         std::string_view value)
 {
     const auto slot = slotOf(meaning);
@@ -96,8 +96,8 @@ LineReader::Target LineReader::targetOf(std::string_view meaning, unsigned group
     return {slot, meaning, group, value};
 }
 
-Result<void> LineReader::add(std::vector<Search>& searches, const std::string& source,
-                             Pattern::Ends ends)
+Result<void> LineReader::add(std::vector<CompiledRule>& searches, const std::string& source,
+                             Pattern::Anchors ends)
 {
     auto pattern = Pattern::compile(source, ends);
     if (!pattern) {
@@ -112,14 +112,14 @@ Result<void> LineReader::add(std::vector<Search>& searches, const std::string& s
     return {};
 }
 
-Result<LineReader> LineReader::of(const Mapping& mapping, Depth depth)
+Result<LineReader> LineReader::compile(const Mapping& mapping, Depth depth)
 {
     LineReader reader;
     Result<void> added;
-    const auto add = [&](std::vector<Search>& searches, const std::string& source, bool manyLines) {
+    const auto add = [&](std::vector<CompiledRule>& searches, const std::string& source, bool manyLines) {
         if (added && !source.empty()) {
             added = reader.add(searches, source,
-                               manyLines ? Pattern::Ends::EachLine : Pattern::Ends::Text);
+                               manyLines ? Pattern::Anchors::EachLine : Pattern::Anchors::Text);
         }
         return added && !source.empty();
     };
@@ -132,7 +132,7 @@ Result<LineReader> LineReader::of(const Mapping& mapping, Depth depth)
         if (depth == Depth::Rules && add(reader.m_rules, rule.pattern, manyLines)) {
             const auto* clue = std::ranges::find(clueNames, rule.cause);
             reader.m_rules.back().clue =
-                clue != clueNames.end() ? static_cast<Clue>(clue - clueNames.begin()) : Clue::None;
+                clue != clueNames.end() ? static_cast<ElectionClue>(clue - clueNames.begin()) : ElectionClue::None;
             reader.m_rules.back().isGuess = rule.isGuess;
             reader.m_rules.back().ignoresSpacing = rule.isGuess && !spellsJsonBlanks(rule.pattern);
             for (const auto& each : rule.sets) {
@@ -142,7 +142,7 @@ Result<LineReader> LineReader::of(const Mapping& mapping, Depth depth)
             const auto& targets = reader.m_rules.back().targets;
             reader.m_rules.back().isIndirect = !targets.empty()
                 && std::ranges::all_of(targets,
-                                       [](const Target& each) { return isIndirect(each.slot); });
+                                       [](const SlotBinding& each) { return isIndirect(each.slot); });
         }
     }
     for (const auto& pattern : mapping.ignored) {
@@ -153,49 +153,49 @@ Result<LineReader> LineReader::of(const Mapping& mapping, Depth depth)
     for (const auto& field : mapping.fields) {
         reader.m_fields.push_back(reader.targetOf(field.meaning, 0, field.value));
         reader.m_fields.back().isGuess = field.isGuess;
-        reader.m_guessesRoles |= field.isGuess && reader.m_fields.back().slot == Slot::Role;
+        reader.m_guessesRoles |= field.isGuess && reader.m_fields.back().slot == MeaningSlot::Role;
     }
     reader.m_fieldBuffers.resize(reader.m_fields.size());
     return added ? Result<LineReader>(std::move(reader)) : added.error();
 }
 
-void LineReader::put(const Target& target, std::string_view value, Reading& reading)
+void LineReader::fillSlot(const SlotBinding& target, std::string_view value, ParsedLine& line)
 {
-    if (value.data() == nullptr || (value.empty() && target.slot != Slot::Text)) {
+    if (value.data() == nullptr || (value.empty() && target.slot != MeaningSlot::Text)) {
         return;
     }
-    if (target.slot == Slot::Other) {
+    if (target.slot == MeaningSlot::Other) {
         const auto isIt = [&](const auto& each) { return each.first == target.meaning; };
-        if (std::ranges::none_of(reading.others, isIt)) {
-            reading.others.emplace_back(target.meaning, value);
+        if (std::ranges::none_of(line.others, isIt)) {
+            line.others.emplace_back(target.meaning, value);
         }
-    } else if (!reading.has(target.slot)) {
-        reading.values[static_cast<std::size_t>(target.slot)] = value;
-        reading.filledSlots |= 1U << static_cast<unsigned>(target.slot);
+    } else if (!line.has(target.slot)) {
+        line.values[static_cast<std::size_t>(target.slot)] = value;
+        line.filledSlots |= 1U << static_cast<unsigned>(target.slot);
     }
 }
 
-void LineReader::putAll(const Search& search, std::string_view searched, Reading& reading)
+void LineReader::fillSlots(const CompiledRule& search, std::string_view searched, ParsedLine& line)
 {
     const auto* searchedEnd = searched.data() + std::min(searched.size(), limits::lineBytes - 3);
     for (const auto& target : search.targets) {
         auto value = target.group != 0 ? search.pattern.group(target.group) : target.value;
         // The text goes on where the search had to end.
-        if (target.slot == Slot::Text && target.group != 0 && searched.size() > limits::lineBytes
+        if (target.slot == MeaningSlot::Text && target.group != 0 && searched.size() > limits::lineBytes
             && value.data() != nullptr && endOfView(value) >= searchedEnd) {
             value = {value.data(), static_cast<std::size_t>(endOfView(searched) - value.data())};
         }
-        put(target, value, reading);
+        fillSlot(target, value, line);
     }
 }
 
-bool LineReader::readForm(Search& form, Lines& lines, Reading& reading)
+bool LineReader::readForm(CompiledRule& form, LineIterator& lines, ParsedLine& parsedLine)
 {
-    const auto& first = reading.line;
+    const auto& first = parsedLine.line;
     if (form.further == 0) {
         // A pattern may also describe the prefix itself.
         const bool fits = form.pattern.search(first.text);
-        reading.searched = fits ? first.text : first.whole;
+        parsedLine.searched = fits ? first.text : first.whole;
         return fits
             || (first.whole.size() != first.text.size() && form.pattern.search(first.whole));
     }
@@ -213,47 +213,47 @@ bool LineReader::readForm(Search& form, Lines& lines, Reading& reading)
     }
     const auto length =
         static_cast<std::size_t>(endOfView(form.pattern.group(0U)) - m_window.data());
-    reading.searched = std::string_view(m_window).substr(0, m_window.find('\n', length));
-    const auto last = first.number + std::ranges::count(reading.searched, '\n');
+    parsedLine.searched = std::string_view(m_window).substr(0, m_window.find('\n', length));
+    const auto last = first.number + std::ranges::count(parsedLine.searched, '\n');
     ahead = lines;
     for (TextLine line; ahead.next(line) && line.number <= last; lines = ahead) {
-        ++reading.lines;
-        reading.cut = line.cut;
+        ++parsedLine.lines;
+        parsedLine.isTruncated = line.isTruncated;
     }
     return true;
 }
 
 /// A line that fits no form may be indented or quoted. Its time then shows that it is a line of
 /// the log, and no part of a stack trace.
-LineReader::Search* LineReader::formOf(Lines& lines, Reading& reading)
+LineReader::CompiledRule* LineReader::formOf(LineIterator& lines, ParsedLine& line)
 {
     for (auto& form : m_forms) {
-        if (readForm(form, lines, reading)) {
+        if (readForm(form, lines, line)) {
             return &form;
         }
     }
-    const auto inner = m_forms.empty() ? reading.line : unwrapped(reading.line, m_unwrapped);
+    const auto inner = m_forms.empty() ? line.line : stripWrappers(line.line, m_unwrapped);
     for (auto& form : m_forms) {
-        if (inner.text.size() != reading.line.text.size() && form.further == 0
+        if (inner.text.size() != line.line.text.size() && form.further == 0
             && form.pattern.search(inner.text) && !form.pattern.group("time").empty()) {
-            reading.line = inner;
-            reading.searched = inner.text;
+            line.line = inner;
+            line.searched = inner.text;
             return &form;
         }
     }
     return nullptr;
 }
 
-bool LineReader::readJson(Reading& reading)
+bool LineReader::readJson(ParsedLine& line)
 {
-    reading.searched = reading.line.text;
+    line.searched = line.line.text;
     m_fieldValues.assign(m_fields.size(), {});
-    return visitJsonObject(reading.searched,
+    return visitJsonObject(line.searched,
                            [this](std::string_view path, std::string_view written) {
                                for (std::size_t i = 0; i < m_fields.size(); ++i) {
                                    if (m_fields[i].value == path && written != "null"
                                        && (written != "false" || !isFlag(m_fields[i].slot))) {
-                                       m_fieldValues[i] = plainJson(written, m_fieldBuffers[i]);
+                                       m_fieldValues[i] = unquoteJson(written, m_fieldBuffers[i]);
                                    }
                                }
                            });
@@ -270,94 +270,94 @@ std::string_view LineReader::nameOfRun()
     return pattern.group(0U);
 }
 
-bool LineReader::read(Lines& lines, Reading& reading)
+bool LineReader::read(LineIterator& lines, ParsedLine& line)
 {
-    if (!lines.next(reading.line)) {
+    if (!lines.next(line.line)) {
         return false;
     }
-    reading.filledSlots = reading.guessed = 0;
-    reading.clue = Clue::None;
-    reading.others.clear();
-    reading.lines = 1;
-    reading.cut = reading.line.cut;
-    const auto text = reading.searched = reading.line.text;
-    const auto any = [&](std::vector<Search>& searches) {
+    line.filledSlots = line.guessedSlots = 0;
+    line.clue = ElectionClue::None;
+    line.others.clear();
+    line.lines = 1;
+    line.isTruncated = line.line.isTruncated;
+    const auto text = line.searched = line.line.text;
+    const auto any = [&](std::vector<CompiledRule>& searches) {
         return std::ranges::any_of(searches,
-                                   [&](Search& each) { return each.pattern.search(text); });
+                                   [&](CompiledRule& each) { return each.pattern.search(text); });
     };
-    using Is = Reading::Is;
-    reading.is = any(m_run) ? Is::Begins
+    using Is = ParsedLine::Kind;
+    line.kind = any(m_run) ? Is::Begins
         : any(m_end)        ? Is::Ends
         : any(m_ignored)    ? Is::Ignored
                             : Is::Event;
-    if (reading.is != Is::Event) {
-        reading.name = reading.is == Is::Begins ? nameOfRun() : "";
+    if (line.kind != Is::Event) {
+        line.name = line.kind == Is::Begins ? nameOfRun() : "";
         return true;
     }
-    const auto* form = formOf(lines, reading);
-    if (form == nullptr && (m_fields.empty() || !readJson(reading))) {
-        reading.searched = text;
-        reading.is = Is::NotUnderstood;
+    const auto* form = formOf(lines, line);
+    if (form == nullptr && (m_fields.empty() || !readJson(line))) {
+        line.searched = text;
+        line.kind = Is::NotUnderstood;
         for (auto& rule : m_rules) {
             if (rule.isIndirect && rule.pattern.search(text)) {
-                putAll(rule, text, reading);
+                fillSlots(rule, text, line);
             }
         }
         return true;
     }
-    readRules(reading, form == nullptr);
+    readRules(line, form == nullptr);
     if (form != nullptr) {
-        putAll(*form, reading.searched, reading);
+        fillSlots(*form, line.searched, line);
     } else {
-        putFields(reading);
+        fillJsonSlots(line);
     }
-    if (reading.guessed != 0) {
-        forgetGuessesInStamp(reading);
+    if (line.guessedSlots != 0) {
+        forgetGuessesInStamp(line);
     }
     return true;
 }
 
-void LineReader::readRules(Reading& reading, bool isJson)
+void LineReader::readRules(ParsedLine& line, bool isJson)
 {
     std::string_view compact;
     for (auto& rule : m_rules) {
         const bool isCompact = isJson && rule.ignoresSpacing;
         if (isCompact && compact.empty()) {
-            compact = compactJson(reading.searched, m_compact);
+            compact = compactJson(line.searched, m_compact);
         }
-        if (rule.pattern.search(isCompact ? compact : reading.searched)) {
-            const auto before = reading.filledSlots;
-            putAll(rule, isCompact ? compact : reading.searched, reading);
-            reading.guessed |= rule.isGuess ? guessesAmong(reading.filledSlots & ~before, reading) : 0;
-            reading.clue = reading.clue == Clue::None ? rule.clue : reading.clue;
+        if (rule.pattern.search(isCompact ? compact : line.searched)) {
+            const auto before = line.filledSlots;
+            fillSlots(rule, isCompact ? compact : line.searched, line);
+            line.guessedSlots |= rule.isGuess ? guessesAmong(line.filledSlots & ~before, line) : 0;
+            line.clue = line.clue == ElectionClue::None ? rule.clue : line.clue;
         }
     }
 }
 
 /// A key counts before a guessed pattern. The same key may hold a role in one line, and a node or
 /// another state in the next.
-void LineReader::putFields(Reading& reading) const
+void LineReader::fillJsonSlots(ParsedLine& line) const
 {
-    auto settled = reading.filledSlots & ~reading.guessed;
+    auto settled = line.filledSlots & ~line.guessedSlots;
     for (std::size_t i = 0; i < m_fields.size(); ++i) {
         const auto& field = m_fields[i];
         const auto value = m_fieldValues[i];
-        const bool isPeer = field.slot == Slot::From || field.slot == Slot::To;
+        const bool isPeer = field.slot == MeaningSlot::From || field.slot == MeaningSlot::To;
         if ((isPeer && m_guessesRoles && raftRoleIn(value))
-            || (field.slot == Slot::Role && field.isGuess && !raftRoleIn(value))) {
+            || (field.slot == MeaningSlot::Role && field.isGuess && !raftRoleIn(value))) {
             continue;
         }
         const auto bit = 1U << static_cast<unsigned>(field.slot);
-        if (!value.empty() && field.slot != Slot::Other && (settled & bit) == 0) {
-            reading.filledSlots &= ~bit;
-            reading.guessed = field.isGuess ? reading.guessed | bit : reading.guessed & ~bit;
+        if (!value.empty() && field.slot != MeaningSlot::Other && (settled & bit) == 0) {
+            line.filledSlots &= ~bit;
+            line.guessedSlots = field.isGuess ? line.guessedSlots | bit : line.guessedSlots & ~bit;
             settled |= bit;
         }
-        put(field, value, reading);
+        fillSlot(field, value, line);
     }
 }
 
-std::optional<std::string> LineReader::nextRun(Lines lines)
+std::optional<std::string> LineReader::nextRun(LineIterator lines)
 {
     for (TextLine line; !m_run.empty() && lines.next(line);) {
         if (m_run.front().pattern.search(line.text)) {
@@ -370,7 +370,7 @@ std::optional<std::string> LineReader::nextRun(Lines lines)
 std::pair<std::size_t, std::string_view> LineReader::abortedSearches() const
 {
     std::size_t all = 0;
-    const Search* worst = nullptr;
+    const CompiledRule* worst = nullptr;
     for (const auto* searches : {&m_forms, &m_rules, &m_ignored, &m_run, &m_end}) {
         for (const auto& each : *searches) {
             all += each.pattern.abortedSearches();

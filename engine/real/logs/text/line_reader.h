@@ -19,33 +19,33 @@ std::string inLowerCase(std::string_view);
 std::optional<RaftRole> raftRoleIn(std::string_view written);
 
 /// What a mapping says of one line. The views are valid until the reader reads the next.
-struct Reading
+struct ParsedLine
 {
-    enum class Is : std::uint8_t { Event, Ignored, Begins, Ends, NotUnderstood };
+    enum class Kind : std::uint8_t { Event, Ignored, Begins, Ends, NotUnderstood };
 
-    Is is = Is::NotUnderstood;
+    Kind kind = Kind::NotUnderstood;
     TextLine line{};
     std::string_view searched{}; ///< the line, with the further lines of its form
     std::uint32_t lines = 1; ///< that are not empty
-    bool cut = false; ///< the input ends within it
+    bool isTruncated = false; ///< the input ends within it
     std::string_view name{}; ///< of the run that it begins
 
     std::array<std::string_view, slotCount> values{};
     std::uint32_t filledSlots = 0; ///< a bit for each slot that has a value
-    std::uint32_t guessed = 0; ///< those of them that a guess has given
-    Clue clue = Clue::None;
+    std::uint32_t guessedSlots = 0; ///< those of them that a guess has given
+    ElectionClue clue = ElectionClue::None;
 
     std::vector<std::pair<std::string_view, std::string_view>> others{}; ///< name and value
 
-    [[nodiscard]] bool has(Slot slot) const
+    [[nodiscard]] bool has(MeaningSlot slot) const
     {
         return (filledSlots >> static_cast<unsigned>(slot) & 1) != 0;
     }
-    [[nodiscard]] bool isGuessed(Slot slot) const
+    [[nodiscard]] bool isGuessed(MeaningSlot slot) const
     {
-        return (guessed >> static_cast<unsigned>(slot) & 1) != 0;
+        return (guessedSlots >> static_cast<unsigned>(slot) & 1) != 0;
     }
-    [[nodiscard]] std::string_view operator[](Slot slot) const
+    [[nodiscard]] std::string_view operator[](MeaningSlot slot) const
     {
         return has(slot) ? values[static_cast<std::size_t>(slot)] : std::string_view();
     }
@@ -58,16 +58,16 @@ public:
     /// How much read() finds out.
     enum class Depth : std::uint8_t { Forms, Rules };
 
-    static Result<LineReader> of(const Mapping&, Depth = Depth::Rules);
+    static Result<LineReader> compile(const Mapping&, Depth = Depth::Rules);
 
     /// Takes one line, or the several of a form. False at the end.
-    bool read(Lines&, Reading&);
+    bool read(LineIterator&, ParsedLine&);
 
     /// The name of the next run that begins, without taking any line.
-    std::optional<std::string> nextRun(Lines);
+    std::optional<std::string> nextRun(LineIterator);
 
     /// Whether any line can get this meaning.
-    [[nodiscard]] bool knows(Slot slot) const
+    [[nodiscard]] bool canFill(MeaningSlot slot) const
     {
         return (m_known >> static_cast<unsigned>(slot) & 1) != 0;
     }
@@ -76,45 +76,45 @@ public:
     [[nodiscard]] std::pair<std::size_t, std::string_view> abortedSearches() const;
 
 private:
-    struct Target
+    struct SlotBinding
     {
-        Slot slot = Slot::Other;
+        MeaningSlot slot = MeaningSlot::Other;
         std::string_view meaning{};
         unsigned group = 0; ///< 0: `value` is the value, or its path
         std::string_view value{};
         bool isGuess = false; ///< of a field
     };
 
-    struct Search
+    struct CompiledRule
     {
         std::string_view source;
         Pattern pattern;
-        std::vector<Target> targets{};
+        std::vector<SlotBinding> targets{};
         std::size_t further = 0; ///< how many lines it may take after the first
-        Clue clue = Clue::None;
+        ElectionClue clue = ElectionClue::None;
         bool isGuess = false;
         bool isIndirect = false; ///< it reads only what LeaderEvidence needs, also without a form
         bool ignoresSpacing =
             false; ///< it is searched in JSON without the blanks between its parts
     };
 
-    Result<void> add(std::vector<Search>&, const std::string& source, Pattern::Ends);
-    Target targetOf(std::string_view meaning, unsigned group, std::string_view value);
+    Result<void> add(std::vector<CompiledRule>&, const std::string& source, Pattern::Anchors);
+    SlotBinding targetOf(std::string_view meaning, unsigned group, std::string_view value);
     std::string_view nameOfRun();
-    bool readForm(Search&, Lines&, Reading&);
-    Search* formOf(Lines&, Reading&);
-    bool readJson(Reading&);
-    void readRules(Reading&, bool isJson);
-    void putFields(Reading&) const;
-    static void put(const Target&, std::string_view value, Reading&);
-    static void putAll(const Search&, std::string_view searched, Reading&);
+    bool readForm(CompiledRule&, LineIterator&, ParsedLine&);
+    CompiledRule* formOf(LineIterator&, ParsedLine&);
+    bool readJson(ParsedLine&);
+    void readRules(ParsedLine&, bool isJson);
+    void fillJsonSlots(ParsedLine&) const;
+    static void fillSlot(const SlotBinding&, std::string_view value, ParsedLine&);
+    static void fillSlots(const CompiledRule&, std::string_view searched, ParsedLine&);
 
-    std::vector<Search> m_forms;
-    std::vector<Search> m_rules;
-    std::vector<Search> m_ignored;
-    std::vector<Search> m_run; ///< at most one
-    std::vector<Search> m_end;
-    std::vector<Target> m_fields;
+    std::vector<CompiledRule> m_forms;
+    std::vector<CompiledRule> m_rules;
+    std::vector<CompiledRule> m_ignored;
+    std::vector<CompiledRule> m_run; ///< at most one
+    std::vector<CompiledRule> m_end;
+    std::vector<SlotBinding> m_fields;
     std::vector<std::string_view> m_fieldValues;
     std::vector<std::string> m_fieldBuffers;
     std::string m_window;

@@ -58,10 +58,10 @@ std::string_view withoutBlanks(std::string_view text)
 }
 
 /// Reads one line of a mapping. An error's column is in the line's value.
-class MappingLine
+class MappingLineParser
 {
 public:
-    MappingLine(Mapping& mapping, std::string_view word, std::string_view value)
+    MappingLineParser(Mapping& mapping, std::string_view word, std::string_view value)
         : m_mapping(mapping)
         , m_word(word)
         , m_value(value)
@@ -156,7 +156,7 @@ private:
         return compiled ? Result<void>() : compiled.error();
     }
 
-    Result<void> assignment(std::vector<Assignment>& all)
+    Result<void> assignment(std::vector<MeaningAssignment>& all)
     {
         const auto equals = std::min(m_value.find('='), m_value.size());
         const auto meaning = withoutBlanks(m_value.substr(0, equals));
@@ -192,24 +192,24 @@ std::string writtenPattern(std::string pattern)
 std::vector<Meaning> meanings()
 {
     std::vector<Meaning> all(knownMeanings.begin(),
-                             knownMeanings.begin() + static_cast<std::ptrdiff_t>(Slot::SeenLeader));
+                             knownMeanings.begin() + static_cast<std::ptrdiff_t>(MeaningSlot::SeenLeader));
     all.push_back({groupMeaning, "the Raft group"});
     return all;
 }
 
-Slot slotOf(std::string_view meaning)
+MeaningSlot slotOf(std::string_view meaning)
 {
     meaning = meaning == "host"                       ? "node"
         : meaning == "event"                          ? "text"
         : meaning == "date" || meaning == "timestamp" ? "time"
                                                       : meaning;
-    return static_cast<Slot>(std::ranges::find(knownMeanings, meaning, &Meaning::name)
+    return static_cast<MeaningSlot>(std::ranges::find(knownMeanings, meaning, &Meaning::name)
                              - knownMeanings.begin());
 }
 
-std::string_view nameOf(Slot slot)
+std::string_view nameOf(MeaningSlot slot)
 {
-    return slot == Slot::Other ? "" : knownMeanings[static_cast<std::size_t>(slot)].name;
+    return slot == MeaningSlot::Other ? "" : knownMeanings[static_cast<std::size_t>(slot)].name;
 }
 
 bool isMeaningName(std::string_view name)
@@ -240,7 +240,7 @@ Result<Mapping> parseMapping(std::string_view text, const std::string& file)
         const auto value = withoutBlanks(line.substr(word.size()));
         const auto read = ++used > maxMappingLines
             ? fail("expected a mapping of at most 500 lines")
-            : MappingLine(mapping, word, value).read();
+            : MappingLineParser(mapping, word, value).read();
         if (!read) {
             const auto column = read.error().column;
             const auto* from = column != 0 ? value.data() : word.data();
@@ -268,7 +268,7 @@ Result<Mapping> readMapping(const std::string& path)
     if (bytes.size() > maxMappingBytes) {
         return parseMapping(bytes, path);
     }
-    const auto input = inputOf(path, std::move(bytes));
+    const auto input = makeInput(path, std::move(bytes));
     if (input && input->binary) {
         return Error{"expected a mapping, found a binary file", path};
     }

@@ -10,20 +10,20 @@
 namespace lightcone::real::logs {
 
 /// Gives a meaning a value. In Mapping::fields the value is a path in a JSON object.
-struct Assignment
+struct MeaningAssignment
 {
     std::string meaning;
     std::string value;
     bool isGuess = false; ///< a field that gives at most a suspicion
 
-    friend bool operator==(const Assignment&, const Assignment&) = default;
+    friend bool operator==(const MeaningAssignment&, const MeaningAssignment&) = default;
 };
 
 /// A pattern that is searched in each line. Its named groups are meanings.
 struct MappingRule
 {
     std::string pattern;
-    std::vector<Assignment> sets{}; ///< what a match means besides: role = leader
+    std::vector<MeaningAssignment> sets{}; ///< what a match means besides: role = leader
     std::string cause{}; ///< of an election, if a match tells one: "shutdown"
     bool isGuess = false; ///< what it reads gives at most a suspicion
 
@@ -39,7 +39,7 @@ struct Mapping
     /// counts. A form with "\n" reads several lines.
     std::vector<std::string> lines{};
 
-    std::vector<Assignment> fields{}; ///< for JSON objects that fit no form
+    std::vector<MeaningAssignment> fields{}; ///< for JSON objects that fit no form
     std::vector<MappingRule> rules{};
     std::vector<std::string> ignored{}; ///< lines that are understood, and are no events
     std::string run{}; ///< a line that begins another run; its group `name` names it

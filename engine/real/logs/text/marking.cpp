@@ -52,10 +52,10 @@ std::string kindOfLine(std::string_view text)
     return kind;
 }
 
-std::vector<Marked> wordMeaningsOf(const Reading& reading)
+std::vector<WordMeaning> wordMeaningsOf(const ParsedLine& line)
 {
-    std::vector<Marked> words;
-    const auto whole = reading.searched;
+    std::vector<WordMeaning> words;
+    const auto whole = line.searched;
     const auto add = [&](std::string_view meaning, std::string_view value) {
         // What a rule sets, and a string of JSON that had escapes, stands elsewhere.
         if (!value.empty() && std::less_equal{}(whole.data(), value.data())
@@ -65,20 +65,20 @@ std::vector<Marked> wordMeaningsOf(const Reading& reading)
         }
     };
     for (std::size_t slot = 0; slot < slotCount; ++slot) {
-        add(nameOf(static_cast<Slot>(slot)), reading[static_cast<Slot>(slot)]);
+        add(nameOf(static_cast<MeaningSlot>(slot)), line[static_cast<MeaningSlot>(slot)]);
     }
-    for (const auto& [meaning, value] : reading.others) {
+    for (const auto& [meaning, value] : line.others) {
         add(meaning, value);
     }
-    std::ranges::stable_sort(words, {}, &Marked::begin);
+    std::ranges::stable_sort(words, {}, &WordMeaning::begin);
     return words;
 }
 
 /// The path of the JSON value that the mark covers, or of a number that it touches.
-std::string pathOfMark(std::string_view line, const Marked& mark)
+std::string pathOfMark(std::string_view line, const WordMeaning& mark)
 {
     std::string found;
-    const bool isWhole = slotOf(mark.meaning) == Slot::Time || slotOf(mark.meaning) == Slot::Text;
+    const bool isWhole = slotOf(mark.meaning) == MeaningSlot::Time || slotOf(mark.meaning) == MeaningSlot::Text;
     visitJsonObject(line, [&](std::string_view path, std::string_view written) {
         const auto begin = static_cast<std::size_t>(written.data() - line.data());
         const auto end = begin + written.size();
@@ -93,7 +93,7 @@ std::string pathOfMark(std::string_view line, const Marked& mark)
 }
 
 /// Narrows a mark to what its meaning needs: the 3 of "T3", and no blanks.
-Result<Marked> trimmedMark(std::string_view line, Marked mark)
+Result<WordMeaning> trimmedMark(std::string_view line, WordMeaning mark)
 {
     const auto slot = slotOf(mark.meaning);
     const auto isOuter = [&](char letter) {
@@ -111,45 +111,45 @@ Result<Marked> trimmedMark(std::string_view line, Marked mark)
         && !isCount(slot) && !isLetterOfWord(line[mark.begin - 2])) {
         --mark.begin; // -1 is nobody
     }
-    if (slot != Slot::Time) {
+    if (slot != MeaningSlot::Time) {
         return mark;
     }
     // A click takes one number of a date.
     for (auto begin = mark.begin - std::min<std::size_t>(mark.begin, 32); begin <= mark.begin;
          ++begin) {
         auto rest = line.substr(begin);
-        if ((begin == 0 || !isDigitOfWord(line[begin - 1])) && takeStamp(rest)
+        if ((begin == 0 || !isDigitOfWord(line[begin - 1])) && takeTimestamp(rest)
             && line.size() - rest.size() >= mark.end) {
-            return Marked{mark.meaning, begin, line.size() - rest.size()};
+            return WordMeaning{mark.meaning, begin, line.size() - rest.size()};
         }
     }
-    return readStamp(word) ? Result<Marked>(mark)
+    return parseTimestamp(word) ? Result<WordMeaning>(mark)
                            : fail(fmt::format("expected a time or a number, found '{}'", word));
 }
 
-std::string groupOfMark(std::string_view line, const Marked& mark)
+std::string groupOfMark(std::string_view line, const WordMeaning& mark)
 {
     const auto slot = slotOf(mark.meaning);
     const auto word = line.substr(mark.begin, mark.end - mark.begin);
     const auto all = [&](auto is) { return std::ranges::all_of(word, is); };
     const auto next = line.substr(mark.end, 1);
     std::string value = withAnyNumbers(word);
-    if (slot == Slot::Text) {
+    if (slot == MeaningSlot::Text) {
         value = ".*";
-    } else if (slot == Slot::Clock) {
+    } else if (slot == MeaningSlot::Clock) {
         value = word.starts_with('[') ? R"(\[[^\]]*\])" : R"(\{[^}]*\})";
-    } else if (slot == Slot::Time && isLetterOfWord(word.front())) {
+    } else if (slot == MeaningSlot::Time && isLetterOfWord(word.front())) {
         value.replace(0, 3, "\\w+");
-    } else if ((slot == Slot::Vote || slot == Slot::Leader || slot == Slot::Other)
+    } else if ((slot == MeaningSlot::Vote || slot == MeaningSlot::Leader || slot == MeaningSlot::Other)
                && value.ends_with("\\d+") && value.size() <= 4) {
-        value = slot == Slot::Other ? R"(-?\d+(?:\.\d+)?)" : R"(-?\d+)";
-    } else if ((slot == Slot::Node || slot == Slot::To || slot == Slot::From || slot == Slot::Peer)
+        value = slot == MeaningSlot::Other ? R"(-?\d+(?:\.\d+)?)" : R"(-?\d+)";
+    } else if ((slot == MeaningSlot::Node || slot == MeaningSlot::To || slot == MeaningSlot::From || slot == MeaningSlot::Peer)
                && word.size() > 2 && word.size() <= 5 && isLetterOfWord(word[0])
                && isLetterOfWord(word[1]) && isDigitOfWord(word.back())) {
         value = R"([\w-]+\d)"; // db1 also stands for web2
     } else if (!isFlag(slot) && all(isLetterOfWord)) {
-        value = slot == Slot::Role ? "[A-Za-z]+" : "\\w+";
-    } else if (!isFlag(slot) && slot != Slot::Time && word.size() > 5 && !all(isDigitOfWord)
+        value = slot == MeaningSlot::Role ? "[A-Za-z]+" : "\\w+";
+    } else if (!isFlag(slot) && slot != MeaningSlot::Time && word.size() > 5 && !all(isDigitOfWord)
                && word.find(' ') == word.npos) {
         // An id or an address ends where this one does.
         const bool endsAtSign =
@@ -160,7 +160,7 @@ std::string groupOfMark(std::string_view line, const Marked& mark)
 }
 
 /// The pattern for the same place in each line: so many words from its beginning.
-std::string patternForColumn(std::string_view line, const Marked& mark, std::size_t& words)
+std::string patternForColumn(std::string_view line, const WordMeaning& mark, std::size_t& words)
 {
     const auto wordBegin = mark.begin == 0 ? 0 : line.find_last_of(" \t", mark.begin - 1) + 1;
     words = 0;
@@ -173,7 +173,7 @@ std::string patternForColumn(std::string_view line, const Marked& mark, std::siz
                        groupOfMark(line, mark));
 }
 
-bool findsMark(const std::string& source, std::string_view line, const Marked& mark)
+bool findsMark(const std::string& source, std::string_view line, const WordMeaning& mark)
 {
     auto pattern = Pattern::compile(source);
     if (!pattern || !pattern->search(line)) {
@@ -181,12 +181,12 @@ bool findsMark(const std::string& source, std::string_view line, const Marked& m
     }
     const auto found = pattern->group(mark.meaning);
     return found.data() == line.data() + mark.begin
-        && (found.size() == mark.end - mark.begin || slotOf(mark.meaning) == Slot::Text);
+        && (found.size() == mark.end - mark.begin || slotOf(mark.meaning) == MeaningSlot::Text);
 }
 
 /// The pattern with the words around the mark: at least two that are no numbers, if the sentence
 /// has them, and as many as it takes to find this very word. `from` is where the sentence begins.
-std::optional<std::string> contextOfMark(std::string_view line, const Marked& mark,
+std::optional<std::string> contextOfMark(std::string_view line, const WordMeaning& mark,
                                          std::size_t from)
 {
     const auto wordsIn = [](std::string_view text) {
@@ -234,34 +234,34 @@ std::optional<std::string> contextOfMark(std::string_view line, const Marked& ma
 
 } // namespace
 
-Result<std::vector<Sample>> samples(std::span<const Input> inputs, const Mapping& mapping,
+Result<std::vector<SampleLine>> sampleLines(std::span<const InputFile> inputs, const Mapping& mapping,
                                     std::size_t maximum)
 {
-    auto reader = LineReader::of(mapping);
+    auto reader = LineReader::compile(mapping);
     if (!reader) {
         return reader.error();
     }
-    std::vector<Sample> found;
+    std::vector<SampleLine> found;
     std::unordered_map<std::string, std::size_t> kinds;
     for (const auto& input : inputs) {
-        Lines lines(input.binary ? "" : std::string_view(input.text));
+        LineIterator lines(input.binary ? "" : std::string_view(input.text));
         auto left = std::max<std::size_t>(linesForSamples / inputs.size(), 20);
-        for (Reading reading;
-             left-- > 0 && reader->abortedSearches().first < 50 && reader->read(lines, reading);) {
-            const auto kind = kinds.emplace(kindOfLine(reading.searched), found.size());
+        for (ParsedLine line;
+             left-- > 0 && reader->abortedSearches().first < 50 && reader->read(lines, line);) {
+            const auto kind = kinds.emplace(kindOfLine(line.searched), found.size());
             if (!kind.second && kind.first->second < found.size()) {
                 ++found[kind.first->second].alike;
             } else if (found.size() < maximum) {
-                const bool understood = reading.is != Reading::Is::NotUnderstood;
-                found.push_back({input.name, reading.line.number, std::string(reading.searched),
-                                 understood, wordMeaningsOf(reading)});
+                const bool understood = line.kind != ParsedLine::Kind::NotUnderstood;
+                found.push_back({input.name, line.line.number, std::string(line.searched),
+                                 understood, wordMeaningsOf(line)});
             }
         }
     }
     return found;
 }
 
-Result<Mapping> markWord(const Mapping& before, std::string_view line, const Marked& given)
+Result<Mapping> assignWordMeaning(const Mapping& before, std::string_view line, const WordMeaning& given)
 {
     if (!isMeaningName(given.meaning)) {
         return fail(
@@ -276,26 +276,26 @@ Result<Mapping> markWord(const Mapping& before, std::string_view line, const Mar
     if (const auto path = mapping.fields.empty() || isFlag(slot) ? "" : pathOfMark(line, given);
         !path.empty()) {
         std::erase_if(mapping.fields,
-                      [&](const Assignment& each) { return each.meaning == given.meaning; });
+                      [&](const MeaningAssignment& each) { return each.meaning == given.meaning; });
         mapping.fields.push_back({given.meaning, path});
         return mapping;
     }
     const auto mark = trimmedMark(line, given);
-    auto reader = mark ? LineReader::of(before, LineReader::Depth::Forms) : mark.error();
+    auto reader = mark ? LineReader::compile(before, LineReader::Depth::Forms) : mark.error();
     if (!reader) {
         return reader.error();
     }
-    Lines lines(line);
-    Reading reading;
-    const bool understood = reader->read(lines, reading) && reading.is == Reading::Is::Event;
+    LineIterator lines(line);
+    ParsedLine parsedLine;
+    const bool understood = reader->read(lines, parsedLine) && parsedLine.kind == ParsedLine::Kind::Event;
     const auto text =
-        understood && mapping.fields.empty() ? reading[Slot::Text] : std::string_view();
+        understood && mapping.fields.empty() ? parsedLine[MeaningSlot::Text] : std::string_view();
     const auto sentence = text.empty() ? 0 : std::min(line.find(text), line.size());
     std::size_t words = 0;
     const auto place = patternForColumn(line, *mark, words);
     // What all lines have stands in a column; other things are known by the words around them.
     const bool isColumn = mapping.fields.empty() && words <= maxWordsOfColumn
-        && (slot <= Slot::Text || mark->end <= sentence) && findsMark(place, line, *mark);
+        && (slot <= MeaningSlot::Text || mark->end <= sentence) && findsMark(place, line, *mark);
     const auto pattern =
         isColumn ? place : contextOfMark(line, *mark, std::min(sentence, mark->begin));
     if (!pattern || (!understood && !mapping.fields.empty())) {

@@ -66,26 +66,26 @@ std::vector<MappingRule> raftPhrases()
 }
 
 /// The keys that the system's logger uses in this text; none unless it writes JSON.
-std::vector<Assignment> keysOfSystem(const SystemMapping& system, std::string_view text)
+std::vector<MeaningAssignment> keysOfSystem(const SystemMapping& system, std::string_view text)
 {
-    std::vector<Assignment> fields;
+    std::vector<MeaningAssignment> fields;
     const auto hasKeys = [&](TextLine line) {
         // The prefix of docker compose is known only by several lines.
-        Lines(line.text).next(line);
-        JsonKeys keys;
+        LineIterator(line.text).next(line);
+        JsonKeyGuesser keys;
         if (keys.add(line.text)) {
-            fields = keys.ofLogger();
+            fields = keys.loggerFields();
         }
         return !fields.empty();
     };
     const bool isJson = text.find('{') != text.npos
         && std::ranges::any_of(system.jsonCues,
                                [&](auto cue) { return anyLineWith(text, cue, hasKeys); });
-    return isJson ? fields : std::vector<Assignment>();
+    return isJson ? fields : std::vector<MeaningAssignment>();
 }
 
 /// The mapping of a system that reads a line with one of its cues.
-std::optional<Mapping> systemMappingFor(std::span<const Input> inputs)
+std::optional<Mapping> systemMappingFor(std::span<const InputFile> inputs)
 {
     for (const auto& input : inputs.first(std::min(inputs.size(), inputsForPresets))) {
         const auto text = std::string_view(input.text).substr(0, bytesForSystems);
@@ -98,11 +98,11 @@ std::optional<Mapping> systemMappingFor(std::span<const Input> inputs)
             std::optional<LineReader> reader;
             const auto isRead = [&](const TextLine& line) {
                 if (!reader) {
-                    reader = LineReader::of(system.mapping, LineReader::Depth::Forms).value();
+                    reader = LineReader::compile(system.mapping, LineReader::Depth::Forms).value();
                 }
-                Lines lines(line.text);
-                Reading reading;
-                return reader->read(lines, reading) && reading.has(Slot::Time);
+                LineIterator lines(line.text);
+                ParsedLine parsedLine;
+                return reader->read(lines, parsedLine) && parsedLine.has(MeaningSlot::Time);
             };
             if (std::ranges::any_of(system.cues,
                                     [&](auto cue) { return anyLineWith(text, cue, isRead); })) {
@@ -141,7 +141,7 @@ Mapping goLogPreset()
     mapping.lines = {
         R"(^(?:\[?(?<topic>[A-Z]+)\]?:? *)?(?<time>\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(?:\.\d+)?) )"
         R"((?:\S+\.go:\d+: )?(?:\[?(?<topic>[A-Z]{4,7})\]?:? )?(?<text>.*))"};
-    mapping.rules = {nodeInSentence()};
+    mapping.rules = {nodeNameRule()};
     std::ranges::move(raftPhrases(), std::back_inserter(mapping.rules));
     mapping.nodePrefix = "S";
     mapping.oneClock = true;
@@ -180,10 +180,10 @@ std::optional<Mapping> mappingInHeader(std::string_view head)
 
 /// The two layouts read each other's files, with each text at the wrong event. So the first lines
 /// decide, and after a preamble the last.
-bool hasClockFirst(const Input& input)
+bool hasClockFirst(const InputFile& input)
 {
     auto clock = Pattern::compile("^(?:\\d+ )?" + std::string(shivizClockLine)).value();
-    Lines lines(input.head());
+    LineIterator lines(input.head());
     std::size_t texts = 0;
     for (TextLine line; lines.next(line) && !clock.search(line.text);) {
         texts += line.text.starts_with("=== ") ? 0 : 1;
@@ -196,35 +196,35 @@ bool hasClockFirst(const Input& input)
 /// How many of the first lines the mapping makes events of; 0 if they are less than a third.
 std::size_t linesReadBy(LineReader& reader, std::string_view head)
 {
-    Lines lines(head);
+    LineIterator lines(head);
     std::size_t read = 0;
     std::size_t unread = 0;
-    for (Reading reading; read + unread < linesForPresets && reader.read(lines, reading);) {
-        read += reading.is == Reading::Is::Event ? reading.lines : 0;
+    for (ParsedLine line; read + unread < linesForPresets && reader.read(lines, line);) {
+        read += line.kind == ParsedLine::Kind::Event ? line.lines : 0;
         unread +=
-            reading.is == Reading::Is::NotUnderstood && !continuesLine(reading.line.text) ? 1 : 0;
+            line.kind == ParsedLine::Kind::NotUnderstood && !isContinuationLine(line.line.text) ? 1 : 0;
     }
     if (read == 0 || read * 2 >= unread) {
         return read;
     }
-    const auto rest = pastBanner(head);
+    const auto rest = skipBanner(head);
     return rest.size() < head.size() ? linesReadBy(reader, rest) : 0;
 }
 
 /// Students' counters have other units too. The tester says how long the first test took.
-Duration unitByTester(const Input& input, Duration usual)
+Duration unitByTester(const InputFile& input, Duration usual)
 {
     const auto text = std::string_view(input.text);
     const auto passed = std::min(text.find("... Passed -- "), text.size());
     auto seconds = Pattern::compile(R"(^\.\.\. Passed -- +(\d+\.\d+))").value();
     const auto took =
-        seconds.search(text.substr(passed, 40)) ? readStamp(seconds.group(1U)) : std::nullopt;
-    auto counter = Pattern::compile(R"(^(\d{6,12}) )", Pattern::Ends::Text).value();
+        seconds.search(text.substr(passed, 40)) ? parseTimestamp(seconds.group(1U)) : std::nullopt;
+    auto counter = Pattern::compile(R"(^(\d{6,12}) )", Pattern::Anchors::Text).value();
     std::optional<Duration> first;
     Duration span{};
-    Lines lines(took ? text.substr(0, passed) : "");
+    LineIterator lines(took ? text.substr(0, passed) : "");
     for (TextLine line; lines.next(line);) {
-        if (const auto count = counter.search(line.text) ? readStamp(counter.group(1U), Duration(1))
+        if (const auto count = counter.search(line.text) ? parseTimestamp(counter.group(1U), Duration(1))
                                                          : std::nullopt) {
             first = first.value_or(count->time);
             span = count->time - *first;
@@ -238,14 +238,14 @@ Duration unitByTester(const Input& input, Duration usual)
     return usual;
 }
 
-bool hasLineLike(const Input& input, std::string_view source)
+bool hasLineLike(const InputFile& input, std::string_view source)
 {
-    auto pattern = Pattern::compile(source, Pattern::Ends::EachLine).value();
+    auto pattern = Pattern::compile(source, Pattern::Anchors::EachLine).value();
     return pattern.search(input.head());
 }
 
 /// Go's log does not say which node writes. With a file or a prefix for each, that does.
-Mapping fittedTo(Mapping mapping, std::span<const Input> inputs)
+Mapping fittedTo(Mapping mapping, std::span<const InputFile> inputs)
 {
     if (mapping.name == studentsName && !inputs.empty()) {
         mapping.unit = unitByTester(inputs.front(), mapping.unit);
@@ -253,7 +253,7 @@ Mapping fittedTo(Mapping mapping, std::span<const Input> inputs)
             mapping.lines = {studentsForm(R"((?=\d\b))")};
         }
     }
-    const auto hasTests = [](const Input& input) {
+    const auto hasTests = [](const InputFile& input) {
         return input.head().find("Test") != std::string_view::npos
             && input.head().find(" ...\n") != std::string_view::npos;
     };
@@ -268,7 +268,7 @@ Mapping fittedTo(Mapping mapping, std::span<const Input> inputs)
     return mapping;
 }
 
-std::optional<Mapping> bestPreset(std::span<const Input> inputs, std::string_view family)
+std::optional<Mapping> bestPreset(std::span<const InputFile> inputs, std::string_view family)
 {
     inputs = inputs.first(std::min(inputs.size(), inputsForPresets));
     for (const auto& input : inputs) {
@@ -281,7 +281,7 @@ std::optional<Mapping> bestPreset(std::span<const Input> inputs, std::string_vie
     auto all = presets();
     all.resize(all.size() - systemMappings().size());
     for (auto& preset : all) {
-        auto reader = LineReader::of(preset, LineReader::Depth::Forms).value();
+        auto reader = LineReader::compile(preset, LineReader::Depth::Forms).value();
         const bool twoLines = preset.name == clockFirstName || preset.name == clockLastName;
         std::size_t read = 0;
         for (const auto& input : preset.name.starts_with(family) ? inputs : inputs.first(0)) {
@@ -301,7 +301,7 @@ std::optional<Mapping> bestPreset(std::span<const Input> inputs, std::string_vie
 
 } // namespace
 
-MappingRule nodeInSentence()
+MappingRule nodeNameRule()
 {
     return {
         R"(\b(?:(?i:raft|node|server|peer|leader|follower|candidate|replica|me)[ :=#_\[(-]{0,2}|S)(?<node>\d{1,3})\b(?!\.\d|:\d\d:\d\d(?!:)))"};
@@ -314,7 +314,7 @@ std::vector<MappingRule> rolePhrases()
     return all;
 }
 
-std::vector<MappingRule> boldPhrases(const std::string& node)
+std::vector<MappingRule> speculativePhrases(const std::string& node)
 {
     const std::string own = "\\b(?<![a-z,] S\\d )(?i)(?<!not )(?<!try )(?<!n't )(?<!to )(?<!will "
                             ")(?<!if )(?<!should )(?<!can )"
@@ -363,7 +363,7 @@ void addGoTests(Mapping& mapping)
     mapping.ignored = {R"(^(?:PASS$|FAIL\b|ok\s|exit status \d|=== RUN |--- PASS))"};
 }
 
-void fitToGoTests(Mapping& mapping, const Input& input)
+void fitToGoTests(Mapping& mapping, const InputFile& input)
 {
     addGoTests(mapping);
     mapping.oneClock = true;
@@ -412,7 +412,7 @@ std::vector<Mapping> presets()
     return all;
 }
 
-std::optional<Mapping> presetFor(std::span<const Input> inputs)
+std::optional<Mapping> presetFor(std::span<const InputFile> inputs)
 {
     if (auto system = systemMappingFor(inputs)) {
         return system;
@@ -421,7 +421,7 @@ std::optional<Mapping> presetFor(std::span<const Input> inputs)
     return best ? std::optional(fittedTo(*best, inputs)) : std::nullopt;
 }
 
-std::optional<Mapping> presetNamed(std::string_view name, std::span<const Input> inputs)
+std::optional<Mapping> presetNamed(std::string_view name, std::span<const InputFile> inputs)
 {
     if (name == "shiviz") {
         return bestPreset(inputs, shivizName).value_or(presets()[2]);

@@ -22,17 +22,17 @@ using LineTexts = std::vector<std::string_view>;
 
 /// The first lines of the inputs, in equal parts, without stack traces. They may point into
 /// `rooms`.
-LineTexts linesToSample(std::span<const Input> inputs, std::deque<std::string>& rooms)
+LineTexts linesToSample(std::span<const InputFile> inputs, std::deque<std::string>& rooms)
 {
     LineTexts texts;
     for (const auto& input : inputs) {
         const auto end = texts.size() + std::max<std::size_t>(linesForProposal / inputs.size(), 1);
-        Lines lines(input.binary ? "" : pastBanner(input.head()));
+        LineIterator lines(input.binary ? "" : skipBanner(input.head()));
         for (TextLine line; texts.size() < end && lines.next(line);) {
-            const auto inner = unwrapped(line, rooms.emplace_back()).text;
-            if (auto rest = inner.substr(inner.starts_with('[') ? 1 : 0); takeStamp(rest)) {
+            const auto inner = stripWrappers(line, rooms.emplace_back()).text;
+            if (auto rest = inner.substr(inner.starts_with('[') ? 1 : 0); takeTimestamp(rest)) {
                 texts.push_back(inner.substr(0, 2000));
-            } else if (!continuesLine(line.text)) {
+            } else if (!isContinuationLine(line.text)) {
                 texts.push_back(line.text.substr(0, 2000));
             }
         }
@@ -50,10 +50,10 @@ bool namesNoNode(const std::string& value)
 }
 
 /// Guesses the form of a line from the left, column by column.
-class FormGuesser
+class LineFormatGuesser
 {
 public:
-    FormGuesser(LineTexts lines, bool needsNode)
+    LineFormatGuesser(LineTexts lines, bool needsNode)
         : m_lines(std::move(lines))
         , m_needsNode(needsNode)
     {
@@ -98,7 +98,7 @@ private:
 
     [[nodiscard]] LineTexts linesThatFit(const std::string& more) const
     {
-        auto pattern = Pattern::compile(m_form + more, Pattern::Ends::Text).value();
+        auto pattern = Pattern::compile(m_form + more, Pattern::Anchors::Text).value();
         LineTexts fitting;
         std::ranges::copy_if(m_lines, std::back_inserter(fitting),
                              [&](auto line) { return pattern.search(line); });
@@ -164,20 +164,20 @@ private:
     /// Other numbers than times go up and down, or take few values.
     [[nodiscard]] bool mostlyRises(const std::string& more) const
     {
-        auto pattern = Pattern::compile(m_form + more, Pattern::Ends::Text).value();
-        std::optional<Stamp> before;
+        auto pattern = Pattern::compile(m_form + more, Pattern::Anchors::Text).value();
+        std::optional<Timestamp> before;
         std::size_t rises = 0;
         std::size_t falls = 0;
         for (const auto line : m_lines) {
             if (const auto stamp =
-                    pattern.search(line) ? readStamp(pattern.group("time")) : std::nullopt) {
+                    pattern.search(line) ? parseTimestamp(pattern.group("time")) : std::nullopt) {
                 rises += before && stamp->time > before->time ? 1 : 0;
                 falls += before && stamp->time < before->time ? 1 : 0;
                 before = stamp;
             }
         }
         return before
-            && (before->since != Stamp::Since::Anything
+            && (before->since != Timestamp::Origin::Anything
                 || (rises > falls * 3 && rises * 20 > m_lines.size()));
     }
 
@@ -188,7 +188,7 @@ private:
         const auto group =
             name.empty() ? fmt::format("(?:{})", value) : fmt::format("(?<{}>{})", name, value);
         for (const auto& each : columnsOf(group)) {
-            auto pattern = Pattern::compile(m_form + each, Pattern::Ends::Text).value();
+            auto pattern = Pattern::compile(m_form + each, Pattern::Anchors::Text).value();
             std::set<std::string> values;
             std::size_t fitting = 0;
             for (const auto line : m_lines) {
@@ -266,32 +266,32 @@ private:
     std::string m_form = "^";
 };
 
-std::optional<Mapping> proposeForJson(std::span<const Input> inputs, bool needsNode)
+std::optional<Mapping> proposeForJson(std::span<const InputFile> inputs, bool needsNode)
 {
-    JsonKeys keys;
+    JsonKeyGuesser keys;
     std::size_t objects = 0;
     std::size_t others = 0;
     for (const auto& input : inputs) {
-        Lines lines(input.binary ? "" : pastBanner(input.text));
+        LineIterator lines(input.binary ? "" : skipBanner(input.text));
         std::size_t left = std::max<std::size_t>(linesForProposal / inputs.size(), 1);
         for (TextLine line; left-- > 0 && lines.next(line);) {
             const bool isObject = keys.add(line.text);
             objects += isObject ? 1 : 0;
-            others += isObject || continuesLine(line.text) ? 0 : 1;
+            others += isObject || isContinuationLine(line.text) ? 0 : 1;
         }
     }
     if (objects == 0 || objects < others) {
         return std::nullopt;
     }
     Mapping mapping;
-    mapping.fields = keys.all(needsNode);
+    mapping.fields = keys.allFields(needsNode);
     if (mapping.fields.empty()) {
         mapping.fields.push_back({"text", "msg"});
     }
     return mapping;
 }
 
-Mapping presetOrGuess(std::span<const Input> inputs)
+Mapping presetOrGuess(std::span<const InputFile> inputs)
 {
     if (auto preset = presetFor(inputs)) {
         return std::move(*preset);
@@ -304,7 +304,7 @@ Mapping presetOrGuess(std::span<const Input> inputs)
     }
     std::deque<std::string> rooms;
     const auto lines = linesToSample(inputs, rooms);
-    FormGuesser guesser(lines, true);
+    LineFormatGuesser guesser(lines, true);
     Mapping mapping;
     mapping.lines = {guesser.form()};
     const auto share = [&](const std::string& source) {
@@ -314,8 +314,8 @@ Mapping presetOrGuess(std::span<const Input> inputs)
             / static_cast<double>(std::max<std::size_t>(lines.size(), 1));
     };
     if (oneOrigin && mapping.lines.front().find("(?<node>") == std::string::npos
-        && share(nodeInSentence().pattern) >= 0.3) {
-        mapping.rules = {nodeInSentence()};
+        && share(nodeNameRule().pattern) >= 0.3) {
+        mapping.rules = {nodeNameRule()};
     }
     mapping.nodePrefix = prefixOfNodes(guesser.nodes.empty() ? nodes : guesser.nodes);
     mapping.oneClock = oneOrigin && mapping.lines.front().find("(?<time>") == std::string::npos;
@@ -329,7 +329,7 @@ Mapping presetOrGuess(std::span<const Input> inputs)
 
 } // namespace
 
-Mapping proposeMapping(std::span<const Input> inputs)
+Mapping proposeMapping(std::span<const InputFile> inputs)
 {
     auto mapping = presetOrGuess(inputs);
     inferColumns(mapping, inputs);

@@ -7,7 +7,7 @@
 namespace lightcone::real::logs {
 
 /// The meanings that a mapping knows, in the order of meanings().
-enum class Slot : std::uint8_t {
+enum class MeaningSlot : std::uint8_t {
     Time,
     Node,
     Topic,
@@ -39,32 +39,32 @@ enum class Slot : std::uint8_t {
     SeenTerm,
     Other, ///< a field of the state, or with `messageField` before its name, of the message
 };
-constexpr std::size_t slotCount = static_cast<std::size_t>(Slot::Other);
+constexpr std::size_t slotCount = static_cast<std::size_t>(MeaningSlot::Other);
 constexpr std::string_view messageField = "msg_";
 
 /// A field of the state, which markWord() and the inference also make Mapping::groups.
 constexpr std::string_view groupMeaning = "group";
 
 /// It also knows ShiViz' names: host, event, date and timestamp.
-Slot slotOf(std::string_view meaning);
+MeaningSlot slotOf(std::string_view meaning);
 
-std::string_view nameOf(Slot);
+std::string_view nameOf(MeaningSlot);
 
 /// Whether only its presence counts, not its value.
-constexpr bool isFlag(Slot slot)
+constexpr bool isFlag(MeaningSlot slot)
 {
-    return slot == Slot::Sent || slot == Slot::Received || slot == Slot::Started
-        || slot == Slot::Crashed || slot == Slot::TimedOut;
+    return slot == MeaningSlot::Sent || slot == MeaningSlot::Received || slot == MeaningSlot::Started
+        || slot == MeaningSlot::Crashed || slot == MeaningSlot::TimedOut;
 }
 
-constexpr bool isIndirect(Slot slot)
+constexpr bool isIndirect(MeaningSlot slot)
 {
-    return slot >= Slot::SeenLeader && slot <= Slot::SeenTerm;
+    return slot >= MeaningSlot::SeenLeader && slot <= MeaningSlot::SeenTerm;
 }
 
-constexpr bool isCount(Slot slot)
+constexpr bool isCount(MeaningSlot slot)
 {
-    return slot == Slot::Term || (slot >= Slot::Commit && slot <= Slot::CandidateTerm);
+    return slot == MeaningSlot::Term || (slot >= MeaningSlot::Commit && slot <= MeaningSlot::CandidateTerm);
 }
 
 /// Whether it can name a group: letters, digits and "_", at most 32, and no digit first.

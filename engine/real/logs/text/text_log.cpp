@@ -22,33 +22,33 @@ constexpr std::size_t maxAbortedSearches = 200;
 struct InputSample
 {
     std::size_t events = 0;
-    std::optional<Stamp> first{};
+    std::optional<Timestamp> first{};
     std::set<std::string> nodes{};
 
     /// By the source in the lines' prefix, which is empty without one.
     std::map<std::string, std::set<std::string>, std::less<>> nodesBySource{};
 };
 
-InputSample sampleOf(const Input& input, const Mapping& mapping, LineReader& reader)
+InputSample sampleOf(const InputFile& input, const Mapping& mapping, LineReader& reader)
 {
     InputSample glance;
-    Lines lines(input.text);
-    Reading reading;
+    LineIterator lines(input.text);
+    ParsedLine line;
     std::string room;
     for (std::size_t i = 0; i < linesOfSample && glance.events < eventsOfSample
-         && reader.abortedSearches().first <= maxAbortedSearches && reader.read(lines, reading);
+         && reader.abortedSearches().first <= maxAbortedSearches && reader.read(lines, line);
          ++i) {
-        if (reading.is != Reading::Is::Event) {
+        if (line.kind != ParsedLine::Kind::Event) {
             continue;
         }
         ++glance.events;
         if (!glance.first) {
-            glance.first = reading.has(Slot::Time) ? readStamp(reading[Slot::Time], mapping.unit)
-                                                   : reading.line.stamp;
+            glance.first = line.has(MeaningSlot::Time) ? parseTimestamp(line[MeaningSlot::Time], mapping.unit)
+                                                   : line.line.stamp;
         }
-        if (const auto node = laneName(mapping, writerOf(reading), room); !node.empty()) {
+        if (const auto node = laneName(mapping, writerOf(line), room); !node.empty()) {
             glance.nodes.emplace(node);
-            glance.nodesBySource[std::string(reading.line.source)].emplace(node);
+            glance.nodesBySource[std::string(line.line.source)].emplace(node);
         }
     }
     return glance;
@@ -78,7 +78,7 @@ bool isTestOfRestarts(std::string_view name)
 class TextLogReader
 {
 public:
-    TextLogReader(const Job& job, const Mapping& mapping, LineReader reader)
+    TextLogReader(const ImportJob& job, const Mapping& mapping, LineReader reader)
         : m_job(job)
         , m_mapping(mapping)
         , m_reader(std::move(reader))
@@ -89,7 +89,7 @@ public:
         }
     }
 
-    Result<std::vector<Run>> read()
+    Result<std::vector<ImportedRun>> read()
     {
         m_apart = filesAreRuns();
         for (const auto input : orderOfInputs()) {
@@ -131,7 +131,7 @@ private:
                 // Without stamps, the files of one clock are in the true order.
                 const bool isFree =
                     first || (!m_mapping.oneClock && m_samples[input].nodes.size() < 2);
-                return std::pair(first.value_or(Stamp{}).time,
+                return std::pair(first.value_or(Timestamp{}).time,
                                  isFree ? writerFor(input, {}) : std::string_view());
             });
         }
@@ -156,8 +156,8 @@ private:
     /// contradict each other.
     bool mixesNodes(std::uint32_t input)
     {
-        const Lines head(m_job.inputs[input].head());
-        return m_reader.knows(Slot::Node) && m_reader.knows(Slot::Term) && m_mapping.checksRaft
+        const LineIterator head(m_job.inputs[input].head());
+        return m_reader.canFill(MeaningSlot::Node) && m_reader.canFill(MeaningSlot::Term) && m_mapping.checksRaft
             && m_samples[input].nodes.empty() && m_samples[input].events > 0
             && originsOf(m_job.inputs.subspan(input, 1)).empty()
             && (m_samples.size() == 1 || m_reader.nextRun(head));
@@ -167,13 +167,13 @@ private:
     [[nodiscard]] bool hasNoNodes() const
     {
         return m_samples.size() == 1 && m_mapping.name.empty() && m_mapping.rules.empty()
-            && m_mapping.fields.empty() && !m_reader.knows(Slot::Node)
-            && !m_reader.knows(Slot::Role) && !m_reader.knows(Slot::Term)
+            && m_mapping.fields.empty() && !m_reader.canFill(MeaningSlot::Node)
+            && !m_reader.canFill(MeaningSlot::Role) && !m_reader.canFill(MeaningSlot::Term)
             && m_samples.front().nodes.empty() && originsOf(m_job.inputs).empty();
     }
 
     /// Where the reading of one input stands.
-    struct Position
+    struct ReadState
     {
         std::uint32_t input = 0;
         std::size_t run = 0;
@@ -182,14 +182,14 @@ private:
         bool ended = false; ///< the next event belongs to the next run
         bool between = false; ///< nodes of the run before may still be writing
         bool moreRuns = true;
-        Mark last{}; ///< the event that a stack trace belongs to
+        EventRef last{}; ///< the event that a stack trace belongs to
         std::string_view source{}; ///< of the line before
-        std::map<std::string_view, Mark> lastOfOthers{}; ///< the same for the other sources
+        std::map<std::string_view, EventRef> lastOfOthers{}; ///< the same for the other sources
         std::string group{}; ///< of the line before
     };
 
     /// The first group of a run takes the run's place.
-    LineEvents& groupAt(const Position& at)
+    LineEventWriter& groupAt(const ReadState& at)
     {
         auto& run = m_runs[at.run];
         if (at.group.empty()
@@ -198,17 +198,17 @@ private:
         }
         auto group = m_groups.find({at.run, at.group});
         if (group == m_groups.end()) {
-            LineEvents events(m_mapping, m_reader, Builder(titleOf(m_mapping), m_job.inputs));
+            LineEventWriter events(m_mapping, m_reader, RunBuilder(titleOf(m_mapping), m_job.inputs));
             group = m_groups.emplace(std::pair(at.run, at.group), std::move(events)).first;
         }
         return group->second;
     }
 
-    void chooseGroup(const Reading& reading, Position& at) const
+    void chooseGroup(const ParsedLine& line, ReadState& at) const
     {
-        const auto named = std::ranges::find(reading.others, m_mapping.groups,
+        const auto named = std::ranges::find(line.others, m_mapping.groups,
                                              [](const auto& each) { return each.first; });
-        const auto group = named != reading.others.end() ? named->second.substr(0, 100) : "";
+        const auto group = named != line.others.end() ? named->second.substr(0, 100) : "";
         if (group != at.group) {
             at.group = group;
             at.lastOfOthers.clear();
@@ -218,21 +218,21 @@ private:
     /// Makes a run of each group, after the run that it belongs to.
     void separateGroups()
     {
-        std::vector<LineEvents> all;
+        std::vector<LineEventWriter> all;
         auto group = m_groups.begin();
         for (std::size_t i = 0; i < m_runs.size(); ++i) {
             auto& builder = m_runs[i].builder;
             const auto name = builder.report().name;
             builder.raftOptions().restartsNodes = isTestOfRestarts(name);
-            const auto add = [&](LineEvents& events, const std::string& number) {
+            const auto add = [&](LineEventWriter& events, const std::string& number) {
                 events.builder.report().name =
                     name + (name.empty() ? "" : ", ") + "group " + number;
             };
             if (const auto first = m_firstGroups.find(i); first != m_firstGroups.end()) {
                 add(m_runs[i], first->second);
-            } else if (m_mapping.groups.empty() && m_reader.knows(Slot::Term)
+            } else if (m_mapping.groups.empty() && m_reader.canFill(MeaningSlot::Term)
                        && isTestOfShards(name)) {
-                builder.raftOptions() = {Rules::None, false};
+                builder.raftOptions() = {RaftRuleSet::None, false};
                 builder.report().remarks.emplace_back(
                     "This test runs several Raft groups: mark the group in the mapping to have "
                     "them judged.");
@@ -247,44 +247,44 @@ private:
     }
 
     /// At the beginning and after foreign text, lines belong to the next node that is named.
-    void lookAhead(Lines lines)
+    void lookAhead(LineIterator lines)
     {
         constexpr std::size_t maxLines = 500;
-        Reading reading;
-        for (std::size_t i = 0; i < maxLines && m_reader.read(lines, reading); ++i) {
-            if (reading.is == Reading::Is::Event && reading.has(Slot::Node)) {
-                m_nearby[reading.line.source] = reading[Slot::Node];
+        ParsedLine line;
+        for (std::size_t i = 0; i < maxLines && m_reader.read(lines, line); ++i) {
+            if (line.kind == ParsedLine::Kind::Event && line.has(MeaningSlot::Node)) {
+                m_nearby[line.line.source] = line[MeaningSlot::Node];
                 return;
             }
-            if (reading.is == Reading::Is::NotUnderstood && !continuesLine(reading.line.text)) {
+            if (line.kind == ParsedLine::Kind::NotUnderstood && !isContinuationLine(line.line.text)) {
                 return;
             }
         }
     }
 
-    std::string_view nearbyWriter(const Reading& reading, std::uint32_t input)
+    std::string_view nearbyWriter(const ParsedLine& line, std::uint32_t input)
     {
         if (!m_mapping.nearbyNodes) {
-            return writerFor(input, reading.line.source);
+            return writerFor(input, line.line.source);
         }
-        auto& node = m_nearby[reading.line.source];
-        node = reading.has(Slot::Node) ? reading[Slot::Node] : node;
-        return node.empty() ? writerFor(input, reading.line.source) : node;
+        auto& node = m_nearby[line.line.source];
+        node = line.has(MeaningSlot::Node) ? line[MeaningSlot::Node] : node;
+        return node.empty() ? writerFor(input, line.line.source) : node;
     }
 
-    LineEvents& runAt(const Position& at)
+    LineEventWriter& runAt(const ReadState& at)
     {
         while (m_runs.size() <= at.run) {
-            m_runs.emplace_back(m_mapping, m_reader, Builder(titleOf(m_mapping), m_job.inputs));
+            m_runs.emplace_back(m_mapping, m_reader, RunBuilder(titleOf(m_mapping), m_job.inputs));
             if (m_runs.size() > 1 && !m_mapping.end.empty()) {
-                m_runs.back().follow(m_runs[m_runs.size() - 2]);
+                m_runs.back().continueAfter(m_runs[m_runs.size() - 2]);
             }
             m_runs.back().builder.report().name = m_apart ? m_job.inputs[at.input].fileName() : "";
         }
         return groupAt(at);
     }
 
-    void beginRun(const Reading& reading, Position& at)
+    void beginRun(const ParsedLine& line, ReadState& at)
     {
         if (at.ended || at.named || (at.begun && m_mapping.end.empty())) {
             ++at.run;
@@ -292,114 +292,114 @@ private:
         at = {.input = at.input, .run = at.run, .named = true};
         auto& name = runAt(at).builder.report().name;
         if (m_apart || name.empty()) {
-            name += (name.empty() ? "" : ": ") + std::string(reading.name.substr(0, 200));
+            name += (name.empty() ? "" : ": ") + std::string(line.name.substr(0, 200));
         }
     }
 
-    void take(const Reading& reading, const Lines& lines, Position& at)
+    void take(const ParsedLine& line, const LineIterator& lines, ReadState& at)
     {
-        using Is = Reading::Is;
-        const LineLocation place{at.input, reading.line.number};
-        const auto text = reading.line.text;
-        if (reading.line.source != at.source) {
+        using Is = ParsedLine::Kind;
+        const LineLocation place{at.input, line.line.number};
+        const auto text = line.line.text;
+        if (line.line.source != at.source) {
             at.lastOfOthers[at.source] = at.last;
-            at.source = reading.line.source;
+            at.source = line.line.source;
             at.last = at.lastOfOthers[at.source];
         }
         // A form that takes any line would make events of a stack trace.
-        const bool isBare = (reading.filledSlots & ~(1U << static_cast<unsigned>(Slot::Text))) == 0;
-        if (reading.is == Is::Begins) {
-            beginRun(reading, at);
-        } else if (reading.is == Is::Ends) {
-            chooseGroup(reading, at);
-            at.last = runAt(at).builder.note({.location = place, .text = text});
+        const bool isBare = (line.filledSlots & ~(1U << static_cast<unsigned>(MeaningSlot::Text))) == 0;
+        if (line.kind == Is::Begins) {
+            beginRun(line, at);
+        } else if (line.kind == Is::Ends) {
+            chooseGroup(line, at);
+            at.last = runAt(at).builder.addNote({.location = place, .text = text});
             at.moreRuns =
                 at.moreRuns && (at.ended || m_mapping.run.empty() || m_reader.nextRun(lines));
             at.ended = at.moreRuns;
             at.between = !m_mapping.run.empty();
-        } else if (reading.is != Is::Ignored && isBare && at.last && continuesLine(text)) {
-            runAt(at).builder.extend(at.last, text);
-        } else if (reading.is != Is::Ignored) {
-            if (reading.is == Is::Event && at.ended) {
+        } else if (line.kind != Is::Ignored && isBare && at.last && isContinuationLine(text)) {
+            runAt(at).builder.appendText(at.last, text);
+        } else if (line.kind != Is::Ignored) {
+            if (line.kind == Is::Event && at.ended) {
                 at = {.input = at.input,
                       .run = at.run + 1,
                       .between = at.between,
                       .source = at.source};
             }
-            chooseGroup(reading, at);
-            using Scope = LineEvents::Scope;
+            chooseGroup(line, at);
+            using Scope = LineEventWriter::Scope;
             const bool isOutside = at.between || (!m_mapping.groups.empty() && at.group.empty());
             const auto scope = isOutside ? Scope::None : m_mixes ? Scope::Others : Scope::Node;
-            at.last = reading.is == Is::Event
-                ? runAt(at).add(reading, at.input, nearbyWriter(reading, at.input), scope)
-                : Mark();
+            at.last = line.kind == Is::Event
+                ? runAt(at).add(line, at.input, nearbyWriter(line, at.input), scope)
+                : EventRef();
             at.begun = at.begun || at.last;
             if (!at.last) {
-                runAt(at).addEvidence(reading, {}, {}, scope);
-                runAt(at).builder.notUnderstood(place, reading.line.whole);
+                runAt(at).addEvidence(line, {}, {}, scope);
+                runAt(at).builder.addUnparsed(place, line.line.whole);
                 return;
             }
         }
-        runAt(at).builder.understood(reading.lines);
+        runAt(at).builder.countParsed(line.lines);
     }
 
     /// Nothing unless the only input has the lines of several nodes of one Raft.
-    [[nodiscard]] std::optional<AppendedRuns> appendedRuns() const
+    [[nodiscard]] std::optional<RunBoundaryFinder> appendedRuns() const
     {
         if (m_samples.size() > 1 || m_samples.front().nodes.size() < 2 || !m_mapping.checksRaft
             || !m_mapping.groups.empty()
-            || (!m_reader.knows(Slot::Term) && !m_reader.knows(Slot::SeenTerm))) {
+            || (!m_reader.canFill(MeaningSlot::Term) && !m_reader.canFill(MeaningSlot::SeenTerm))) {
             return std::nullopt;
         }
-        return AppendedRuns(m_mapping, LineReader::of(m_mapping).value());
+        return RunBoundaryFinder(m_mapping, LineReader::compile(m_mapping).value());
     }
 
-    void beginAppendedRun(AppendedRuns::Boundary boundary, const Reading& reading, Position& at)
+    void beginAppendedRun(RunBoundaryFinder::Boundary boundary, const ParsedLine& line, ReadState& at)
     {
-        if (boundary == AppendedRuns::Boundary::None) {
+        if (boundary == RunBoundaryFinder::Boundary::None) {
             return;
         }
         at = {.input = at.input, .run = at.run + 1, .source = at.source};
         auto& builder = runAt(at).builder;
-        builder.raftOptions().mayHaveOldNodes = boundary == AppendedRuns::Boundary::TermZero;
-        builder.report().name = fmt::format("from line {}", reading.line.number);
+        builder.raftOptions().mayHaveOldNodes = boundary == RunBoundaryFinder::Boundary::TermZero;
+        builder.report().name = fmt::format("from line {}", line.line.number);
         builder.report().remarks.emplace_back(
             "A node campaigns with term 1 again, so this is read as a new run.");
     }
 
     Result<void> readInput(std::uint32_t input)
     {
-        Position at{input, m_apart ? m_runs.size() : 0};
+        ReadState at{input, m_apart ? m_runs.size() : 0};
         if (m_mixes = mixesNodes(input); m_mixes || hasNoNodes()) {
             m_remarks.push_back(fmt::format(
                 "No node is found in the lines of {}, so they share one lane and are not judged.",
                 m_job.inputs[input].name));
         }
-        Lines lines(m_job.inputs[input].text);
+        LineIterator lines(m_job.inputs[input].text);
         m_nearby.clear();
         if (m_mapping.nearbyNodes) {
             lookAhead(lines);
         }
-        Reading reading;
+        ParsedLine line;
         auto before = lines;
         auto appended = appendedRuns();
-        for (std::size_t count = 0; m_reader.read(lines, reading); ++count, before = lines) {
-            if (appended && reading.is == Reading::Is::Event && !at.named && !at.ended
+        for (std::size_t count = 0; m_reader.read(lines, line); ++count, before = lines) {
+            if (appended && line.kind == ParsedLine::Kind::Event && !at.named && !at.ended
                 && !at.between) {
-                beginAppendedRun(appended->before(reading, before), reading, at);
+                beginAppendedRun(appended->boundaryBefore(line, before), line, at);
             }
-            take(reading, lines, at);
-            const bool isUnread = reading.is == Reading::Is::NotUnderstood && !at.last;
+            take(line, lines, at);
+            const bool isUnread = line.kind == ParsedLine::Kind::NotUnderstood && !at.last;
             if (std::exchange(runAt(at).hasCutLine, false)
-                || (isUnread && reading.cut && reading.line.text.starts_with('{'))) {
-                runAt(at).builder.report().remarks.push_back(cutRemark(m_job.inputs[input]));
+                || (isUnread && line.isTruncated && line.line.text.starts_with('{'))) {
+                runAt(at).builder.report().remarks.push_back(truncationRemark(m_job.inputs[input]));
             }
             if (isUnread && m_mapping.nearbyNodes) {
                 lookAhead(lines);
             }
             const auto& file = m_job.inputs[input].name;
             if (m_runs.size() + m_groups.size() > limits::runs) {
-                return Error{"expected at most 1,000 runs", file, reading.line.number};
+                return Error{"expected at most 1,000 runs", file, line.line.number};
             }
             if (runAt(at).builder.failed()) {
                 return runAt(at).builder.finish().error();
@@ -407,24 +407,24 @@ private:
             if (count % 64 == 0 && m_reader.abortedSearches().first > maxAbortedSearches) {
                 return Error{fmt::format("expected a pattern that needs fewer steps, found {}",
                                          m_reader.abortedSearches().second),
-                             file, reading.line.number};
+                             file, line.line.number};
             }
-            if ((count % 1024 == 0 || reading.line.text.size() > 4096)
-                && !m_job.goesOn(input, lines.offset())) {
+            if ((count % 1024 == 0 || line.line.text.size() > 4096)
+                && !m_job.reportProgress(input, lines.offset())) {
                 return cancelled();
             }
         }
         return {};
     }
 
-    Result<std::vector<Run>> finish()
+    Result<std::vector<ImportedRun>> finish()
     {
         separateGroups();
-        const bool onlyTester = std::ranges::any_of(m_runs, [&](LineEvents& run) {
+        const bool onlyTester = std::ranges::any_of(m_runs, [&](LineEventWriter& run) {
             const auto& report = run.builder.report();
             return !m_mapping.end.empty() && report.lines > 2 * report.notUnderstood;
         });
-        std::erase_if(m_runs, [](const LineEvents& run) { return !run.hasLines; });
+        std::erase_if(m_runs, [](const LineEventWriter& run) { return !run.hasLines; });
         if (m_runs.empty() && onlyTester) {
             return Error{"expected lines that nodes have logged, found only those of the tester",
                          m_job.inputs.front().name};
@@ -433,8 +433,8 @@ private:
             return Error{fmt::format("no line matches the format of {}", titleOf(m_mapping)),
                          m_job.inputs.front().name};
         }
-        const auto whole = m_job.finishing();
-        std::vector<Run> runs;
+        const auto whole = m_job.finishProgress();
+        std::vector<ImportedRun> runs;
         for (auto& each : m_runs) {
             auto part = whole;
             part.report = [&](double share) {
@@ -453,16 +453,16 @@ private:
         return runs;
     }
 
-    const Job& m_job;
+    const ImportJob& m_job;
     const Mapping& m_mapping;
     LineReader m_reader;
     std::vector<std::string> m_fileNodes;
     std::vector<InputSample> m_samples;
     bool m_apart = false;
     bool m_mixes = false; ///< of the input that is being read
-    std::vector<LineEvents> m_runs;
+    std::vector<LineEventWriter> m_runs;
     std::map<std::size_t, std::string> m_firstGroups; ///< by run
-    std::map<std::pair<std::size_t, std::string>, LineEvents> m_groups; ///< the others
+    std::map<std::pair<std::size_t, std::string>, LineEventWriter> m_groups; ///< the others
     std::map<std::string_view, std::string> m_nearby; ///< the newest node of each source
     std::vector<std::string> m_remarks;
 };
@@ -480,7 +480,7 @@ std::string stemOfLog(std::string_view file)
 
 } // namespace
 
-std::vector<std::string> nodesOfFiles(std::span<const Input> inputs)
+std::vector<std::string> nodesOfFiles(std::span<const InputFile> inputs)
 {
     std::vector<std::string> nodes;
     std::vector<std::string> folders;
@@ -501,12 +501,12 @@ std::vector<std::string> nodesOfFiles(std::span<const Input> inputs)
     return nodes;
 }
 
-std::vector<std::string> originsOf(std::span<const Input> inputs)
+std::vector<std::string> originsOf(std::span<const InputFile> inputs)
 {
     const auto files = nodesOfFiles(inputs);
     std::set<std::string> origins;
     for (std::size_t i = 0; i < inputs.size(); ++i) {
-        Lines lines(inputs[i].head());
+        LineIterator lines(inputs[i].head());
         std::set<std::string> sources;
         for (TextLine line; lines.next(line);) {
             sources.emplace(line.source);
@@ -518,15 +518,15 @@ std::vector<std::string> originsOf(std::span<const Input> inputs)
                               : std::vector<std::string>();
 }
 
-Fit recogniseTextLog(const Input& input)
+FormatMatch recogniseTextLog(const InputFile& input)
 {
-    return presetFor({&input, 1}) ? Fit::Likely : Fit::Possible;
+    return presetFor({&input, 1}) ? FormatMatch::Likely : FormatMatch::Possible;
 }
 
-Result<std::vector<Run>> readTextLog(const Job& job)
+Result<std::vector<ImportedRun>> readTextLog(const ImportJob& job)
 {
     const auto mapping = job.mapping != nullptr ? *job.mapping : proposeMapping(job.inputs);
-    auto reader = LineReader::of(mapping);
+    auto reader = LineReader::compile(mapping);
     return reader ? TextLogReader(job, mapping, std::move(*reader)).read() : reader.error();
 }
 

@@ -76,21 +76,21 @@ std::string identityOf(std::string_view name)
     return std::string(digits.empty() ? name : digits);
 }
 
-UnreadClaims::UnreadClaims()
-    : m_term(Pattern::compile(anyTerm, Pattern::Ends::Text).value())
+UnparsedLeaderDetector::UnparsedLeaderDetector()
+    : m_term(Pattern::compile(anyTerm, Pattern::Anchors::Text).value())
 {
 }
 
-void UnreadClaims::add(const Reading& reading, Mark mark, std::string_view writer,
+void UnparsedLeaderDetector::add(const ParsedLine& parsedLine, EventRef eventRef, std::string_view writer,
                        std::optional<RaftRole> role)
 {
-    const auto text = reading.has(Slot::Text) ? reading[Slot::Text] : reading.searched;
-    auto written = reading[reading.has(Slot::Term) ? Slot::Term : Slot::SeenTerm];
+    const auto text = parsedLine.has(MeaningSlot::Text) ? parsedLine[MeaningSlot::Text] : parsedLine.searched;
+    auto written = parsedLine[parsedLine.has(MeaningSlot::Term) ? MeaningSlot::Term : MeaningSlot::SeenTerm];
     written = written.empty() && m_term.search(text) ? m_term.group(1U) : written;
     const auto term = numberOfTerm(written);
-    const bool isRead = role || reading.has(Slot::Started) || reading.has(Slot::Crashed)
-        || reading.has(Slot::Vote) || reading.has(Slot::SeenCandidate)
-        || reading.has(Slot::SeenLeader) || reading.has(Slot::SeenWinner);
+    const bool isRead = role || parsedLine.has(MeaningSlot::Started) || parsedLine.has(MeaningSlot::Crashed)
+        || parsedLine.has(MeaningSlot::Vote) || parsedLine.has(MeaningSlot::SeenCandidate)
+        || parsedLine.has(MeaningSlot::SeenLeader) || parsedLine.has(MeaningSlot::SeenWinner);
     m_unreadLines += !isRead || (role == RaftRole::Leader && term == 0) ? 1 : 0;
     if (!role && written.empty()) {
         return;
@@ -99,14 +99,14 @@ void UnreadClaims::add(const Reading& reading, Mark mark, std::string_view write
     const auto numbers =
         isRead && !node.empty() ? NumbersOfLine() : numbersOfLine(text, written, node);
     node = node.empty() ? numbers.subject : node;
-    if (const auto candidate = reading[Slot::SeenCandidate]; !role && !candidate.empty()) {
+    if (const auto candidate = parsedLine[MeaningSlot::SeenCandidate]; !role && !candidate.empty()) {
         role = RaftRole::Candidate;
         node = candidate == ownNode ? node : identityOf(candidate);
     }
     if (node.empty()) {
         return;
     }
-    const auto line = static_cast<std::uint32_t>(reading.line.number);
+    const auto line = static_cast<std::uint32_t>(parsedLine.line.number);
     auto& member = m_members[node];
     member.term = term > 0 ? term : member.term;
     member.role = role ? role : member.role;
@@ -122,13 +122,13 @@ void UnreadClaims::add(const Reading& reading, Mark mark, std::string_view write
         const bool campaigns = member.role == RaftRole::Candidate && !writer.empty()
             && term >= member.campaign && term <= member.campaign + 1;
         m_unread[shapeOfLine(text)].try_emplace(
-            {term, node}, Unread{mark, line, campaigns, member.role.has_value(), numbers.others});
+            {term, node}, UnparsedLine{eventRef, line, campaigns, member.role.has_value(), numbers.others});
     }
 }
 
 /// A claim follows a campaign. Without one, the line must have a shape that leaders write, or be
 /// about little else than the node and the term.
-bool UnreadClaims::couldClaim(const Unread& unread, std::size_t leadersOfShape) const
+bool UnparsedLeaderDetector::couldClaim(const UnparsedLine& unread, std::size_t leadersOfShape) const
 {
     if (unread.campaigns || (m_showsCampaigns && unread.hasRole)) {
         return unread.campaigns;
@@ -138,11 +138,11 @@ bool UnreadClaims::couldClaim(const Unread& unread, std::size_t leadersOfShape) 
 
 /// A second leader is rare. So a shape is harmless if other nodes than the leader write it again
 /// and again, or if it is written in term 0, or by a winner before its win.
-UnreadClaims::Weighed UnreadClaims::weigh(const LeadersByTerm& inferred) const
+UnparsedLeaderDetector::Assessment UnparsedLeaderDetector::assess(const LeadersByTerm& inferred) const
 {
     auto leaders = m_leaders;
     leaders.insert(inferred.begin(), inferred.end());
-    Weighed weighed{m_harmless};
+    Assessment weighed{m_harmless};
     std::uint32_t first = 0;
     for (const auto& [shape, lines] : m_unread) {
         std::size_t ofLeaders = 0;
@@ -182,13 +182,13 @@ UnreadClaims::Weighed UnreadClaims::weigh(const LeadersByTerm& inferred) const
     return weighed;
 }
 
-void UnreadClaims::tell(Builder& builder, const LeadersByTerm& inferred) const
+void UnparsedLeaderDetector::reportTo(RunBuilder& builder, const LeadersByTerm& inferred) const
 {
     auto& options = builder.raftOptions();
     options.unreadLines = m_unreadLines;
     if (!options.onLeaders
         || options.onLeaders->status() == analysis::checkers::VerdictStatus::Holds) {
-        if (auto doubt = weigh(inferred).doubt) {
+        if (auto doubt = assess(inferred).doubt) {
             options.onLeaders = std::move(doubt);
         }
     }

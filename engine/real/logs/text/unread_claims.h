@@ -20,26 +20,26 @@ std::string identityOf(std::string_view name);
 /// Finds a line in which a node may claim, in words that no rule reads, a term that another leads.
 /// It knows no words. It weighs where a line stands, and who else writes lines of its shape: the
 /// same letters with other numbers.
-class UnreadClaims
+class UnparsedLeaderDetector
 {
 public:
-    UnreadClaims();
+    UnparsedLeaderDetector();
 
     /// writer: the name of the line's node; may be empty. role: the one that the line gives it.
-    void add(const Reading&, Mark, std::string_view writer, std::optional<RaftRole> role);
+    void add(const ParsedLine&, EventRef, std::string_view writer, std::optional<RaftRole> role);
 
     /// The same program has written that run, so what it shows of shapes still counts.
-    void follow(const UnreadClaims& before, const LeadersByTerm& inferred)
+    void continueAfter(const UnparsedLeaderDetector& before, const LeadersByTerm& inferred)
     {
-        m_harmless = before.weigh(inferred).harmless;
+        m_harmless = before.assess(inferred).harmless;
     }
 
     /// Sets RaftOptions::unreadLines, and with such a line onLeaders. `inferred` has the leaders
     /// that no role shows.
-    void tell(Builder&, const LeadersByTerm& inferred) const;
+    void reportTo(RunBuilder&, const LeadersByTerm& inferred) const;
 
 private:
-    using Shape = std::uint64_t;
+    using LineShape = std::uint64_t;
 
     struct Member
     {
@@ -49,29 +49,29 @@ private:
     };
 
     /// The first line of a shape that a node writes with a term.
-    struct Unread
+    struct UnparsedLine
     {
-        Mark mark{};
+        EventRef mark{};
         std::uint32_t line = 0;
         bool campaigns = false; ///< the node does, for this term
         bool hasRole = false; ///< an earlier line has given the node one
         std::size_t numbers = 0; ///< other than the node and the term
     };
 
-    struct Weighed
+    struct Assessment
     {
-        std::set<Shape> harmless;
+        std::set<LineShape> harmless;
         std::optional<analysis::checkers::Verdict> doubt{};
     };
 
-    [[nodiscard]] bool couldClaim(const Unread&, std::size_t leadersOfShape) const;
-    [[nodiscard]] Weighed weigh(const LeadersByTerm& inferred) const;
+    [[nodiscard]] bool couldClaim(const UnparsedLine&, std::size_t leadersOfShape) const;
+    [[nodiscard]] Assessment assess(const LeadersByTerm& inferred) const;
 
     Pattern m_term;
     std::map<std::string, Member> m_members;
     LeadersByTerm m_leaders; ///< by their role
-    std::map<Shape, std::map<std::pair<std::uint64_t, std::string>, Unread>> m_unread;
-    std::set<Shape> m_harmless; ///< by earlier runs
+    std::map<LineShape, std::map<std::pair<std::uint64_t, std::string>, UnparsedLine>> m_unread;
+    std::set<LineShape> m_harmless; ///< by earlier runs
     std::size_t m_unreadLines = 0;
     bool m_showsCampaigns = false;
 };

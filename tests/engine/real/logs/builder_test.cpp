@@ -17,22 +17,22 @@ using testing::HasSubstr;
 class ImportBuilder : public testing::Test
 {
 protected:
-    Line at(std::string_view node, std::optional<Duration> time, std::string_view text = "x",
+    EventLine at(std::string_view node, std::optional<Duration> time, std::string_view text = "x",
             Duration grain = 1ns)
     {
         return {builder.node(node),
                 {0, ++lines},
-                time ? std::optional(Stamp{*time, grain}) : std::nullopt,
+                time ? std::optional(Timestamp{*time, grain}) : std::nullopt,
                 text};
     }
 
-    Message with(std::string_view peer, std::string_view key = {})
+    MessageEnd with(std::string_view peer, std::string_view key = {})
     {
         return {peer.empty() ? NodeId() : builder.node(peer),
                 builder.content("Ping", {{"term", std::uint64_t{3}}}), key};
     }
 
-    static Texts timesOf(const logs::Run& run)
+    static Texts timesOf(const logs::ImportedRun& run)
     {
         return narrationOf(run, [](EventId, const trace::Event& event, const trace::Logged& logged) {
             return fmt::format("{} at {} by {}", logged.line, toText(event.at),
@@ -40,8 +40,8 @@ protected:
         });
     }
 
-    std::vector<Input> inputs = logFiles({"a.log", "text"});
-    Builder builder{"a test", inputs};
+    std::vector<InputFile> inputs = logFiles({"a.log", "text"});
+    RunBuilder builder{"a test", inputs};
     std::uint32_t lines = 0;
 };
 
@@ -66,8 +66,8 @@ TEST_F(ImportBuilder, WithOneClockOnlyTheEffectMoves)
     builder.setOneClock();
     builder.receive(at("b", 10ms), with("a"));
     builder.send(at("a", 12ms), with("b"));
-    builder.note(at("b", 20ms));
-    builder.note(at("b", 19ms));
+    builder.addNote(at("b", 20ms));
+    builder.addNote(at("b", 19ms));
     const auto run = builder.finish().value();
     EXPECT_THAT(timesOf(run),
                 ElementsAre(testing::StartsWith("2 at 0"), testing::EndsWith("by 2 ms"),
@@ -80,7 +80,7 @@ TEST_F(ImportBuilder, WholeSecondsAreOrderedByCauseAndSpread)
 {
     builder.receive(at("b", 1s, "x", 1s), with("a"));
     builder.send(at("a", 1s, "x", 1s), with("b"));
-    builder.note(at("a", 2s, "x", 1s));
+    builder.addNote(at("a", 2s, "x", 1s));
     const auto run = builder.finish().value();
     EXPECT_THAT(timesOf(run),
                 ElementsAre(testing::StartsWith("2 at 0"), "1 at 500 ms by 500 ms",
@@ -92,7 +92,7 @@ TEST_F(ImportBuilder, WholeSecondsAreOrderedByCauseAndSpread)
 TEST_F(ImportBuilder, WithoutTimesTheInstantsCountSteps)
 {
     builder.receive(at("b", {}), with("a"));
-    builder.note(at("a", {}));
+    builder.addNote(at("a", {}));
     builder.send(at("a", {}), with("b"));
     const auto run = builder.finish().value();
     EXPECT_FALSE(trace::capabilitiesOf(run.trace->about()).seesTimes);
@@ -105,8 +105,8 @@ TEST_F(ImportBuilder, StampsWithoutADayOrAYearGoOnOverMidnight)
 {
     const auto note = [&](std::string_view node, std::string_view time) {
         auto line = at(node, {});
-        line.stamp = readStamp(time);
-        builder.note(line);
+        line.stamp = parseTimestamp(time);
+        builder.addNote(line);
     };
     note("a", "2025-12-31 23:59:58.000");
     note("b", "23:59:59.000");
@@ -157,16 +157,16 @@ TEST_F(ImportBuilder, ACircleOfCausesIsBrokenAndReported)
 
 TEST_F(ImportBuilder, AFieldTakesTheTypeThatHoldsAllItsValues)
 {
-    builder.note(at("b", 0ms));
-    const auto first = builder.note(at("a", 1ms));
-    const auto second = builder.note(at("a", 2ms));
-    builder.set(first, "lag", std::uint64_t{1});
-    builder.set(second, "lag", std::int64_t{-2});
-    builder.set(first, "mode", std::string_view("slow"));
-    builder.set(second, "mode", std::uint64_t{7});
-    builder.raft(first, {.role = RaftRole::Leader, .term = 1, .vote = builder.node("a")});
-    builder.raft(second, {.term = 2});
-    builder.raftOptions().rules = Rules::None;
+    builder.addNote(at("b", 0ms));
+    const auto first = builder.addNote(at("a", 1ms));
+    const auto second = builder.addNote(at("a", 2ms));
+    builder.setField(first, "lag", std::uint64_t{1});
+    builder.setField(second, "lag", std::int64_t{-2});
+    builder.setField(first, "mode", std::string_view("slow"));
+    builder.setField(second, "mode", std::uint64_t{7});
+    builder.addRaftFacts(first, {.role = RaftRole::Leader, .term = 1, .vote = builder.node("a")});
+    builder.addRaftFacts(second, {.term = 2});
+    builder.raftOptions().rules = RaftRuleSet::None;
     const auto run = builder.finish().value();
     EXPECT_EQ(lastStateOf(run, "a"), "State{role unknown, term 2, lag -2, mode 7, votedFor none}");
     EXPECT_THAT(lastStateOf(run, "b"), HasSubstr("term none, lag none"));
@@ -176,7 +176,7 @@ TEST_F(ImportBuilder, AFieldTakesTheTypeThatHoldsAllItsValues)
 TEST_F(ImportBuilder, ALimitIsRefusedWithItsLine)
 {
     for (std::size_t i = 0; i <= limits::lanes; ++i) {
-        builder.note(at(std::to_string(i), 1ms));
+        builder.addNote(at(std::to_string(i), 1ms));
     }
     EXPECT_EQ(builder.finish().error().text(),
               "a.log:1000: expected at most 1,000 nodes in one run");
@@ -212,8 +212,8 @@ TEST_F(ImportBuilder, AnyInputKeepsEachLanesOrderAndSurvivesAFile)
             : what == 15           ? builder.cut(line, line.node, builder.node(any()))
             : what == 16
             ? builder.heal(line, line.node, builder.node(any()))
-            : builder.event(line, what == 17 ? trace::Kind::Crash : trace::Kind::Restart);
-        builder.set(mark, "count", dice.below(3));
+            : builder.addEvent(line, what == 17 ? trace::Kind::Crash : trace::Kind::Restart);
+        builder.setField(mark, "count", dice.below(3));
     }
     const auto run = builder.finish().value();
     std::map<NodeId, std::uint64_t> lastLines;
@@ -230,7 +230,7 @@ TEST_F(ImportBuilder, AnyInputKeepsEachLanesOrderAndSurvivesAFile)
     ASSERT_TRUE(trace::formats::saveLightcone(file, *run.trace, EventId(run.trace->size()),
                                               {run.states.get()}));
     const auto opened = trace::formats::readLightcone(file.str(), "saved").value();
-    const logs::Run again{opened.trace, opened.states};
+    const logs::ImportedRun again{opened.trace, opened.states};
     EXPECT_EQ(arrowsOfRun(again), arrowsOfRun(run));
     EXPECT_EQ(timesOf(again), timesOf(run));
     EXPECT_EQ(trace::reportOf(*opened.trace)->remarks, run.report.remarks);

@@ -133,7 +133,7 @@ TEST_F(FollowedLines, OldLinesGoToTheRecorderButLeadersAndNotesStay)
         show("a", routineLines(second, 500));
         EXPECT_LT(shown()->size(), 1'500U);
     }
-    const logs::Run run{shown(), m_session->snapshot().branch().states};
+    const logs::ImportedRun run{shown(), m_session->snapshot().branch().states};
     EXPECT_THAT(lastStateOf(run, "n1"), testing::HasSubstr("leader"));
     EXPECT_THAT(accusationsOf(run), testing::IsEmpty());
     EXPECT_THAT(trace::reportOf(*run.trace)->remarks,
@@ -195,8 +195,8 @@ TEST_F(FollowedLines, ABreakpointStopsAtItsLineAndAStepGoesOn)
 TEST(LogRevisions, AnOnsetIsNewOnceThoughALateLineMovesIt)
 {
     auto revision = LogRevision::empty();
-    OnsetFinder ofStates("count(role == leader) > 0", *revision.run, EventId(1));
-    OnsetFinder ofEvents("kind == say", *revision.run, EventId(1));
+    QueryOnsetFinder ofStates("count(role == leader) > 0", *revision.run, EventId(1));
+    QueryOnsetFinder ofEvents("kind == say", *revision.run, EventId(1));
     const auto onsets = [&](const std::string& log, const std::string& lines) {
         revision = revision.next({}, {{log, {lines}}}, {});
         return fmt::format("{} {}", ofStates.findNew(*revision.run).value().size(),
@@ -213,7 +213,7 @@ TEST(LogRevisions, AnOnsetIsNewOnceThoughALateLineMovesIt)
 
 TEST(LogRevisions, TheLastValueOfAFieldOutlastsTheLinesAroundIt)
 {
-    const Options options{parseMapping("line ^(?<node>n\\d) (?<text>.*)\n"
+    const ImportOptions options{parseMapping("line ^(?<node>n\\d) (?<text>.*)\n"
                                        "match commit (?<commit>\\d+)\nrun ^Test")
                               .value()};
     std::string idle;
@@ -224,7 +224,7 @@ TEST(LogRevisions, TheLastValueOfAFieldOutlastsTheLinesAroundIt)
     EXPECT_THAT(revision.problem, testing::HasSubstr("no line"));
     const auto lines = "Test\nn2 old\nTest\nn1 commit 1\n" + idle + "n1 commit 77\n" + idle;
     revision =
-        revision.next({}, {{"a", {lines}}}, options).next(KeptLines::Selection{150}, {}, options);
+        revision.next({}, {{"a", {lines}}}, options).next(RetainedLines::Selection{150}, {}, options);
     EXPECT_EQ(revision.problem, "");
     EXPECT_LT(revision.lines.weight(), 300U);
     EXPECT_THAT(lastStateOf({revision.run->trace, revision.run->states}, "n1"),
@@ -239,7 +239,7 @@ TEST(LogRevisions, AHistoryLosesNoLines)
                                     {"{:type :invoke, :f :write, :value 1, :process 0, :time 1}\n"
                                      "{:type :ok, :f :write, :value 1, :process 0, :time 2}\n"}}},
                                   {});
-    const auto full = revision.next(KeptLines::Selection{1}, {}, {});
+    const auto full = revision.next(RetainedLines::Selection{1}, {}, {});
     EXPECT_TRUE(full.isFull);
     EXPECT_EQ(full.run, revision.run);
 }

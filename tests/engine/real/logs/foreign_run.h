@@ -15,11 +15,11 @@ namespace lightcone::real::logs {
 using ForeignFiles = std::vector<std::pair<std::string, std::string>>;
 using Text = std::vector<std::string>;
 
-inline std::vector<Input> foreignInputs(const ForeignFiles& files)
+inline std::vector<InputFile> foreignInputs(const ForeignFiles& files)
 {
-    std::vector<Input> inputs;
+    std::vector<InputFile> inputs;
     for (const auto& file : files) {
-        inputs.push_back(inputOf(file.first, file.second).value());
+        inputs.push_back(makeInput(file.first, file.second).value());
     }
     return inputs;
 }
@@ -111,8 +111,8 @@ struct ForeignRun
         return {};
     }
 
-    std::vector<Run> runs;
-    Run run;
+    std::vector<ImportedRun> runs;
+    ImportedRun run;
 
 private:
     [[nodiscard]] std::string ruleAt(const trace::Event& event) const

@@ -54,7 +54,7 @@ TEST(InferredMappings, AGuessIsShownAndCanBeTrusted)
                             "2026/03/01 12:00:02 [0] sends a heartbeat to server 2\n"
                             "2026/03/01 12:00:03 [1] becomes leader at term 1\n";
     const auto inputs = logFiles({"a.log", log});
-    EXPECT_EQ(recognise(inputs).is, Recognition::Is::Known);
+    EXPECT_EQ(recognise(inputs).status, DetectedFormat::Status::Known);
     EXPECT_THAT(nodesOfRun(runOfText(log)), ElementsAre("S0", "S1"));
     auto text = mappingText(proposeMapping(inputs));
     EXPECT_THAT(accusationsOf(runOfText(log, text)), ElementsAre("suspect 4 One leader a term"));
@@ -162,7 +162,7 @@ TEST(InferredMappings, RaftGroupsAreRunsOrAreNotJudged)
     EXPECT_EQ(accusationsOf(runsOfText(inputs).at(0)), Texts{});
     EXPECT_THAT(runsOfText(inputs).at(0).report.remarks, Contains(HasSubstr("mark the group")));
     const std::string line = "2026/03/01 12:00:01 red S0 becomes leader in term 1";
-    const auto marked = markWord(proposeMapping(inputs), line, {"group", 20, 23}).value();
+    const auto marked = assignWordMeaning(proposeMapping(inputs), line, {"group", 20, 23}).value();
     EXPECT_EQ(runsOfText(inputs, mappingText(marked)).size(), 2U);
 }
 

@@ -42,7 +42,7 @@ std::string inUtf16(std::u16string_view text, bool little)
 
 std::string cleanedText(const std::string& bytes)
 {
-    return inputOf("a.log", bytes).value().text;
+    return makeInput("a.log", bytes).value().text;
 }
 
 TEST(ImportInput, EveryEncodingGivesTheSameText)
@@ -74,20 +74,20 @@ TEST(ImportInput, GzipIsUnpackedAsFarAsItGoes)
         text += fmt::format("line {}\n", i * 7919);
     }
     const auto packed = packedByGzip(text);
-    const auto cut = inputOf("a.log.gz", packed.substr(0, packed.size() / 2)).value();
+    const auto cut = makeInput("a.log.gz", packed.substr(0, packed.size() / 2)).value();
     EXPECT_GT(cut.text.size(), text.size() / 3);
     EXPECT_TRUE(text.starts_with(cut.text));
     EXPECT_THAT(runsOfText({cut}).front().report.remarks, testing::Contains(HasSubstr("is cut")));
-    EXPECT_THAT(inputOf("a.gz", packed, 10'000 + packed.size()).error().text(),
+    EXPECT_THAT(makeInput("a.gz", packed, 10'000 + packed.size()).error().text(),
                 HasSubstr("at most 1 GiB"));
-    EXPECT_THAT(inputOf("a.gz", "\x1f\x8b nonsense").error().text(), HasSubstr("damaged"));
+    EXPECT_THAT(makeInput("a.gz", "\x1f\x8b nonsense").error().text(), HasSubstr("damaged"));
 }
 
 TEST(ImportInput, WhatCannotBeReadIsNamed)
 {
     const auto refusal = [](const std::string& bytes) {
         const auto inputs = logFiles({"file", bytes});
-        EXPECT_EQ(recognise(inputs).is, Recognition::Is::Unreadable);
+        EXPECT_EQ(recognise(inputs).status, DetectedFormat::Status::Unreadable);
         return importRuns(inputs).error().text();
     };
     EXPECT_EQ(
@@ -131,7 +131,7 @@ TEST(ImportInput, AFolderGivesItsFilesInOrderWithinLimits)
 std::string withoutPrefix(const std::string& text)
 {
     TextLine line;
-    Lines(text).next(line);
+    LineIterator(text).next(line);
     return fmt::format("{}|{}|{}", line.source, line.stamp ? "time" : "", line.text);
 }
 
@@ -159,18 +159,18 @@ TEST(ImportStamp, ReadsTheUsualForms)
           "2026-03-01 09:05:09 -0500", "3/1/2026 02:05:09 PM", "01.03.2026 14:05:09",
           "01/Mar/2026:14:05:09 +0000", "Mar 1, 2026 2:05:09 PM", "1772373909", "1772373909000",
           "1772373909000000000"}) {
-        EXPECT_EQ(readStamp(text).value_or(Stamp{}).time, march) << text;
+        EXPECT_EQ(parseTimestamp(text).value_or(Timestamp{}).time, march) << text;
     }
-    EXPECT_EQ(readStamp("1772373909.123456789")->time, march + 123'456'789ns);
-    EXPECT_EQ(readStamp("2026-03-01 14:05:09,25")->grain, 10ms);
-    EXPECT_EQ(readStamp("12:00:01 AM")->time, 1s);
-    EXPECT_EQ(readStamp("Jan  2 00:00:01")->time, 24h + 1s);
-    EXPECT_EQ(readStamp("0102 00:00:01.5")->since, Stamp::Since::NewYear);
-    EXPECT_EQ(readStamp("005010", 100us)->time, 501ms);
-    EXPECT_EQ(readStamp("12.5ms")->time, 12'500us);
+    EXPECT_EQ(parseTimestamp("1772373909.123456789")->time, march + 123'456'789ns);
+    EXPECT_EQ(parseTimestamp("2026-03-01 14:05:09,25")->resolution, 10ms);
+    EXPECT_EQ(parseTimestamp("12:00:01 AM")->time, 1s);
+    EXPECT_EQ(parseTimestamp("Jan  2 00:00:01")->time, 24h + 1s);
+    EXPECT_EQ(parseTimestamp("0102 00:00:01.5")->since, Timestamp::Origin::NewYear);
+    EXPECT_EQ(parseTimestamp("005010", 100us)->time, 501ms);
+    EXPECT_EQ(parseTimestamp("12.5ms")->time, 12'500us);
     for (const auto* text : {"", "soon", "2026-02-30 10:00:00", "25:00:00", "9999-01-01 00:00:00",
                              "99999999999999999999", "10:00:00 and more"}) {
-        EXPECT_FALSE(readStamp(text)) << text;
+        EXPECT_FALSE(parseTimestamp(text)) << text;
     }
 }
 
@@ -192,7 +192,7 @@ TEST(ImportJsonLine, GivesEachValueAsItIsWritten)
     Texts seen;
     const auto see = [&](std::string_view path, std::string_view written) {
         std::string room;
-        seen.push_back(fmt::format("{}={}", path, plainJson(written, room)));
+        seen.push_back(fmt::format("{}={}", path, unquoteJson(written, room)));
     };
     EXPECT_TRUE(visitJsonObject(R"({"ts": 1.000000001, "a": {"b": [true, "x\"\u00e9"]}} )", see));
     EXPECT_THAT(seen,

@@ -20,7 +20,7 @@ Text headlinesOf(const ForeignRun& run)
 }
 
 /// The whole seconds at which the lines with that part stand.
-Texts secondsOfLines(const Run& run, std::string_view part)
+Texts secondsOfLines(const ImportedRun& run, std::string_view part)
 {
     return narrationOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {
         return event.kind == trace::Kind::Note && logged.text.find(part) != std::string::npos

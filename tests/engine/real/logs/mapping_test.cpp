@@ -55,9 +55,9 @@ std::string proposedFor(std::string_view form)
         text += fmt::format(fmt::runtime(form), i, i % 3) + "\n";
     }
     const auto inputs = logFiles({"a.log", text});
-    EXPECT_EQ(recognise(inputs).is, Recognition::Is::Unknown) << form;
+    EXPECT_EQ(recognise(inputs).status, DetectedFormat::Status::Unknown) << form;
     EXPECT_EQ(runsOfText(inputs).at(0).report.notUnderstood, 0U) << form;
-    const auto sample = samples(inputs, proposeMapping(inputs), 1).value().at(0);
+    const auto sample = sampleLines(inputs, proposeMapping(inputs), 1).value().at(0);
     std::string words;
     for (const auto& word : sample.words) {
         words += fmt::format("{}{}={}", words.empty() ? "" : " ", word.meaning,
@@ -86,7 +86,7 @@ TEST(ImportProposal, FindsTimeNodeTopicAndText)
 Mapping markedIn(const Mapping& mapping, const std::string& before, const std::string& word,
                  const std::string& after, const std::string& meaning)
 {
-    const auto marked = markWord(mapping, before + word + after,
+    const auto marked = assignWordMeaning(mapping, before + word + after,
                                  {meaning, before.size(), before.size() + word.size()})
                             .value();
     return parseMapping(mappingText(marked)).value();
@@ -123,10 +123,10 @@ TEST(ImportMarking, AColumnHoldsForAllLines)
     const auto run = runOfText(text, mappingText(mapping));
     EXPECT_THAT(linesOfRun(run), ElementsAre("alpha one", "beta two"));
     EXPECT_EQ((*run.trace)[EventId(run.trace->size())].at, Instant(std::chrono::seconds(2)));
-    EXPECT_EQ(markWord(mapping, "a word", {"term", 2, 6}).error().message,
+    EXPECT_EQ(assignWordMeaning(mapping, "a word", {"term", 2, 6}).error().message,
               "expected one number to be marked, found 'word'");
-    EXPECT_FALSE(markWord(mapping, "a word", {"no name", 2, 6}));
-    EXPECT_FALSE(markWord(mapping, "a word", {"node", 2, 60}));
+    EXPECT_FALSE(assignWordMeaning(mapping, "a word", {"no name", 2, 6}));
+    EXPECT_FALSE(assignWordMeaning(mapping, "a word", {"node", 2, 60}));
 }
 
 TEST(ImportMarking, InJsonAValueBecomesAFieldAndAWordOfASentenceARule)
@@ -136,7 +136,7 @@ TEST(ImportMarking, InJsonAValueBecomesAFieldAndAWordOfASentenceARule)
         markedIn(mapping, R"({"a": {"who": "n-)", "1", R"("}, "msg": "now in term 4"})", "node");
     mapping =
         markedIn(mapping, R"({"a": {"who": "n-1"}, "msg": "now in term )", "4", R"("})", "term");
-    EXPECT_THAT(mapping.fields, Contains(Assignment{"node", "a.who"}));
+    EXPECT_THAT(mapping.fields, Contains(MeaningAssignment{"node", "a.who"}));
     EXPECT_EQ(lastStateOf(runOfText(R"({"msg": "is in term 6", "a": {"who": "b"}})"
                                     "\n"
                                     R"({"msg": "in term 7", "a": {"who": "b"}})",
@@ -149,7 +149,7 @@ TEST(ImportMarking, SamplesShowEachKindOfLineOnce)
 {
     const auto inputs = logFiles(
         {"a.log", "000001 INFO S1 has [1]\n000002 INFO S2 has [1 2]\nodd\n000003 INFO S2 waits\n"});
-    const auto found = samples(inputs, proposeMapping(inputs), 2).value();
+    const auto found = sampleLines(inputs, proposeMapping(inputs), 2).value();
     ASSERT_EQ(found.size(), 2U);
     EXPECT_EQ(found[0].alike, 2U);
     EXPECT_EQ(found[1].line, 3U);

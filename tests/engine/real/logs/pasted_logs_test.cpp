@@ -237,7 +237,7 @@ TEST(SystemMappings, PatroniGetsTimelinesAndIsNotJudged)
 }
 
 /// A folder of Jepsen whose only operation lasts from 12:00:10 to 12:00:20.
-Run jepsenFolderWith(const std::string& name, const std::string& log)
+ImportedRun jepsenFolderWith(const std::string& name, const std::string& log)
 {
     auto inputs = logFiles({"t/1/history.edn",
                             "{:type :invoke, :process 0, :f :read, :time 1000000000}\n"
@@ -250,7 +250,7 @@ Run jepsenFolderWith(const std::string& name, const std::string& log)
     return runsOfText(inputs).front();
 }
 
-Texts kindsBeside(const Run& run)
+Texts kindsBeside(const ImportedRun& run)
 {
     using trace::Kind;
     return narrationOf(run, [](EventId, const trace::Event& event, const trace::Logged&) {

@@ -122,11 +122,11 @@ TEST(SameFacts, NoBannerHourOrderOrSpacingChangesThem)
 }
 
 /// Takes a few lines from the front of one file, so that the others are late.
-LogArrivals takeRandomPiece(ForeignFiles& files, Dice& dice)
+LineBatches takeRandomPiece(ForeignFiles& files, Dice& dice)
 {
     auto& [name, text] = files[dice.below(files.size())];
     const auto length = text.find('\n', dice.below(text.size())) + 1;
-    LogArrivals piece{{name, {text.substr(0, length)}}};
+    LineBatches piece{{name, {text.substr(0, length)}}};
     text.erase(0, length);
     std::erase_if(files, [](const auto& file) { return file.second.empty(); });
     return piece;
@@ -174,7 +174,7 @@ TEST(SameFacts, DroppingRoutineLinesOfFollowedLogsChangesNone)
         const auto facts = factsOfElections(run);
         auto revision = LogRevision::empty();
         while (!files.empty()) {
-            revision = revision.next(KeptLines::Selection{1'500}, takeRandomPiece(files, dice), {});
+            revision = revision.next(RetainedLines::Selection{1'500}, takeRandomPiece(files, dice), {});
         }
         ASSERT_LT(revision.run->trace->size(), run.run.trace->size());
         run.run.trace = revision.run->trace;

@@ -84,7 +84,7 @@ struct SpanPath
         failure = path.failure ? explain::episodes::causeText(*path.failure, about, {}) : "";
     }
 
-    Run run;
+    ImportedRun run;
     std::string segments;
     std::string failure;
     Duration known{};

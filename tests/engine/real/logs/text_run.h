@@ -16,30 +16,30 @@ namespace lightcone::real::logs {
 using Texts = std::vector<std::string>;
 
 /// A name and a text for each.
-inline std::vector<Input> logFiles(const Texts& namesAndTexts)
+inline std::vector<InputFile> logFiles(const Texts& namesAndTexts)
 {
-    std::vector<Input> inputs;
+    std::vector<InputFile> inputs;
     for (std::size_t i = 0; i + 1 < namesAndTexts.size(); i += 2) {
-        inputs.push_back(inputOf(namesAndTexts[i], namesAndTexts[i + 1]).value());
+        inputs.push_back(makeInput(namesAndTexts[i], namesAndTexts[i + 1]).value());
     }
     return inputs;
 }
 
 /// Without a mapping, by content.
-inline std::vector<Run> runsOfText(const std::vector<Input>& inputs, std::string_view mapping = {})
+inline std::vector<ImportedRun> runsOfText(const std::vector<InputFile>& inputs, std::string_view mapping = {})
 {
-    Options options;
+    ImportOptions options;
     options.mapping = mapping.empty() ? std::nullopt : std::optional(parseMapping(mapping).value());
     return importRuns(inputs, options).value();
 }
 
-inline Run runOfText(const std::string& text, std::string_view mapping = {})
+inline ImportedRun runOfText(const std::string& text, std::string_view mapping = {})
 {
     return runsOfText(logFiles({"a.log", text}), mapping).front();
 }
 
 template <class Words>
-Texts narrationOf(const Run& run, Words words)
+Texts narrationOf(const ImportedRun& run, Words words)
 {
     Texts texts;
     forEach(*run.trace, EventId(1), EventId(run.trace->size()),
@@ -53,7 +53,7 @@ Texts narrationOf(const Run& run, Words words)
 }
 
 /// "n1 text" for the events that a line gave, in the order of the trace.
-inline Texts linesOfRun(const Run& run)
+inline Texts linesOfRun(const ImportedRun& run)
 {
     return narrationOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {
         const bool isLine = logged.line != 0 && !logged.text.empty() && !isNotChecked(event)
@@ -63,7 +63,7 @@ inline Texts linesOfRun(const Run& run)
 }
 
 /// "n1:3 > n2:4" with the lines of both ends; "~" if the arrow is inferred.
-inline Texts arrowsOfRun(const Run& run)
+inline Texts arrowsOfRun(const ImportedRun& run)
 {
     const auto& trace = *run.trace;
     return narrationOf(run, [&](EventId id, const trace::Event& event, const trace::Logged& logged) {
@@ -76,7 +76,7 @@ inline Texts arrowsOfRun(const Run& run)
     });
 }
 
-inline Texts nodesOfRun(const Run& run)
+inline Texts nodesOfRun(const ImportedRun& run)
 {
     Texts names;
     for (const auto& member : run.trace->about().members) {
@@ -86,7 +86,7 @@ inline Texts nodesOfRun(const Run& run)
 }
 
 /// "broken 17 one vote a term", "suspect 17 …".
-inline Texts accusationsOf(const Run& run)
+inline Texts accusationsOf(const ImportedRun& run)
 {
     return narrationOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {
         const bool broken = event.kind == trace::Kind::Violation;
@@ -98,7 +98,7 @@ inline Texts accusationsOf(const Run& run)
     });
 }
 
-inline std::string lastStateOf(const Run& run, std::string_view node)
+inline std::string lastStateOf(const ImportedRun& run, std::string_view node)
 {
     const auto& about = run.trace->about();
     const auto state = run.states->at(EventId(run.trace->size()));

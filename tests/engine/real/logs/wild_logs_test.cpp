@@ -15,7 +15,7 @@ using testing::Not;
 
 constexpr const char* wildTestBegins = "Test (2A): one ...\n";
 
-Texts wildSummariesOf(const Run& run)
+Texts wildSummariesOf(const ImportedRun& run)
 {
     return narrationOf(run, [](EventId, const trace::Event& event, const trace::Logged&) {
         return event.kind == trace::Kind::Say ? trace::textOf(event) : "";

@@ -240,7 +240,7 @@ Result<void> LogCommands::readFiles(Logs& logs, const Progress& progress)
     if (!inputs) {
         return inputs.error();
     }
-    logs.inputs = std::make_shared<const std::vector<real::logs::Input>>(std::move(*inputs));
+    logs.inputs = std::make_shared<const std::vector<real::logs::InputFile>>(std::move(*inputs));
     return recognise(logs);
 }
 
@@ -249,8 +249,8 @@ Result<void> LogCommands::recognise(Logs& logs)
 {
     logs.byMapping = !logs.mapping.isEmpty();
     const auto found =
-        logs.byMapping ? real::logs::Recognition{} : importModule().recognise(*logs.inputs);
-    logs.unknown = found.is == real::logs::Recognition::Is::Unknown;
+        logs.byMapping ? real::logs::DetectedFormat{} : importModule().recognise(*logs.inputs);
+    logs.unknown = found.status == real::logs::DetectedFormat::Status::Unknown;
     if (logs.unknown || found.format == "text") {
         logs.mapping = q(importModule().mappingText(importModule().proposeMapping(*logs.inputs)));
     }
@@ -259,7 +259,7 @@ Result<void> LogCommands::recognise(Logs& logs)
 
 Result<void> LogCommands::importRuns(Logs& logs, const Progress& progress)
 {
-    real::logs::Options options;
+    real::logs::ImportOptions options;
     if (logs.byMapping) {
         auto mapping = importModule().parseMapping(logs.mapping.toStdString(), {});
         if (!mapping) {
@@ -289,11 +289,11 @@ void LogCommands::openText(const QString& text)
 {
     const auto name = tr("pasted text").toStdString();
     begin({}, [&](Logs& logs, const Progress&) -> Result<void> {
-        auto input = importModule().inputOf(name, text.toStdString(), real::logs::limits::bytes);
+        auto input = importModule().makeInput(name, text.toStdString(), real::logs::limits::bytes);
         if (!input) {
             return input.error();
         }
-        logs.inputs = std::make_shared<const std::vector<real::logs::Input>>(1, std::move(*input));
+        logs.inputs = std::make_shared<const std::vector<real::logs::InputFile>>(1, std::move(*input));
         return recognise(logs);
     });
 }
@@ -340,7 +340,7 @@ void LogCommands::finish(Logs logs, const std::string& wantedRun)
             return;
         }
     }
-    const auto same = std::ranges::find_if(logs.runs, [&](const real::logs::Run& each) {
+    const auto same = std::ranges::find_if(logs.runs, [&](const real::logs::ImportedRun& each) {
         return !wantedRun.empty() && each.report.name == wantedRun;
     });
     if (same != logs.runs.end()) {
@@ -362,7 +362,7 @@ LogCommands::Outcome LogCommands::work(const Logs& logs,
         return progress.cancelled() ? Outcome::Aborted : Outcome::Done;
     }
     const bool isText =
-        logs.inputs && std::ranges::any_of(*logs.inputs, [](const real::logs::Input& each) {
+        logs.inputs && std::ranges::any_of(*logs.inputs, [](const real::logs::InputFile& each) {
             return !each.binary && !each.text.empty();
         });
     return complainOfLogs(m_window, tr("Cannot open %1").arg(name),

@@ -56,7 +56,7 @@ private:
         QString mapping{}; ///< its text; empty if the format needs none
         bool unknown = false; ///< the mapping is only a proposal
         bool byMapping = false; ///< otherwise the format is recognised by the content
-        std::vector<real::logs::Run> runs{};
+        std::vector<real::logs::ImportedRun> runs{};
         std::size_t shown = 0;
     };
 

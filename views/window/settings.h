@@ -114,13 +114,13 @@ public:
     std::optional<real::systems::SystemPlan> lastSystem;
 
     /// While the open run is a challenge that runs again when its program changes. Never stored.
-    std::optional<real::programs::ProgramWatch> programWatch;
+    std::optional<real::programs::ProgramChangeDetector> programWatch;
 
     /// While the open run is the result of shrinking a run of programs. Never stored.
-    std::optional<real::programs::Shrunk> shrunk;
+    std::optional<real::programs::ShrinkResult> shrunk;
 
     /// While the open run is the worst of several runs of the same programs. Never stored.
-    std::optional<real::programs::Repeated> repeated;
+    std::optional<real::programs::RepeatResult> repeated;
 
 private:
     void push(const QString& key, const QString& entry, int maximum);

@@ -24,7 +24,7 @@ void listChallenges(std::span<const real::programs::Challenge> challenges, bool 
         std::string text;
         for (const auto& target : each.targets) {
             targets.emplace_back(target.text);
-            text += (text.empty() ? "" : "; ") + real::programs::shownTarget(target.text);
+            text += (text.empty() ? "" : "; ") + real::programs::targetDisplayText(target.text);
         }
         rows.push_back(boost::json::object{{"name", each.id},
                                            {"title", each.title},
@@ -39,7 +39,7 @@ void listChallenges(std::span<const real::programs::Challenge> challenges, bool 
     std::cout << (json ? prettyJson(rows) : "");
 }
 
-real::programs::Settings challengeSettings(const Options& given)
+real::programs::ProgramSettings challengeSettings(const Options& given)
 {
     auto overrides = overridesOf(given);
     if (given.has("duration")) {
@@ -54,40 +54,40 @@ real::programs::Settings challengeSettings(const Options& given)
     return required(real::programs::settingsOf(std::move(scenario), overrides));
 }
 
-const char* wordOfTarget(real::programs::TargetOutcome::Is is)
+const char* wordOfTarget(real::programs::TargetOutcome::Status is)
 {
     constexpr std::array words{"open", "met", "missed", "measured", "not judged"};
     return words[static_cast<std::size_t>(is)];
 }
 
 /// Returns the outcome as users read it. wordOfTarget() is the JSON value.
-const char* targetLabel(real::programs::TargetOutcome::Is is)
+const char* targetLabel(real::programs::TargetOutcome::Status is)
 {
-    return is == real::programs::TargetOutcome::Is::NotChecked ? "not checked" : wordOfTarget(is);
+    return is == real::programs::TargetOutcome::Status::NotChecked ? "not checked" : wordOfTarget(is);
 }
 
 } // namespace
 
-std::string targetsText(const real::programs::Settings& settings,
-                        const real::programs::Finished& run)
+std::string targetsText(const real::programs::ProgramSettings& settings,
+                        const real::programs::ProgramRunResult& run)
 {
     const auto* challenge = settings.challenge;
     if (challenge == nullptr) {
         return {};
     }
-    const auto result = real::programs::resultIn(*run.trace, EventId(run.trace->size()));
+    const auto result = real::programs::recordedResultOf(*run.trace, EventId(run.trace->size()));
     auto text = fmt::format("challenge {}: {}{}\n", challenge->id, challenge->title,
                             result.otherSettings ? " (with modified settings)" : "");
     for (const auto& each :
-         real::programs::targetsIn(*challenge, *run.trace, EventId(run.trace->size()))) {
-        text += fmt::format("  {}: {}: {}\n", targetLabel(each.is),
-                            real::programs::shownTarget(each.target), each.measured);
+         real::programs::targetOutcomesOf(*challenge, *run.trace, EventId(run.trace->size()))) {
+        text += fmt::format("  {}: {}: {}\n", targetLabel(each.status),
+                            real::programs::targetDisplayText(each.target), each.measured);
     }
     return text;
 }
 
-void addTargets(boost::json::object& report, const real::programs::Settings& settings,
-                const real::programs::Finished& run)
+void addTargets(boost::json::object& report, const real::programs::ProgramSettings& settings,
+                const real::programs::ProgramRunResult& run)
 {
     const auto* challenge = settings.challenge;
     if (challenge == nullptr) {
@@ -95,9 +95,9 @@ void addTargets(boost::json::object& report, const real::programs::Settings& set
     }
     boost::json::array targets;
     for (const auto& each :
-         real::programs::targetsIn(*challenge, *run.trace, EventId(run.trace->size()))) {
+         real::programs::targetOutcomesOf(*challenge, *run.trace, EventId(run.trace->size()))) {
         targets.push_back(boost::json::object{{"target", each.target},
-                                              {"outcome", wordOfTarget(each.is)},
+                                              {"outcome", wordOfTarget(each.status)},
                                               {"measured", each.measured}});
     }
     report["challenge"] = challenge->id;
@@ -133,7 +133,7 @@ int runChallenge(const Arguments& arguments)
     const auto& program = settings.program;
     const real::programs::ProgramPlan plan{program.file.string(), program.arguments,
                                            program.folder.string(), settings.nodes, nullptr};
-    real::programs::ProgramWatch watch(real::programs::stampOf(plan));
+    real::programs::ProgramChangeDetector watch(real::programs::programFingerprint(plan));
     for (;;) {
         const auto status = runAndReport(settings, given);
         if (!given.has("watch") || wasInterrupted()) {
@@ -141,7 +141,7 @@ int runChallenge(const Arguments& arguments)
         }
         std::cout.flush();
         std::cerr << "waiting for the program to change; press Ctrl+C to stop\n";
-        while (!watch.changed(real::programs::stampOf(plan))) {
+        while (!watch.changed(real::programs::programFingerprint(plan))) {
             std::this_thread::sleep_for(std::chrono::milliseconds(300));
         }
     }

@@ -35,9 +35,9 @@ void printValueTree(const real::programs::ValueTree& tree)
     for (std::size_t i = 0; i < tree.steps.size(); ++i) {
         const auto& step = tree.steps[i];
         std::cout << fmt::format("{}{}{}{} (#{}{})\n", branchesTo(tree.steps, i),
-                                 step.is == ValueStep::Is::Bad ? "✗ " : "",
+                                 step.status == ValueStep::Status::Bad ? "✗ " : "",
                                  step.guess ? "Inferred: " : "", step.text, step.event.value,
-                                 step.aside.starts_with('+') ? ", " + step.aside : "");
+                                 step.annotation.starts_with('+') ? ", " + step.annotation : "");
     }
     if (!tree.evidence.empty()) {
         std::cout << tree.evidence << '\n';
@@ -67,7 +67,7 @@ boost::json::object jsonOfValueTree(const real::programs::ValueTree& tree)
             {"label", step.label},
             {"text", step.text},
             {"event", step.event.value},
-            {"state", states[static_cast<std::size_t>(step.is)]},
+            {"state", states[static_cast<std::size_t>(step.status)]},
             {"way", ways[static_cast<std::size_t>(step.delivery)]},
             {"guess", step.guess}});
     }
@@ -92,7 +92,7 @@ int followValue(const Arguments& arguments)
     const auto recording = loadRunArgument(given);
     const auto& trace = *recording.trace;
     const auto story = required(
-        real::programs::follow(trace, EventId(trace.size()), given.find<std::int64_t>("value")),
+        real::programs::followValue(trace, EventId(trace.size()), given.find<std::int64_t>("value")),
         given.list("file").front());
     if (given.has("json")) {
         std::cout << prettyJson(jsonOfValueTree(story));

@@ -84,7 +84,7 @@ void addHostOptions(Options& given)
     given.addPositionalList("program");
 }
 
-void readTimes(const Options& given, real::programs::Settings& settings)
+void readTimes(const Options& given, real::programs::ProgramSettings& settings)
 {
     const std::array<std::pair<const char*, Duration*>, 5> times{
         {{"time", &settings.time},
@@ -107,7 +107,7 @@ void readTimes(const Options& given, real::programs::Settings& settings)
     }
 }
 
-void readPeriodicFaults(const Options& given, real::programs::Settings& settings)
+void readPeriodicFaults(const Options& given, real::programs::ProgramSettings& settings)
 {
     using Kind = real::programs::PeriodicFault::Kind;
     constexpr std::array<std::pair<const char*, Kind>, 3> kinds{
@@ -118,8 +118,8 @@ void readPeriodicFaults(const Options& given, real::programs::Settings& settings
         }
         const auto text = given.get<std::string>(name);
         auto fault = kind == Kind::Partition
-            ? real::programs::readPartition(text, settings.nodes, settings.terms.names)
-            : real::programs::readNodeFault(kind, text, settings.nodes, settings.terms.names);
+            ? real::programs::readPartition(text, settings.nodes, settings.workloadSettings.names)
+            : real::programs::readNodeFault(kind, text, settings.nodes, settings.workloadSettings.names);
         if (!fault) {
             refuse(std::string("--") + name + ": " + fault.error().message);
         }
@@ -127,9 +127,9 @@ void readPeriodicFaults(const Options& given, real::programs::Settings& settings
     }
 }
 
-real::programs::Settings hostSettings(const Options& given)
+real::programs::ProgramSettings hostSettings(const Options& given)
 {
-    real::programs::Settings settings;
+    real::programs::ProgramSettings settings;
     const auto name = given.find("workload").value_or("");
     settings.workload = real::programs::findWorkload(name);
     if (settings.workload == nullptr) {
@@ -171,23 +171,23 @@ real::programs::Settings hostSettings(const Options& given)
     return settings;
 }
 
-bool isUnknown(const real::programs::Finished& run, const ReportOptions& reporting)
+bool isUnknown(const real::programs::ProgramRunResult& run, const ReportOptions& reporting)
 {
-    return reporting.needsProof && run.good() && !run.verdict.undecided.empty();
+    return reporting.needsProof && run.passed() && !run.verdict.undecided.empty();
 }
 
-void printFigures(const real::programs::Finished& run)
+void printFigures(const real::programs::ProgramRunResult& run)
 {
-    const auto& figures = run.figures;
+    const auto& figures = run.metrics;
     std::cout << fmt::format("  {}: {} completed, {} refused, {} with unknown outcome\n"
                              "  {} between nodes, {} lost\n",
-                             language::counted(run.counts.asked, "request"), run.counts.answered,
+                             language::counted(run.counts.sent, "request"), run.counts.succeeded,
                              run.counts.refused, run.counts.unknown,
                              language::counted(run.messages, "message"), run.lost);
     std::cout << fmt::format("  {:.2f} messages per operation ({:.2f} including client messages)\n"
                              "  availability {}: {} of {}\n",
                              figures.messagesPerOperation(), figures.allMessagesPerOperation(),
-                             real::programs::shareText(figures.availability()), figures.succeeded,
+                             real::programs::percentageText(figures.availability()), figures.succeeded,
                              language::counted(figures.operations, "operation"));
     if (const auto& stable = figures.stable) {
         std::cout << fmt::format(
@@ -196,7 +196,7 @@ void printFigures(const real::programs::Finished& run)
     }
 }
 
-boost::json::object jsonOfFigures(const real::programs::Figures& figures)
+boost::json::object jsonOfFigures(const real::programs::RunMetrics& figures)
 {
     boost::json::object all{{"operations", figures.operations},
                             {"succeeded", figures.succeeded},
@@ -204,7 +204,7 @@ boost::json::object jsonOfFigures(const real::programs::Figures& figures)
                             {"messagesPerOperation", figures.messagesPerOperation()},
                             {"allMessagesPerOperation", figures.allMessagesPerOperation()},
                             {"wantedRate", figures.requestedRate},
-                            {"reachedRate", figures.reachedRate},
+                            {"reachedRate", figures.achievedRate},
                             {"stableLatenciesMs", nullptr}};
     if (const auto& stable = figures.stable) {
         all["stableLatenciesMs"] = boost::json::object{{"least", stable->min},
@@ -216,15 +216,15 @@ boost::json::object jsonOfFigures(const real::programs::Figures& figures)
     return all;
 }
 
-void print(const real::programs::Settings& settings, const ReportedRun& reported,
+void print(const real::programs::ProgramSettings& settings, const ReportedRun& reported,
            const ReportOptions& reporting = {})
 {
     const auto& run = *reported.run;
     const auto& violations = run.verdict.violations;
     std::cout << fmt::format("{}: {} with {}: {}\n",
                              isUnknown(run, reporting) ? "UNKNOWN"
-                                 : !run.good()         ? "FAILED"
-                                 : run.counts.asked == 0
+                                 : !run.passed()         ? "FAILED"
+                                 : run.counts.sent == 0
                                  ? "not checked, because no request was sent"
                                  : "passed",
                              settings.workload->name, language::counted(settings.nodes, "node"),
@@ -267,7 +267,7 @@ void print(const real::programs::Settings& settings, const ReportedRun& reported
     }
 }
 
-boost::json::object toJson(const real::programs::Settings& settings, const ReportedRun& reported,
+boost::json::object toJson(const real::programs::ProgramSettings& settings, const ReportedRun& reported,
                            const ReportOptions& reporting = {})
 {
     const auto& run = *reported.run;
@@ -284,20 +284,20 @@ boost::json::object toJson(const real::programs::Settings& settings, const Repor
                                {"program", settings.program.text()},
                                {"nodes", settings.nodes},
                                {"seed", settings.seed},
-                               {"good", run.good() && !isUnknown(run, reporting)},
+                               {"good", run.passed() && !isUnknown(run, reporting)},
                                {"problem", run.problem},
                                {"summary", run.verdict.summary},
                                {"breaches", std::move(violations)},
                                {"requests",
-                                {{"asked", run.counts.asked},
-                                 {"answered", run.counts.answered},
+                                {{"asked", run.counts.sent},
+                                 {"answered", run.counts.succeeded},
                                  {"refused", run.counts.refused},
                                  {"unknown", run.counts.unknown}}},
                                {"messages", {{"sent", run.messages}, {"lost", run.lost}}},
                                {"events", run.trace->size()},
                                {"undecided", run.verdict.undecided},
                                {"remarks", std::move(remarks)},
-                               {"figures", jsonOfFigures(run.figures)}};
+                               {"figures", jsonOfFigures(run.metrics)}};
     if (reporting.record) {
         report["record"] = describe::asUtf8(*reporting.record);
     }
@@ -310,15 +310,15 @@ boost::json::object toJson(const real::programs::Settings& settings, const Repor
 }
 
 /// Runs the programs, and writes the recording if one is wanted.
-ReportedRun runPrograms(const real::programs::Settings& settings,
+ReportedRun runPrograms(const real::programs::ProgramSettings& settings,
                      const std::optional<std::string>& record,
-                     const real::programs::Listener& listener = {})
+                     const real::programs::LineListener& listener = {})
 {
     const InterruptGuard caught;
     Progress progress;
     progress.cancelled = &wasInterrupted;
     const auto repeated = settings.repeats > 1 ? std::optional(real::programs::repeatRun(
-                              std::make_shared<const real::programs::Settings>(settings), progress))
+                              std::make_shared<const real::programs::ProgramSettings>(settings), progress))
                                                : std::nullopt;
     auto run = repeated ? repeated->worst->result
                         : real::programs::run(settings, progress.cancelled, listener);
@@ -344,14 +344,14 @@ int hostNodes(const Arguments& arguments)
     return runAndReport(hostSettings(given), given);
 }
 
-void checkOutputs(const real::programs::Settings& settings, const Options& given,
+void checkOutputs(const real::programs::ProgramSettings& settings, const Options& given,
                   const std::optional<std::string>& record)
 {
     checkOutput(given.find("shrink"), settings.program, "--shrink");
     checkOutput(record, settings.program, "--record");
 }
 
-ReportedRun reportRun(const real::programs::Settings& settings, const Options& given,
+ReportedRun reportRun(const real::programs::ProgramSettings& settings, const Options& given,
                    const ReportOptions& reporting)
 {
     auto reported = runPrograms(settings, reporting.record, listenerOf(given));
@@ -365,7 +365,7 @@ ReportedRun reportRun(const real::programs::Settings& settings, const Options& g
     }
     const auto small = given.find("shrink");
     const auto shrunk = small && !wasInterrupted() ? shrinkInto(*small, settings, *run)
-                                                   : std::optional<real::programs::Shrunk>();
+                                                   : std::optional<real::programs::ShrinkResult>();
     if (!shrunk) {
         return {shrunk.error(), reported.recorded};
     }
@@ -382,11 +382,11 @@ ReportedRun reportRun(const real::programs::Settings& settings, const Options& g
     return reported;
 }
 
-int runAndReport(const real::programs::Settings& settings, const Options& given)
+int runAndReport(const real::programs::ProgramSettings& settings, const Options& given)
 {
     const auto record = given.find("record");
     checkOutputs(settings, given, record);
-    return required(reportRun(settings, given, {record}).run).good() ? exitSuccess : exitFailed;
+    return required(reportRun(settings, given, {record}).run).passed() ? exitSuccess : exitFailed;
 }
 
 int hostScenario(scenario::parser::Scenario scenario,
@@ -399,17 +399,17 @@ int hostScenario(scenario::parser::Scenario scenario,
     const auto run = required(reported.run);
     if (rows == nullptr) {
         print(settings, reported);
-        return run.good() ? exitSuccess : exitFailed;
+        return run.passed() ? exitSuccess : exitFailed;
     }
     auto row = toJson(settings, reported);
     row["scenario"] = settings.scenario.file;
     row["title"] = settings.scenario.title;
     row["protocol"] = settings.scenario.cluster.protocol;
-    row["passed"] = run.good();
+    row["passed"] = run.passed();
     row["lines"] = jsonOfLines(run.lines);
     row["failures"] = jsonOfFailures(failuresOf(run.lines));
     rows->push_back(std::move(row));
-    return run.good() ? exitSuccess : exitFailed;
+    return run.passed() ? exitSuccess : exitFailed;
 }
 
 } // namespace lightcone::cli

@@ -21,22 +21,22 @@ struct ReportOptions
 
 struct ReportedRun
 {
-    Result<real::programs::Finished>
+    Result<real::programs::ProgramRunResult>
         run; ///< an error also if the nodes did not get to a first request
     bool recorded = false;
-    std::optional<real::programs::Repeated>
+    std::optional<real::programs::RepeatResult>
         repeated{}; ///< if the settings ask for several runs; `run` is the worst
 };
 
 /// Refuses a recording, and a file of --shrink, that cannot be written.
-void checkOutputs(const real::programs::Settings&, const Options& given,
+void checkOutputs(const real::programs::ProgramSettings&, const Options& given,
                   const std::optional<std::string>& record);
 
 /// Runs the programs and prints the report, as --shrink, --json and the log flags ask.
-ReportedRun reportRun(const real::programs::Settings&, const Options& given, const ReportOptions&);
+ReportedRun reportRun(const real::programs::ProgramSettings&, const Options& given, const ReportOptions&);
 
 /// Both, with the file of --record. Returns the exit status.
-int runAndReport(const real::programs::Settings&, const Options& given);
+int runAndReport(const real::programs::ProgramSettings&, const Options& given);
 
 /// Runs a scenario that begins with `cluster program`, and returns the exit status. The report is
 /// added to `rows`, or printed if that is nullptr.

@@ -78,7 +78,7 @@ void addMaelstromOptions(Options& given)
         "logging-json", repeatableSwitch(), "print log lines as JSON");
 }
 
-void readMaelstromOptions(const Options& given, real::programs::Settings& settings)
+void readMaelstromOptions(const Options& given, real::programs::ProgramSettings& settings)
 {
     for (const auto& option : settingOptions) {
         if (const auto value = given.find(option.name)) {
@@ -91,7 +91,7 @@ void readMaelstromOptions(const Options& given, real::programs::Settings& settin
     }
 }
 
-void readLatencyDistribution(const Options& given, real::programs::Settings& settings)
+void readLatencyDistribution(const Options& given, real::programs::ProgramSettings& settings)
 {
     const auto spread = given.get<std::string>("latency-dist");
     if (spread != "constant" && spread != "uniform" && spread != "exponential") {
@@ -104,7 +104,7 @@ void readLatencyDistribution(const Options& given, real::programs::Settings& set
     }
 }
 
-void applyOption(real::programs::Settings& settings, const std::string& option,
+void applyOption(real::programs::ProgramSettings& settings, const std::string& option,
                  const std::string& setting, const std::string& value)
 {
     if (const auto done = real::programs::applySetting(settings, setting, value); !done) {
@@ -119,10 +119,10 @@ std::string withUnit(const std::string& value, std::string_view unit)
     return plain ? value + std::string(unit) : value;
 }
 
-real::programs::Listener listenerOf(const Options& given)
+real::programs::LineListener listenerOf(const Options& given)
 {
     const bool json = given.has("logging-json");
-    real::programs::Listener listener;
+    real::programs::LineListener listener;
     if (given.has("log-net-send")) {
         listener.sent = [json](std::string_view line) { logLine(json, "send", line); };
     }

@@ -39,19 +39,19 @@ std::string workloadNames();
 void addMaelstromOptions(Options&);
 
 /// Needs the number of nodes.
-void readMaelstromOptions(const Options&, real::programs::Settings&);
+void readMaelstromOptions(const Options&, real::programs::ProgramSettings&);
 
 /// Spreads the latency of the settings as --latency-dist says.
-void readLatencyDistribution(const Options&, real::programs::Settings&);
+void readLatencyDistribution(const Options&, real::programs::ProgramSettings&);
 
 /// Applies a setting of a cluster line. The error names the option.
-void applyOption(real::programs::Settings&, const std::string& option, const std::string& setting,
+void applyOption(real::programs::ProgramSettings&, const std::string& option, const std::string& setting,
                  const std::string& value);
 
 /// Adds the unit to a plain number.
 std::string withUnit(const std::string& value, std::string_view unit);
 
 /// Prints to stderr what the log flags ask for.
-real::programs::Listener listenerOf(const Options&);
+real::programs::LineListener listenerOf(const Options&);
 
 } // namespace lightcone::cli

@@ -97,10 +97,10 @@ std::vector<std::string> namedNodes(const Options& given)
     return names;
 }
 
-void readTestNodes(const Options& given, real::programs::Settings& settings)
+void readTestNodes(const Options& given, real::programs::ProgramSettings& settings)
 {
     if (given.has("node-count")) {
-        settings.terms.names.first = 0;
+        settings.workloadSettings.names.first = 0;
         applyOption(settings, "node-count", "nodes", given.get<std::string>("node-count"));
         return;
     }
@@ -111,9 +111,9 @@ void readTestNodes(const Options& given, real::programs::Settings& settings)
     }
     const std::set<std::string> different(names.begin(), names.end());
     const auto count = static_cast<std::uint32_t>(different.size());
-    settings.terms.names.first = different.contains("n0") ? 0 : 1;
+    settings.workloadSettings.names.first = different.contains("n0") ? 0 : 1;
     for (const auto& name : different) {
-        if (!settings.terms.names.find(name, count)) {
+        if (!settings.workloadSettings.names.find(name, count)) {
             refuse("--nodes: expected names numbered from n0 or n1 without a gap, found '"
                    + name.substr(0, 100) + "'");
         }
@@ -121,13 +121,13 @@ void readTestNodes(const Options& given, real::programs::Settings& settings)
     applyOption(settings, "nodes", "nodes", std::to_string(count));
 }
 
-void readTestFlags(const Options& given, real::programs::Settings& settings)
+void readTestFlags(const Options& given, real::programs::ProgramSettings& settings)
 {
     for (const auto& flag : maelstromFlags) {
         const auto value = withUnit(given.get<std::string>(flag.name), flag.unit);
         applyOption(settings, flag.name, flag.setting, value);
     }
-    settings.load.mayRest = settings.load.rate == 0;
+    settings.load.mayBeIdle = settings.load.rate == 0;
     settings.load.timeout =
         real::programs::maelstromTimeoutOf(*settings.workload, settings.network.latency.typical);
     settings.seed = std::random_device()() % 1'000'000;
@@ -151,9 +151,9 @@ real::support::process::Program testProgram(const Options& given)
     return required(real::support::process::findProgram(words, std::filesystem::current_path()));
 }
 
-real::programs::Settings testSettings(const Options& given)
+real::programs::ProgramSettings testSettings(const Options& given)
 {
-    real::programs::Settings settings;
+    real::programs::ProgramSettings settings;
     settings.load.asMaelstrom = true;
     if (given.get<std::int64_t>("test-count") < 1) {
         refuse("--test-count: expected at least 1");
@@ -181,7 +181,7 @@ void warnOfDashes(const Arguments& arguments)
 }
 
 /// The file of --record, or a new one in the folder where Maelstrom keeps its runs.
-std::string recordOfTest(const Options& given, const real::programs::Settings& settings)
+std::string recordOfTest(const Options& given, const real::programs::ProgramSettings& settings)
 {
     if (given.has("record")) {
         return given.get<std::string>("record");
@@ -204,7 +204,7 @@ std::string recordOfTest(const Options& given, const real::programs::Settings& s
     return path;
 }
 
-int testOnce(const Options& given, const real::programs::Settings& settings)
+int testOnce(const Options& given, const real::programs::ProgramSettings& settings)
 {
     const auto record = recordOfTest(given, settings);
     checkOutputs(settings, given, record);
@@ -218,7 +218,7 @@ int testOnce(const Options& given, const real::programs::Settings& settings)
     }
     const auto& run = reported.run;
     return !run || !run->problem.empty()  ? testBroke
-        : !run->good()                    ? exitFailed
+        : !run->passed()                    ? exitFailed
         : !run->verdict.undecided.empty() ? testUndecided
                                           : exitSuccess;
 }

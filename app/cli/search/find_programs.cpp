@@ -65,12 +65,12 @@ boost::json::object jsonOfSize(const real::programs::RunSize& size)
 }
 
 /// Where the failed run is recorded: beside the scenario's file. Empty if there is no such run.
-std::string recordingOf(const real::programs::Shrunk& shrunk, const std::string& file)
+std::string recordingOf(const real::programs::ShrinkResult& shrunk, const std::string& file)
 {
     return shrunk.failing && !file.empty() && !isWrittenDirectly(file) ? file + ".lightcone" : "";
 }
 
-Result<void> writeShrunk(const real::programs::Shrunk& shrunk, const std::string& file)
+Result<void> writeShrunk(const real::programs::ShrinkResult& shrunk, const std::string& file)
 {
     const auto written = writeFile(file, shrunk.scenario);
     const auto recording = recordingOf(shrunk, file);
@@ -81,7 +81,7 @@ Result<void> writeShrunk(const real::programs::Shrunk& shrunk, const std::string
     return real::support::hosting::save(*run.states, EventId(run.trace->size()), recording);
 }
 
-void printSeeds(const real::programs::SeedsTried& seeds, bool keepsSeed, const std::string& output)
+void printSeeds(const real::programs::SeedSearchResult& seeds, bool keepsSeed, const std::string& output)
 {
     if (!seeds.found) {
         std::cout << fmt::format("nothing found: {} tried\nsuch a run may still exist\n",
@@ -117,11 +117,11 @@ void checkOutput(const std::optional<std::string>& path,
     }
 }
 
-void printShrunk(const real::programs::Shrunk& shrunk, const std::string& file)
+void printShrunk(const real::programs::ShrinkResult& shrunk, const std::string& file)
 {
     std::cout << fmt::format("violated: {}: {}\n  shrunk from {} to {}, in {}\n  {}\n", shrunk.rule,
                              shrunk.text, shrunk.before.text(), shrunk.after.text(),
-                             language::counted(shrunk.runs, "run"), shrunk.howOften());
+                             language::counted(shrunk.runs, "run"), shrunk.failureRateText());
     if (!shrunk.smallest) {
         std::cout << "  Shrinking was cut short, so a smaller run may exist.\n";
     }
@@ -132,7 +132,7 @@ void printShrunk(const real::programs::Shrunk& shrunk, const std::string& file)
     }
 }
 
-boost::json::object jsonOfShrunk(const real::programs::Shrunk& shrunk, const std::string& file)
+boost::json::object jsonOfShrunk(const real::programs::ShrinkResult& shrunk, const std::string& file)
 {
     const auto recording = recordingOf(shrunk, file);
     return {{"broken", shrunk.rule},
@@ -148,12 +148,12 @@ boost::json::object jsonOfShrunk(const real::programs::Shrunk& shrunk, const std
             {"scenario", shrunk.scenario}};
 }
 
-Result<std::optional<real::programs::Shrunk>> shrinkInto(const std::string& file,
-                                                         const real::programs::Settings& settings,
-                                                         const real::programs::Finished& run)
+Result<std::optional<real::programs::ShrinkResult>> shrinkInto(const std::string& file,
+                                                         const real::programs::ProgramSettings& settings,
+                                                         const real::programs::ProgramRunResult& run)
 {
-    if (!real::programs::hasBrokenRule(*run.trace)) {
-        return std::optional<real::programs::Shrunk>();
+    if (!real::programs::hasViolation(*run.trace)) {
+        return std::optional<real::programs::ShrinkResult>();
     }
     auto shrunk = real::programs::shrinkFailure(settings, *run.trace, {},
                                                 InterruptibleWork{ProgressLine(file)}.work);

@@ -16,16 +16,16 @@ int findInPrograms(scenario::parser::Scenario, const Options& given);
 
 /// Shrinks a run that has broken a rule, and writes its scenario to the file, and a failed run of
 /// that beside it. Nothing if the run has broken none.
-Result<std::optional<real::programs::Shrunk>> shrinkInto(const std::string& file,
-                                                         const real::programs::Settings&,
-                                                         const real::programs::Finished&);
+Result<std::optional<real::programs::ShrinkResult>> shrinkInto(const std::string& file,
+                                                         const real::programs::ProgramSettings&,
+                                                         const real::programs::ProgramRunResult&);
 
 /// Refuses a file that cannot be written, or is part of the program. The error names the option.
 void checkOutput(const std::optional<std::string>& path, const real::support::process::Program&,
                  std::string_view option);
 
 /// file: where its scenario was written; if it is empty, the scenario is printed.
-void printShrunk(const real::programs::Shrunk&, const std::string& file);
-boost::json::object jsonOfShrunk(const real::programs::Shrunk&, const std::string& file);
+void printShrunk(const real::programs::ShrinkResult&, const std::string& file);
+boost::json::object jsonOfShrunk(const real::programs::ShrinkResult&, const std::string& file);
 
 } // namespace lightcone::cli

@@ -6,7 +6,7 @@
 
 namespace lightcone::real::programs {
 
-std::string shareText(double share)
+std::string percentageText(double share)
 {
     return fmt::format("{:g}%", std::floor(share * 10'000 + 1e-6) / 100);
 }

@@ -14,7 +14,7 @@ using analysis::checkers::quantilesOf;
 using analysis::checkers::StableLatencies;
 
 /// What a run has cost and achieved, as Maelstrom defines it.
-struct Figures
+struct RunMetrics
 {
     std::uint64_t operations = 0; ///< that clients began, with the last reads
     std::uint64_t succeeded = 0;
@@ -23,7 +23,7 @@ struct Figures
     std::optional<StableLatencies> stable{}; ///< of broadcast and g-set
 
     double requestedRate = 0; ///< operations a second, over the time in which clients asked
-    double reachedRate = 0;
+    double achievedRate = 0;
 
     /// How much later than due messages were delivered, on average. It grows on a busy machine.
     Duration lateness{};
@@ -44,6 +44,6 @@ private:
 };
 
 /// A share as a percentage that is 100% only if nothing is missing: "99.9%".
-std::string shareText(double);
+std::string percentageText(double);
 
 } // namespace lightcone::real::programs

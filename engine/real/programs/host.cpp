@@ -30,27 +30,27 @@ std::string howItEnded(const support::process::Process::Ending& ending,
 
 } // namespace
 
-void Host::readClock()
+void ProgramHost::readClock()
 {
     const auto before = std::exchange(m_clock, std::chrono::steady_clock::now());
     const auto passed = std::chrono::duration_cast<Duration>(m_clock - before);
     const auto upTo = [&](Duration maximum) {
         return m_mode == Mode::Playing ? passed
-                                       : std::clamp(maximum - m_silence, Duration::zero(), passed);
+                                       : std::clamp(maximum - m_idleTime, Duration::zero(), passed);
     };
     m_played += upTo({});
     m_now += upTo(m_mode == Mode::Listening ? longestGap : Duration::zero());
     m_real += upTo(longestSilence);
-    m_silence += passed;
+    m_idleTime += passed;
 }
 
-void Host::setMode(Mode mode)
+void ProgramHost::setMode(Mode mode)
 {
     readClock();
     if ((std::exchange(m_mode, mode) == Mode::Frozen) == (mode == Mode::Frozen)) {
         return;
     }
-    const auto& cluster = m_world.cluster();
+    const auto& cluster = m_programRun.cluster();
     for (const auto node : cluster.nodes()) {
         const auto* process = cluster.processOf(node);
         if (process == nullptr || cluster.lifeOf(node) != trace::Life::Up) {
@@ -64,40 +64,40 @@ void Host::setMode(Mode mode)
     }
 }
 
-Result<void> Host::take(Input input)
+Result<void> ProgramHost::applyInput(RunInput input)
 {
-    m_silence = {};
-    auto taken = m_world.take(input);
+    m_idleTime = {};
+    auto taken = m_programRun.applyInput(input);
     if (taken && m_tape) {
-        input.last = m_world.last();
+        input.last = m_programRun.last();
         m_tape->push_back(std::move(input));
     }
     return taken;
 }
 
-Result<void> Host::give(Input input)
+Result<void> ProgramHost::submitInput(RunInput input)
 {
     readClock();
     input.at = m_now;
     input.played = m_played;
     input.real = m_real;
-    return take(std::move(input));
+    return applyInput(std::move(input));
 }
 
-Result<void> Host::repeat(const Input& input)
+Result<void> ProgramHost::replayInput(const RunInput& input)
 {
     readClock();
     m_now = input.at;
     m_played = input.played;
     m_real = input.real;
-    return take(input);
+    return applyInput(input);
 }
 
-void Host::wait(Duration maximum) const
+void ProgramHost::wait(Duration maximum) const
 {
     std::vector<support::process::Process*> processes;
-    for (const auto node : m_world.cluster().nodes()) {
-        if (auto* process = m_world.cluster().processOf(node)) {
+    for (const auto node : m_programRun.cluster().nodes()) {
+        if (auto* process = m_programRun.cluster().processOf(node)) {
             processes.push_back(process);
         }
     }
@@ -105,46 +105,46 @@ void Host::wait(Duration maximum) const
 }
 
 /// The next thing that the node's program has done.
-std::optional<Input> Host::nextOf(NodeId node) const
+std::optional<RunInput> ProgramHost::nextInputFrom(NodeId node) const
 {
-    using Is = Input::Kind;
-    auto* process = m_world.cluster().processOf(node);
+    using Is = RunInput::Kind;
+    auto* process = m_programRun.cluster().processOf(node);
     if (process == nullptr) {
         return std::nullopt;
     }
     if (auto note = process->nextNote()) {
-        return Input{Is::Note, node, std::move(*note)};
+        return RunInput{Is::Note, node, std::move(*note)};
     }
     if (auto line = process->nextLine()) {
-        return Input{Is::Line, node, std::move(*line)};
+        return RunInput{Is::Line, node, std::move(*line)};
     }
     if (process->writesTooLong()) {
-        return Input{Is::Failure, node,
+        return RunInput{Is::Failure, node,
                      fmt::format("{} wrote a line of more than {} MB to stdout",
-                                 m_world.cluster().nameOf(node),
+                                 m_programRun.cluster().nameOf(node),
                                  support::process::Process::longestLine >> 20)};
     }
     if (process->unread() > maxUnread) {
-        return Input{Is::Failure, node,
+        return RunInput{Is::Failure, node,
                      fmt::format("{} does not read its messages: more than {} MB wait for it",
-                                 m_world.cluster().nameOf(node), maxUnread >> 20)};
+                                 m_programRun.cluster().nameOf(node), maxUnread >> 20)};
     }
     if (const auto& ending = process->ended()) {
-        return Input{Is::Exit, node, howItEnded(*ending, m_world.cluster().program())};
+        return RunInput{Is::Exit, node, howItEnded(*ending, m_programRun.cluster().program())};
     }
     return std::nullopt;
 }
 
-bool Host::turn(Duration maximum, const Enough& enough)
+bool ProgramHost::runOnce(Duration maximum, const StopCondition& enough)
 {
-    const auto& cluster = m_world.cluster();
-    const auto ends = [&](Input input) {
+    const auto& cluster = m_programRun.cluster();
+    const auto ends = [&](RunInput input) {
         const auto kind = input.kind;
-        return !give(std::move(input)) || (enough && enough(kind));
+        return !submitInput(std::move(input)) || (enough && enough(kind));
     };
     const auto endsAtArrival = [&] {
         while (cluster.due() <= m_now) {
-            if (ends({Input::Kind::Arrival})) {
+            if (ends({RunInput::Kind::Arrival})) {
                 return true;
             }
         }
@@ -152,9 +152,9 @@ bool Host::turn(Duration maximum, const Enough& enough)
     };
     const bool plays = m_mode == Mode::Playing;
     readClock();
-    wait(plays ? std::min({maximum, cluster.due() - m_now, m_world.due() - m_played}) : maximum);
+    wait(plays ? std::min({maximum, cluster.due() - m_now, m_programRun.due() - m_played}) : maximum);
     for (const auto node : cluster.nodes()) {
-        while (auto input = nextOf(node)) {
+        while (auto input = nextInputFrom(node)) {
             if (ends(std::move(*input))) {
                 return true;
             }
@@ -163,7 +163,7 @@ bool Host::turn(Duration maximum, const Enough& enough)
     readClock();
     // Answers that are there come before time-outs.
     return plays
-        && (endsAtArrival() || (m_world.due() <= m_played && ends({Input::Kind::Alarm}))
+        && (endsAtArrival() || (m_programRun.due() <= m_played && ends({RunInput::Kind::Alarm}))
             || endsAtArrival());
 }
 

@@ -10,25 +10,25 @@
 namespace lightcone::real::programs {
 
 /// The inputs of a run, in order.
-using Tape = std::deque<Input>;
+using RecordedInputs = std::deque<RunInput>;
 
 /// A run that is over, with all that a session needs to show it and to go on from its past.
-struct KeptRun
+struct ReplayableRun
 {
-    std::shared_ptr<const Settings> settings;
-    Finished result;
-    std::shared_ptr<const Tape> tape;
+    std::shared_ptr<const ProgramSettings> settings;
+    ProgramRunResult result;
+    std::shared_ptr<const RecordedInputs> tape;
     std::vector<PerformedAct> acts;
     Instant end;
 };
 
 /// Like run().
-std::shared_ptr<const KeptRun> runAndKeep(std::shared_ptr<const Settings>,
+std::shared_ptr<const ReplayableRun> runReplayable(std::shared_ptr<const ProgramSettings>,
                                           const std::function<bool()>& stopped);
 
 /// Feeds a World with real time and with what its programs write. The programs end with the thread
 /// that has started them.
-class Host
+class ProgramHost
 {
 public:
     enum class Mode : std::uint8_t {
@@ -38,12 +38,12 @@ public:
     };
 
     /// Called after each input; true ends the turn.
-    using Enough = std::function<bool(Input::Kind)>;
+    using StopCondition = std::function<bool(RunInput::Kind)>;
 
     /// tape: where to keep the inputs; may be nullptr.
-    Host(const Settings& settings, const support::process::Watchdog& watchdog,
-         std::shared_ptr<Tape> tape = {})
-        : m_world(settings, watchdog)
+    ProgramHost(const ProgramSettings& settings, const support::process::Watchdog& watchdog,
+         std::shared_ptr<RecordedInputs> tape = {})
+        : m_programRun(settings, watchdog)
         , m_tape(std::move(tape))
     {
     }
@@ -51,35 +51,35 @@ public:
     void setMode(Mode);
 
     /// Gives the world an input now.
-    Result<void> give(Input);
+    Result<void> submitInput(RunInput);
 
     /// Gives it an input of an earlier run, at the time that it had there.
-    Result<void> repeat(const Input&);
+    Result<void> replayInput(const RunInput&);
 
     /// Waits at most that long for the programs, and does what is due. Returns whether it was
     /// enough.
-    bool turn(Duration maximum, const Enough& = {});
+    bool runOnce(Duration maximum, const StopCondition& = {});
 
     /// Only waits, and reads into the buffers of the processes.
     void wait(Duration maximum) const;
 
-    [[nodiscard]] World& world() { return m_world; }
-    [[nodiscard]] const std::shared_ptr<Tape>& tape() const { return m_tape; }
+    [[nodiscard]] ProgramRun& programRun() { return m_programRun; }
+    [[nodiscard]] const std::shared_ptr<RecordedInputs>& tape() const { return m_tape; }
     [[nodiscard]] Instant now() const { return m_now; }
 
 private:
     void readClock();
-    Result<void> take(Input);
-    [[nodiscard]] std::optional<Input> nextOf(NodeId) const;
+    Result<void> applyInput(RunInput);
+    [[nodiscard]] std::optional<RunInput> nextInputFrom(NodeId) const;
 
-    World m_world;
-    std::shared_ptr<Tape> m_tape;
+    ProgramRun m_programRun;
+    std::shared_ptr<RecordedInputs> m_tape;
     Mode m_mode = Mode::Listening;
     std::chrono::steady_clock::time_point m_clock = std::chrono::steady_clock::now();
     Instant m_now{};
     Instant m_played{};
     Duration m_real{};
-    Duration m_silence{}; ///< real time since the last input
+    Duration m_idleTime{}; ///< real time since the last input
 };
 
 } // namespace lightcone::real::programs

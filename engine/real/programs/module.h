@@ -18,16 +18,16 @@ struct Module
     decltype(&programs::planPrograms) planPrograms;
     decltype(&programs::startPrograms) startPrograms;
     decltype(&programs::challenges) challenges;
-    decltype(&programs::targetsIn) targetsIn;
-    decltype(&programs::resultIn) resultIn;
+    decltype(&programs::targetOutcomesOf) targetOutcomesOf;
+    decltype(&programs::recordedResultOf) recordedResultOf;
     decltype(&programs::valueAt) valueAt;
-    decltype(&programs::stampOf) stampOf;
-    decltype(&programs::follow) follow;
+    decltype(&programs::programFingerprint) programFingerprint;
+    decltype(&programs::followValue) followValue;
     decltype(&programs::drawValueTree) drawValueTree;
     decltype(&programs::searchSeeds) searchSeeds;
     decltype(&programs::shrinkFailure) shrinkFailure;
     decltype(&programs::repeatRun) repeatRun;
-    decltype(&programs::openKeptRun) openKeptRun;
+    decltype(&programs::openReplayableRun) openReplayableRun;
 };
 
 } // namespace lightcone::real::programs

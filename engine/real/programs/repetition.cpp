@@ -33,23 +33,23 @@ bool corresponds(const Message& one, const Message& other)
 
 } // namespace
 
-Duration Repetition::elapsed() const
+Duration InputReplay::elapsed() const
 {
     return std::chrono::duration_cast<Duration>(std::chrono::steady_clock::now() - m_begin);
 }
 
-Repetition::Output& Repetition::outputOf(NodeId node)
+InputReplay::Output& InputReplay::outputOf(NodeId node)
 {
     auto& output = m_outputs[node];
-    if (const auto start = m_host->world().cluster().startOf(node); start != output.start) {
+    if (const auto start = m_host->programRun().cluster().startOf(node); start != output.start) {
         output = Output{start};
     }
     return output;
 }
 
-Result<void> Repetition::collect()
+Result<void> InputReplay::collectOutput()
 {
-    const auto& cluster = m_host->world().cluster();
+    const auto& cluster = m_host->programRun().cluster();
     for (const auto node : cluster.nodes()) {
         auto* process = cluster.processOf(node);
         if (process == nullptr) {
@@ -65,7 +65,7 @@ Result<void> Repetition::collect()
         }
         while (const auto line = process->nextLine()) {
             output.spoke = true;
-            output.bytes += line->size() + sizeof(Written);
+            output.bytes += line->size() + sizeof(OutputLine);
             output.lines.push_back({*line, messageOrEmpty(*line)});
         }
         if (output.bytes > maxUnmatched || process->writesTooLong()) {
@@ -76,48 +76,48 @@ Result<void> Repetition::collect()
     return {};
 }
 
-void Repetition::differ(NodeId node, EventId event, const std::string& how)
+void InputReplay::recordDifference(NodeId node, EventId event, const std::string& how)
 {
     if (++m_differences <= maxRemarks) {
-        m_remarks.push_back({Input::Kind::Remark, node,
+        m_remarks.push_back({RunInput::Kind::Remark, node,
                              fmt::format("{} answered differently at #{}: {}",
-                                         m_host->world().cluster().nameOf(node), event.value, how),
+                                         m_host->programRun().cluster().nameOf(node), event.value, how),
                              event});
     }
 }
 
 /// Looks for a line of the first run among the new ones. Returns false if it may still come.
-bool Repetition::compare(const Input& input)
+bool InputReplay::compare(const RunInput& input)
 {
     auto& output = outputOf(input.node);
     auto& lines = output.lines;
     const auto late = elapsed() - input.real;
-    const EventId sent(m_host->world().last().value + 1);
+    const EventId sent(m_host->programRun().last().value + 1);
     const auto old = messageOrEmpty(input.text);
-    auto found = std::ranges::find_if(lines, [&](const Written& each) {
+    auto found = std::ranges::find_if(lines, [&](const OutputLine& each) {
         return each.message.to == old.to && each.message.body == old.body;
     });
     if (found == lines.end()) {
         found = std::ranges::find_if(
-            lines, [&](const Written& each) { return corresponds(each.message, old); });
+            lines, [&](const OutputLine& each) { return corresponds(each.message, old); });
         if (found != lines.end()) {
-            differ(input.node, sent,
+            recordDifference(input.node, sent,
                    fmt::format("it sent {} to {} instead of {}", bodyText(found->message), old.to,
                                bodyText(old)));
         }
     }
     if (found != lines.end()) {
-        std::for_each(lines.begin(), found, [](Written& each) { each.overtaken = true; });
-        output.bytes -= found->line.size() + sizeof(Written);
+        std::for_each(lines.begin(), found, [](OutputLine& each) { each.overtaken = true; });
+        output.bytes -= found->line.size() + sizeof(OutputLine);
         lines.erase(found);
     } else {
         const auto timeout = output.missed ? Duration::zero()
             : output.spoke                  ? extraTime
                                             : m_startTimeout;
-        if (late < m_lag + timeout && !m_host->world().cluster().processOf(input.node)->ended()) {
+        if (late < m_lag + timeout && !m_host->programRun().cluster().processOf(input.node)->ended()) {
             return false;
         }
-        differ(input.node, sent, fmt::format("it did not send {} to {}", bodyText(old), old.to));
+        recordDifference(input.node, sent, fmt::format("it did not send {} to {}", bodyText(old), old.to));
         if (std::exchange(output.missed, true)) {
             return true;
         }
@@ -126,16 +126,16 @@ bool Repetition::compare(const Input& input)
     return true;
 }
 
-Result<bool> Repetition::advance(Duration slice)
+Result<bool> InputReplay::advance(Duration slice)
 {
     const auto end = elapsed() + slice;
-    const auto& cluster = m_host->world().cluster();
+    const auto& cluster = m_host->programRun().cluster();
     while (m_next < m_length) {
         if (elapsed() > end) {
             return false;
         }
         const auto& input = (*m_tape)[m_next];
-        if (input.kind == Input::Kind::Line && !compare(input)) {
+        if (input.kind == RunInput::Kind::Line && !compare(input)) {
             // The line of a paused node was written just before the pause.
             const auto* paused = cluster.lifeOf(input.node) == trace::Life::Paused
                 ? cluster.processOf(input.node)
@@ -147,23 +147,23 @@ Result<bool> Repetition::advance(Duration slice)
             if (paused != nullptr) {
                 paused->pause();
             }
-            if (const auto collected = collect(); !collected) {
+            if (const auto collected = collectOutput(); !collected) {
                 return collected.error();
             }
             continue;
         }
-        if (input.kind == Input::Kind::Note) {
+        if (input.kind == RunInput::Kind::Note) {
             --outputOf(input.node).newNotes;
         }
         ++m_next;
-        const bool same = m_host->repeat(input) && m_host->world().last() == input.last;
-        if (!same || m_host->world().over()) {
+        const bool same = m_host->replayInput(input) && m_host->programRun().last() == input.last;
+        if (!same || m_host->programRun().over()) {
             return fail(cluster.problem().value_or("the replay diverged from the first run"));
         }
     }
     if (awaitsNotes()) {
         m_host->wait(slice);
-        const auto collected = collect();
+        const auto collected = collectOutput();
         return collected ? Result<bool>(false) : collected.error();
     }
     finish();
@@ -172,12 +172,12 @@ Result<bool> Repetition::advance(Duration slice)
 
 /// A node that answers nothing may still be working on old messages. Its notes and states would
 /// then be taken for new ones.
-bool Repetition::awaitsNotes()
+bool InputReplay::awaitsNotes()
 {
     if (!m_notesUntil) {
         m_notesUntil = elapsed() + extraTime;
     }
-    const auto& cluster = m_host->world().cluster();
+    const auto& cluster = m_host->programRun().cluster();
     return m_differences == 0 && elapsed() < *m_notesUntil
         && std::ranges::any_of(cluster.nodes(), [&](NodeId node) {
                return cluster.lifeOf(node) == trace::Life::Up && outputOf(node).newNotes < 0;
@@ -185,10 +185,10 @@ bool Repetition::awaitsNotes()
 }
 
 /// Notes the differences, and passes on what the programs have written beyond the first run.
-void Repetition::finish()
+void InputReplay::finish()
 {
-    const auto& cluster = m_host->world().cluster();
-    std::vector<Input> news;
+    const auto& cluster = m_host->programRun().cluster();
+    std::vector<RunInput> news;
     // Threads may swap lines. But after a real difference, old lines belong to a past that never
     // was.
     const bool same = m_differences == 0;
@@ -201,30 +201,30 @@ void Repetition::finish()
         auto left = std::ssize(output.notes);
         for (auto& note : output.notes) {
             if (left-- <= output.newNotes || process->ended()) {
-                news.push_back({Input::Kind::Note, node, std::move(note)});
+                news.push_back({RunInput::Kind::Note, node, std::move(note)});
             }
         }
         for (auto& each : output.lines) {
             if (each.overtaken) {
-                differ(node, cluster.stepOf(node),
+                recordDifference(node, cluster.stepOf(node),
                        fmt::format("by then it had also written {}", quoteLine(each.line)));
             }
             if (same || !each.overtaken) {
-                news.push_back({Input::Kind::Line, node, std::move(each.line)});
+                news.push_back({RunInput::Kind::Line, node, std::move(each.line)});
             }
         }
     }
     for (const auto& remark : m_remarks) {
-        (void)m_host->give(remark);
+        (void)m_host->submitInput(remark);
     }
     for (auto& input : news) {
         if (cluster.processOf(input.node) != nullptr) {
-            (void)m_host->give(std::move(input));
+            (void)m_host->submitInput(std::move(input));
         }
     }
 }
 
-std::string Repetition::differences() const
+std::string InputReplay::differences() const
 {
     if (m_remarks.empty()) {
         return {};

@@ -15,11 +15,11 @@ namespace lightcone::real::programs {
 /// Brings new programs to an earlier moment of a run: sends them the same messages in the same
 /// order, and compares what they write with what their predecessors wrote. The trace is the old
 /// one, whatever they write.
-class Repetition
+class InputReplay
 {
 public:
     /// Repeats the first `length` inputs on a host that has had none.
-    Repetition(Host& host, std::shared_ptr<const Tape> tape, std::size_t length,
+    InputReplay(ProgramHost& host, std::shared_ptr<const RecordedInputs> tape, std::size_t length,
                Duration startTimeout)
         : m_host(&host)
         , m_tape(std::move(tape))
@@ -38,7 +38,7 @@ public:
     [[nodiscard]] std::string differences() const;
 
 private:
-    struct Written
+    struct OutputLine
     {
         std::string line;
         Message message; ///< empty if the line is none
@@ -49,7 +49,7 @@ private:
     struct Output
     {
         EventId start{};
-        std::deque<Written> lines{}; ///< without a match so far
+        std::deque<OutputLine> lines{}; ///< without a match so far
         std::size_t bytes = 0; ///< of these
         std::deque<std::string> notes{}; ///< the newest ones
         std::int64_t newNotes = 0; ///< how many more than its predecessor
@@ -58,15 +58,15 @@ private:
     };
 
     Output& outputOf(NodeId);
-    Result<void> collect();
-    bool compare(const Input&);
-    void differ(NodeId, EventId, const std::string& how);
+    Result<void> collectOutput();
+    bool compare(const RunInput&);
+    void recordDifference(NodeId, EventId, const std::string& how);
     bool awaitsNotes();
     void finish();
     [[nodiscard]] Duration elapsed() const;
 
-    Host* m_host;
-    std::shared_ptr<const Tape> m_tape;
+    ProgramHost* m_host;
+    std::shared_ptr<const RecordedInputs> m_tape;
     std::size_t m_length;
     Duration m_startTimeout;
     std::size_t m_next = 0;
@@ -74,7 +74,7 @@ private:
     std::optional<Duration> m_notesUntil;
     Duration m_lag{}; ///< behind the first run
     std::map<NodeId, Output> m_outputs;
-    std::vector<Input> m_remarks; ///< the first differences
+    std::vector<RunInput> m_remarks; ///< the first differences
     std::uint64_t m_differences = 0;
 };
 

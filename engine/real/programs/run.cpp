@@ -8,46 +8,46 @@ namespace lightcone::real::programs {
 
 namespace {
 
-void playToTheEnd(Host& host, const std::function<bool()>& stopped)
+void playToTheEnd(ProgramHost& host, const std::function<bool()>& stopped)
 {
-    host.setMode(Host::Mode::Playing);
-    (void)host.give({Input::Kind::Start});
-    while (!host.world().over()) {
-        host.turn(std::chrono::milliseconds(50));
+    host.setMode(ProgramHost::Mode::Playing);
+    (void)host.submitInput({RunInput::Kind::Start});
+    while (!host.programRun().over()) {
+        host.runOnce(std::chrono::milliseconds(50));
         if (stopped()) {
-            (void)host.give({Input::Kind::Failure, {}, "it was stopped before it could be judged"});
+            (void)host.submitInput({RunInput::Kind::Failure, {}, "it was stopped before it could be judged"});
         }
     }
 }
 
 } // namespace
 
-bool Finished::good() const
+bool ProgramRunResult::passed() const
 {
-    return began && problem.empty() && !unexpected
+    return began && problem.empty() && !hasUnexpectedViolation
         && std::ranges::count(lines, scenario::interpreter::LineReport::Is::Failed,
                               &scenario::interpreter::LineReport::is)
         == 0;
 }
 
-Finished run(const Settings& settings, const std::function<bool()>& stopped,
-             const Listener& listener)
+ProgramRunResult run(const ProgramSettings& settings, const std::function<bool()>& stopped,
+             const LineListener& listener)
 {
     const support::process::Watchdog watchdog;
-    Host host(settings, watchdog);
-    host.world().listen(listener);
+    ProgramHost host(settings, watchdog);
+    host.programRun().setListener(listener);
     playToTheEnd(host, stopped);
-    return host.world().result();
+    return host.programRun().result();
 }
 
-std::shared_ptr<const KeptRun> runAndKeep(std::shared_ptr<const Settings> settings,
+std::shared_ptr<const ReplayableRun> runReplayable(std::shared_ptr<const ProgramSettings> settings,
                                           const std::function<bool()>& stopped)
 {
     const support::process::Watchdog watchdog;
-    Host host(*settings, watchdog, std::make_shared<Tape>());
+    ProgramHost host(*settings, watchdog, std::make_shared<RecordedInputs>());
     playToTheEnd(host, stopped);
-    return std::make_shared<const KeptRun>(KeptRun{std::move(settings), host.world().result(),
-                                                   host.tape(), host.world().acts(), host.now()});
+    return std::make_shared<const ReplayableRun>(ReplayableRun{std::move(settings), host.programRun().result(),
+                                                   host.tape(), host.programRun().acts(), host.now()});
 }
 
 } // namespace lightcone::real::programs

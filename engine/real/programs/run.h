@@ -19,22 +19,22 @@
 namespace lightcone::real::programs {
 
 /// A run of hosted programs with its judgement.
-struct Finished
+struct ProgramRunResult
 {
     trace::TracePtr trace;
     std::shared_ptr<const trace::LoggedStates> states{};
     bool began = false; ///< all nodes had answered init
     std::string problem{}; ///< why it ended early
     WorkloadResult verdict{};
-    Counts counts{};
+    OutcomeCounts counts{};
     std::uint64_t messages = 0; ///< between nodes, without copies
     std::uint64_t lost = 0;
     std::vector<scenario::interpreter::LineReport> lines{};
     std::vector<scenario::interpreter::Remark> remarks{}; ///< on the lines
-    bool unexpected = false; ///< a rule is broken, and no line expects that
-    Figures figures{};
+    bool hasUnexpectedViolation = false; ///< a rule is broken, and no line expects that
+    RunMetrics metrics{};
 
-    [[nodiscard]] bool good() const;
+    [[nodiscard]] bool passed() const;
 };
 
 /// The neighbours that a topology gives each node: grid, line, total, tree2, tree3, tree4. Empty
@@ -43,6 +43,6 @@ std::vector<std::vector<std::uint32_t>> neighboursOf(std::string_view topology,
                                                      std::uint32_t nodes);
 
 /// Starts the programs, puts the workload on them and judges it. Ends early when stopped() says so.
-Finished run(const Settings&, const std::function<bool()>& stopped, const Listener& = {});
+ProgramRunResult run(const ProgramSettings&, const std::function<bool()>& stopped, const LineListener& = {});
 
 } // namespace lightcone::real::programs

@@ -130,7 +130,7 @@ Result<std::vector<std::string>> readConsistencyModels(const std::string& text)
 }
 
 /// "10", or "2n" for two clients for each node.
-Result<void> readConcurrency(Settings& settings, const std::string& text)
+Result<void> readConcurrency(ProgramSettings& settings, const std::string& text)
 {
     constexpr std::uint32_t maximum = 2000;
     const bool each = text.ends_with('n');
@@ -146,7 +146,7 @@ Result<void> readConcurrency(Settings& settings, const std::string& text)
     return {};
 }
 
-std::map<std::string, SettingReader> readersOf(Settings& settings,
+std::map<std::string, SettingReader> readersOf(ProgramSettings& settings,
                                                std::vector<std::string>& command)
 {
     const auto folder = [&settings](const std::string& text) -> Result<void> {
@@ -172,7 +172,7 @@ std::map<std::string, SettingReader> readersOf(Settings& settings,
         {"clients", numberReader(settings.load.clients, 1, 20)},
         {"seed", numberReader(settings.seed, 0, std::numeric_limits<std::uint64_t>::max())},
         {"repeats", numberReader(settings.repeats, 1, 1000)},
-        {"atOnce", numberReader(settings.atOnce, 1, 64)},
+        {"atOnce", numberReader(settings.parallelRuns, 1, 64)},
         {"rate", readerOf(settings.load.rate, readRate)},
         {"time", readerOf(settings.time, readTime)},
         {"timeout", readerOf(settings.load.timeout, readTime)},
@@ -184,16 +184,16 @@ std::map<std::string, SettingReader> readersOf(Settings& settings,
         {"reorder", readerOf(settings.network.reorder, sim::parseChance)},
         {"reorderBy", readerOf(settings.network.reorderBy, readTime)},
         {"topology", topology},
-        {"firstNode", readerOf(settings.terms.names.first, readFirstNode)},
+        {"firstNode", readerOf(settings.workloadSettings.names.first, readFirstNode)},
         {"concurrency", std::bind_front(&readConcurrency, std::ref(settings))},
         {"availability", readerOf(settings.load.availability, readAvailability)},
         {"asMaelstrom", readerOf(settings.load.asMaelstrom, readTruth)},
         {"nemesis", readerOf(settings.nemesis, readNemesis)},
         {"nemesisInterval", readerOf(settings.nemesisInterval, readInterval)},
-        {"consistencyModels", readerOf(settings.terms.consistencyModels, readConsistencyModels)},
-        {"keyCount", numberReader(settings.terms.keyCount, 1, 1000)},
-        {"maxTxnLength", numberReader(settings.terms.maxTxnLength, 1, 1000)},
-        {"maxWritesPerKey", numberReader(settings.terms.maxWritesPerKey, 1, 1'000'000)},
+        {"consistencyModels", readerOf(settings.workloadSettings.consistencyModels, readConsistencyModels)},
+        {"keyCount", numberReader(settings.workloadSettings.keyCount, 1, 1000)},
+        {"maxTxnLength", numberReader(settings.workloadSettings.maxTxnLength, 1, 1000)},
+        {"maxWritesPerKey", numberReader(settings.workloadSettings.maxWritesPerKey, 1, 1'000'000)},
     };
 }
 
@@ -212,7 +212,7 @@ std::vector<scenario::parser::Setting> withChallenge(std::vector<scenario::parse
     return given;
 }
 
-Result<void> readClusterLine(Settings& settings)
+Result<void> readClusterLine(ProgramSettings& settings)
 {
     const auto& cluster = settings.scenario.cluster;
     std::vector<std::string> command;
@@ -255,7 +255,7 @@ Result<void> readClusterLine(Settings& settings)
 
 } // namespace
 
-Result<void> applySetting(Settings& settings, const std::string& key, const std::string& value)
+Result<void> applySetting(ProgramSettings& settings, const std::string& key, const std::string& value)
 {
     std::vector<std::string> command;
     const auto readers = readersOf(settings, command);
@@ -274,10 +274,10 @@ Result<double> readRate(std::string_view text)
     return *rate;
 }
 
-Result<Settings> settingsOf(scenario::parser::Scenario scenario,
+Result<ProgramSettings> settingsOf(scenario::parser::Scenario scenario,
                             const std::vector<scenario::parser::Setting>& overrides)
 {
-    Settings settings;
+    ProgramSettings settings;
     settings.load = {0, 50, std::chrono::seconds(1)};
     std::error_code ignored;
     settings.program.folder = scenario.file.empty()
@@ -301,7 +301,7 @@ Result<Settings> settingsOf(scenario::parser::Scenario scenario,
     return settings;
 }
 
-trace::About aboutOf(const Settings& settings)
+trace::About aboutOf(const ProgramSettings& settings)
 {
     trace::About about;
     about.origin = trace::programsOrigin;
@@ -312,7 +312,7 @@ trace::About aboutOf(const Settings& settings)
     card.family = "Your own nodes";
     card.summary = fmt::format("Maelstrom's workload {}: {}.", settings.workload->name,
                                settings.workload->text);
-    card.invariants = settings.workload->makeChecker(settings.terms)->rules();
+    card.invariants = settings.workload->makeChecker(settings.workloadSettings)->rules();
     card.invariants.push_back(WorkloadChecker::formCard());
     card.invariants.push_back(
         {std::string(WorkloadChecker::responseRule),

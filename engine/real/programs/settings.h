@@ -17,7 +17,7 @@
 
 namespace lightcone::real::programs {
 
-struct Settings
+struct ProgramSettings
 {
     support::process::Program program;
     const Workload* workload = nullptr;
@@ -33,27 +33,27 @@ struct Settings
     std::set<NemesisFault> nemesis{};
     Duration nemesisInterval = std::chrono::seconds(10); ///< on average
     std::string topology = "grid";
-    WorkloadSettings terms{};
+    WorkloadSettings workloadSettings{};
     const Challenge* challenge = nullptr; ///< whose targets the run is to meet
     std::uint32_t repeats = 1; ///< so many runs must pass; see repeatRun()
-    std::uint32_t atOnce = 0; ///< of these; 0: as many as the machine bears
+    std::uint32_t parallelRuns = 0; ///< of these; 0: as many as the machine bears
     scenario::parser::Scenario scenario{}; ///< its lines run when all nodes have answered init
 };
 
 /// Reads a scenario that begins with `cluster program`, finds its program and checks its lines. It
 /// starts nothing. Overrides replace settings of the cluster line.
-Result<Settings> settingsOf(scenario::parser::Scenario,
+Result<ProgramSettings> settingsOf(scenario::parser::Scenario,
                             const std::vector<scenario::parser::Setting>& overrides = {});
 
 /// Applies one setting of a cluster line, such as nodes=5. The error does not name the key.
 /// `concurrency` depends on `nodes`, so it comes after it.
-Result<void> applySetting(Settings&, const std::string& key, const std::string& value);
+Result<void> applySetting(ProgramSettings&, const std::string& key, const std::string& value);
 
 /// "50/s" or "50"; 0 for no requests at all.
 Result<double> readRate(std::string_view);
 
 /// What is known of a run before its programs start.
-trace::About aboutOf(const Settings&);
+trace::About aboutOf(const ProgramSettings&);
 
 /// The rule that a program breaks by ending, by a line that is no message, or by ignoring init.
 constexpr std::string_view programRule = "the programs keep to the protocol";

@@ -177,7 +177,7 @@ QLayout* ProgramDialog::makeTask()
     title->setProperty("kind", "lessonText");
     QStringList targets{tr("Targets:")};
     for (const auto& target : m_challenge->targets) {
-        targets << QStringLiteral("• ") + message(real::programs::shownTarget(target.text));
+        targets << QStringLiteral("• ") + message(real::programs::targetDisplayText(target.text));
     }
     auto* flags =
         paragraphOf(tr("Equivalent Maelstrom options: %1").arg(q(m_challenge->flags)), this);

@@ -116,9 +116,9 @@ FollowPanel::FollowPanel(const common::theme::Theme& theme, common::theme::Curso
     , m_evidence(new QLabel(this))
     , m_worker([this](Order& order) {
         const auto& module = modules::loaded<real::programs::Module>();
-        auto story = module.follow(*order.trace, order.last, order.value);
+        auto story = module.followValue(*order.trace, order.last, order.value);
         if (!story && order.value && order.why == Why::Offered) {
-            story = module.follow(*order.trace, order.last, std::nullopt);
+            story = module.followValue(*order.trace, order.last, std::nullopt);
         }
         QMetaObject::invokeMethod(
             this, [this, order, story] { take(order, story); }, Qt::QueuedConnection);
@@ -296,15 +296,15 @@ void FollowPanel::listSteps()
     std::iota(places.begin(), places.end(), 0);
     std::ranges::stable_sort(places, {}, [&](std::size_t place) {
         const bool never = steps[place].delivery == real::programs::ValueStep::Delivery::Never;
-        return std::tuple(never, never && !steps[place].stop,
+        return std::tuple(never, never && !steps[place].isFailurePoint,
                           never ? EventId{} : steps[place].event);
     });
     for (const auto place : places) {
         const auto& step = steps[place];
         auto* item = new QListWidgetItem(sentenceOf(step), m_steps);
         item->setData(stepRole, static_cast<qulonglong>(place));
-        const bool bad = step.stop && step.is == real::programs::ValueStep::Is::Bad;
-        const bool behind = step.delivery == real::programs::ValueStep::Delivery::Never && !step.stop;
+        const bool bad = step.isFailurePoint && step.status == real::programs::ValueStep::Status::Bad;
+        const bool behind = step.delivery == real::programs::ValueStep::Delivery::Never && !step.isFailurePoint;
         item->setForeground(m_theme.colour(bad          ? render::ColorRole::Bad
                                                : behind ? render::ColorRole::Muted
                                                         : render::ColorRole::Text));
@@ -323,7 +323,7 @@ void FollowPanel::showInterval()
         if (step.message) {
             first = std::min(first, step.message);
             last = std::max(last,
-                            step.delivery == real::programs::ValueStep::Delivery::Came && step.stop
+                            step.delivery == real::programs::ValueStep::Delivery::Delivered && step.isFailurePoint
                                     && !(*m_valueTree)->ofCounter
                                 ? step.message
                                 : step.event);

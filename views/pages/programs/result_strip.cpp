@@ -63,30 +63,30 @@ void ResultStrip::setContent(Content content)
 
 QWidget* ResultStrip::makeChip(const real::programs::TargetOutcome& target)
 {
-    using Is = real::programs::TargetOutcome::Is;
+    using Is = real::programs::TargetOutcome::Status;
     using render::ColorRole;
-    const auto color = target.is == Is::Met ? ColorRole::Good
-        : target.is == Is::Missed         ? ColorRole::Bad
+    const auto color = target.status == Is::Met ? ColorRole::Good
+        : target.status == Is::Missed         ? ColorRole::Bad
                                           : ColorRole::Muted;
-    const auto mark = target.is == Is::Met ? QStringLiteral("✓ ")
-        : target.is == Is::Missed          ? QStringLiteral("✗ ")
-        : target.is == Is::Measured        ? QString()
+    const auto mark = target.status == Is::Met ? QStringLiteral("✓ ")
+        : target.status == Is::Missed          ? QStringLiteral("✗ ")
+        : target.status == Is::Measured        ? QString()
                                            : QStringLiteral("○ ");
-    auto text = common::run::Glossary::text("program", real::programs::shownTarget(target.target));
+    auto text = common::run::Glossary::text("program", real::programs::targetDisplayText(target.target));
     const auto measured = common::run::Glossary::text("program", target.measured);
-    if (!target.brokenRule.empty()) {
+    if (!target.violatedRule.empty()) {
         text = measured;
-    } else if (target.is != Is::Open && !target.isFurther) {
+    } else if (target.status != Is::Open && !target.isExtra) {
         text = tr("%1: %2").arg(text, measured);
     }
     auto* chip = new QPushButton(plainEntry(mark + text), this);
     chip->setObjectName(QStringLiteral("target"));
-    if (target.isFurther && target.is != Is::Open) {
+    if (target.isExtra && target.status != Is::Open) {
         chip->setToolTip(plainTip(measured));
         chip->setAccessibleDescription(measured);
     }
-    chip->setAccessibleName(target.is == Is::Met          ? tr("Met: %1").arg(text)
-                                : target.is == Is::Missed ? tr("Missed: %1").arg(text)
+    chip->setAccessibleName(target.status == Is::Met          ? tr("Met: %1").arg(text)
+                                : target.status == Is::Missed ? tr("Missed: %1").arg(text)
                                                           : text);
     chip->setStyleSheet(
         QStringLiteral("QPushButton { color: %1; border: 1px solid %1; border-radius: 9px; "

@@ -122,11 +122,11 @@ void SeedDialog::begin()
                 Qt::QueuedConnection);
         };
         const auto plan = module.planPrograms(scenario);
-        Result<real::programs::SeedsTried> result = plan ? fail({}) : plan.error();
+        Result<real::programs::SeedSearchResult> result = plan ? fail({}) : plan.error();
         if (plan && m_failed) {
             const auto shrunk = module.shrinkFailure(*plan->settings, *m_failed, wishes, progress);
             result = shrunk
-                ? Result<real::programs::SeedsTried>(real::programs::SeedsTried{0, 0, 0, *shrunk})
+                ? Result<real::programs::SeedSearchResult>(real::programs::SeedSearchResult{0, 0, 0, *shrunk})
                 : shrunk.error();
         } else if (plan) {
             result = module.searchSeeds(*plan->settings, wishes, progress);
@@ -137,7 +137,7 @@ void SeedDialog::begin()
     showButtons();
 }
 
-QString SeedDialog::summaryOf(const real::programs::Shrunk& shrunk, bool wasRepeated)
+QString SeedDialog::summaryOf(const real::programs::ShrinkResult& shrunk, bool wasRepeated)
 {
     const auto message = [](const std::string& text) {
         return common::run::Glossary::text("program", text);
@@ -149,10 +149,10 @@ QString SeedDialog::summaryOf(const real::programs::Shrunk& shrunk, bool wasRepe
             .arg(shrunk.repeats);
     }
     return tr("Shrunk from %1 to %2. %3")
-        .arg(message(shrunk.before.text()), message(shrunk.after.text()), message(shrunk.howOften()));
+        .arg(message(shrunk.before.text()), message(shrunk.after.text()), message(shrunk.failureRateText()));
 }
 
-void SeedDialog::end(const Result<real::programs::SeedsTried>& result)
+void SeedDialog::end(const Result<real::programs::SeedSearchResult>& result)
 {
     m_thread.join();
     QStringList news;

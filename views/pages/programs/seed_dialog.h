@@ -30,14 +30,14 @@ public:
     void reject() override;
 
     [[nodiscard]] bool isWorking() const { return m_thread.joinable(); }
-    [[nodiscard]] const std::optional<real::programs::Shrunk>& found() const { return m_found; }
+    [[nodiscard]] const std::optional<real::programs::ShrinkResult>& found() const { return m_found; }
 
     /// "Shrunk from … to …. It failed in 8 of 8 runs."
-    static QString summaryOf(const real::programs::Shrunk& shrunk, bool wasRepeated = false);
+    static QString summaryOf(const real::programs::ShrinkResult& shrunk, bool wasRepeated = false);
 
 private:
     QWidget* makeChoices();
-    void end(const Result<real::programs::SeedsTried>& result);
+    void end(const Result<real::programs::SeedSearchResult>& result);
     void showButtons();
 
     scenario::parser::Scenario m_scenario;
@@ -51,7 +51,7 @@ private:
     QPushButton* m_begin = nullptr;
     QPushButton* m_stop = nullptr;
     QPushButton* m_open = nullptr;
-    std::optional<real::programs::Shrunk> m_found;
+    std::optional<real::programs::ShrinkResult> m_found;
     std::atomic<bool> m_cancelled = false;
     std::thread m_thread;
 };

@@ -63,7 +63,7 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
 
 bool ProgramPanels::canFollow() const
 {
-    return m_shared.run.trace() && real::programs::canFollow(m_shared.run.trace()->about().card.id);
+    return m_shared.run.trace() && real::programs::canFollowValues(m_shared.run.trace()->about().card.id);
 }
 
 bool ProgramPanels::isBroken() const
@@ -79,15 +79,15 @@ bool ProgramPanels::hasFailed() const
 }
 
 /// Returns the result of a run of programs that is over, or of its recording.
-real::programs::RunResult ProgramPanels::result() const
+real::programs::RecordedResult ProgramPanels::result() const
 {
     const auto& run = m_shared.run;
     const bool over = m_scenario
         ? run.snapshot().finished
         : run.trace() && trace::capabilitiesOf(run.trace()->about()).hasWorkload;
     const auto module = over ? modules::load<real::programs::Module>() : fail({});
-    return module ? (*module)->resultIn(*run.trace(), EventId(run.events()))
-                  : real::programs::RunResult{};
+    return module ? (*module)->recordedResultOf(*run.trace(), EventId(run.events()))
+                  : real::programs::RecordedResult{};
 }
 
 /// Learns what the run that was opened is.
@@ -131,10 +131,10 @@ QString ProgramPanels::challengeStatusText(const pages::programs::ResultStrip::C
             .arg(q(time));
     }
     // The chip of a further target has no room for its evidence.
-    using Is = real::programs::TargetOutcome::Is;
+    using Is = real::programs::TargetOutcome::Status;
     const auto missed =
-        std::ranges::find(content.targets, Is::Missed, &real::programs::TargetOutcome::is);
-    if (missed != content.targets.end() && missed->isFurther) {
+        std::ranges::find(content.targets, Is::Missed, &real::programs::TargetOutcome::status);
+    if (missed != content.targets.end() && missed->isExtra) {
         return tr("Not solved yet: %1.")
             .arg(common::run::Glossary::text("program", missed->measured));
     }
@@ -173,7 +173,7 @@ pages::programs::ResultStrip::Content ProgramPanels::content() const
         content.title =
             tr("Challenge %1: %2")
                 .arg(q(challenge->id), common::run::Glossary::text("program", challenge->title));
-        content.targets = modules::loaded<real::programs::Module>().targetsIn(
+        content.targets = modules::loaded<real::programs::Module>().targetOutcomesOf(
             *challenge, *run.trace(), EventId(run.events()));
         content.statusText = challengeStatusText(content, ended.otherSettings);
     } else if (m_scenario && shrunk) {
@@ -224,7 +224,7 @@ void ProgramPanels::handleVerdict()
     }
     // A run that the person has changed, or that a file has other settings for, solves nothing.
     if (m_challenge != nullptr && m_commands.showsOwnChoice() && !run.session().canUndo()
-        && real::programs::allMet(modules::loaded<real::programs::Module>().targetsIn(
+        && real::programs::allMet(modules::loaded<real::programs::Module>().targetOutcomesOf(
             *m_challenge, *run.trace(), EventId(run.events())))) {
         m_shared.settings.solved(q(m_challenge->id));
     }
@@ -265,7 +265,7 @@ void ProgramPanels::watchProgram()
         return;
     }
     if (settings.programWatch->changed(
-            modules::loaded<real::programs::Module>().stampOf(*settings.lastPrograms))) {
+            modules::loaded<real::programs::Module>().programFingerprint(*settings.lastPrograms))) {
         m_commands.startAgain();
     }
 }

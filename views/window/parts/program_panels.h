@@ -47,7 +47,7 @@ private:
     void search(trace::TracePtr failed);
     [[nodiscard]] bool canFollow() const;
     [[nodiscard]] bool isBroken() const;
-    [[nodiscard]] real::programs::RunResult result() const;
+    [[nodiscard]] real::programs::RecordedResult result() const;
     [[nodiscard]] QString challengeStatusText(const pages::programs::ResultStrip::Content& content,
                                           bool otherSettings) const;
     [[nodiscard]] QString titleOfSmallRun() const;

@@ -16,7 +16,7 @@ class BroadcastChecker final : public TargetChecker
 public:
     using TargetChecker::TargetChecker;
 
-    void ended(const WorkloadOperation& operation, bool isProbe) override
+    void onRequestEnded(const WorkloadOperation& operation, bool isProbe) override
     {
         if (!isProbe && !operation.isFinalRead) {
             return;
@@ -46,7 +46,7 @@ public:
 
     [[nodiscard]] TargetVerdicts verdicts() const override
     {
-        return {{Target::Of::OwnCopy, verdict()}};
+        return {{ChallengeTarget::Kind::OwnCopy, verdict()}};
     }
 
 private:

@@ -22,7 +22,7 @@ struct ChallengeCommand
 };
 
 Challenge challengeOf(const char* id, const char* title, const char* text,
-                      const ChallengeCommand& command, const std::vector<Target>& targets = {})
+                      const ChallengeCommand& command, const std::vector<ChallengeTarget>& targets = {})
 {
     Challenge made{
         id, title, text, {{"firstNode", "n0"}, {"timeout", "5s"}, {"asMaelstrom", "true"}}, {}, {}};
@@ -48,10 +48,10 @@ Challenge challengeOf(const char* id, const char* title, const char* text,
     if (command.model != nullptr) {
         give("--consistency-models", "consistencyModels", command.model);
     }
-    made.targets.push_back({Target::Of::Rules, 0, storedChecksTarget});
+    made.targets.push_back({ChallengeTarget::Kind::Rules, 0, storedChecksTarget});
     if (command.available) {
         give("--availability", "availability", "total");
-        made.targets.push_back({Target::Of::Availability, 0, "answer every request"});
+        made.targets.push_back({ChallengeTarget::Kind::Availability, 0, "answer every request"});
     }
     if (command.partitions) {
         give("--nemesis", "nemesis", "partition");
@@ -60,14 +60,14 @@ Challenge challengeOf(const char* id, const char* title, const char* text,
     return made;
 }
 
-Target ownCopyTarget()
+ChallengeTarget ownCopyTarget()
 {
-    return {Target::Of::OwnCopy, 0, "read its own copy"};
+    return {ChallengeTarget::Kind::OwnCopy, 0, "read its own copy"};
 }
 
-std::vector<Target> broadcastTargets(std::int64_t messages, std::int64_t median, std::int64_t maximum)
+std::vector<ChallengeTarget> broadcastTargets(std::int64_t messages, std::int64_t median, std::int64_t maximum)
 {
-    using Of = Target::Of;
+    using Of = ChallengeTarget::Kind;
     return {{Of::Messages, messages, fmt::format("under {} messages per operation", messages)},
             {Of::MedianLatency, median, fmt::format("median latency under {} ms", median)},
             {Of::LongestLatency, maximum, fmt::format("longest latency under {} ms", maximum)},
@@ -77,10 +77,10 @@ std::vector<Target> broadcastTargets(std::int64_t messages, std::int64_t median,
 /// Recordings know a target by its place, so a new one goes last.
 std::vector<Challenge> allChallenges()
 {
-    using Of = Target::Of;
-    const Target commits{Of::Commits, 0, "list what was committed"};
-    const Target sharedLogs{Of::Replication, 0, "replicate messages"};
-    const std::vector<Target> store{{Of::Steps, 0, "answer each step"},
+    using Of = ChallengeTarget::Kind;
+    const ChallengeTarget commits{Of::Commits, 0, "list what was committed"};
+    const ChallengeTarget sharedLogs{Of::Replication, 0, "replicate messages"};
+    const std::vector<ChallengeTarget> store{{Of::Steps, 0, "answer each step"},
                                     {Of::WrittenValues, 0, "invent no value"},
                                     {Of::OwnWrites, 0, "read its own writes"},
                                     {Of::Storage, 0, "keep writes"}};

@@ -14,9 +14,9 @@
 namespace lightcone::real::programs {
 
 /// What a challenge asks of a run.
-struct Target
+struct ChallengeTarget
 {
-    enum class Of : std::uint8_t {
+    enum class Kind : std::uint8_t {
         Rules,
         Availability,
         Messages,
@@ -32,20 +32,20 @@ struct Target
         Replication,
     };
 
-    Of of = Of::Rules;
+    Kind kind = Kind::Rules;
     std::int64_t below = 0; ///< messages per operation, or milliseconds; 0: it is only measured
     std::string text{};
 
     /// Whether it follows from the challenge's text, although Maelstrom neither checks nor measures
     /// it.
-    [[nodiscard]] bool isFurther() const { return of >= Of::OwnCopy; }
+    [[nodiscard]] bool isExtra() const { return kind >= Kind::OwnCopy; }
 };
 
 /// The text of the first target, as recordings and JSON have it.
 constexpr const char* storedChecksTarget = "keep every rule";
 
 /// A target's text as people read it.
-inline std::string shownTarget(const std::string& text)
+inline std::string targetDisplayText(const std::string& text)
 {
     return text == storedChecksTarget ? "pass every check" : text;
 }
@@ -59,7 +59,7 @@ struct Challenge
     std::string text;
     std::vector<scenario::parser::Setting> settings; ///< of a cluster line
     std::string flags; ///< the same for `test`
-    std::vector<Target> targets;
+    std::vector<ChallengeTarget> targets;
 };
 
 std::span<const Challenge> challenges();
@@ -69,14 +69,14 @@ Result<const Challenge*> findChallenge(std::string_view id);
 
 struct TargetOutcome
 {
-    enum class Is : std::uint8_t { Open, Met, Missed, Measured, NotChecked };
+    enum class Status : std::uint8_t { Open, Met, Missed, Measured, NotChecked };
 
     std::string target;
-    Is is = Is::Open;
+    Status status = Status::Open;
     std::string measured{}; ///< "23.2"
     EventId event{}; ///< where to look
-    std::string brokenRule{}; ///< the first one, if the target is to pass every check
-    bool isFurther = false; ///< `measured` is a sentence of evidence, and no figure
+    std::string violatedRule{}; ///< the first one, if the target is to pass every check
+    bool isExtra = false; ///< `measured` is a sentence of evidence, and no figure
     friend bool operator==(const TargetOutcome&, const TargetOutcome&) = default;
 };
 
@@ -84,7 +84,7 @@ struct TargetOutcome
 inline bool allMet(const std::vector<TargetOutcome>& outcomes)
 {
     return std::ranges::all_of(outcomes, [](const TargetOutcome& each) {
-        return each.is == TargetOutcome::Is::Met || each.is == TargetOutcome::Is::Measured;
+        return each.status == TargetOutcome::Status::Met || each.status == TargetOutcome::Status::Measured;
     });
 }
 

@@ -41,7 +41,7 @@ class LogChecker final : public TargetChecker
 public:
     using TargetChecker::TargetChecker;
 
-    void ended(const WorkloadOperation& operation, bool isProbe) override
+    void onRequestEnded(const WorkloadOperation& operation, bool isProbe) override
     {
         const auto& type = operation.requestBody.at("type");
         const bool answered = operation.ending == analysis::history::OperationStatus::Ok;
@@ -84,8 +84,8 @@ public:
 
     [[nodiscard]] TargetVerdicts verdicts() const override
     {
-        return {{Target::Of::Commits, commitVerdict()},
-                {Target::Of::Replication, replicationVerdict()}};
+        return {{ChallengeTarget::Kind::Commits, commitVerdict()},
+                {ChallengeTarget::Kind::Replication, replicationVerdict()}};
     }
 
 private:

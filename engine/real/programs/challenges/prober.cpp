@@ -11,16 +11,16 @@ constexpr Duration probePause = std::chrono::milliseconds(250);
 
 } // namespace
 
-Prober::Prober(std::unique_ptr<TargetChecker> checker, Duration timeout, Clients& clients,
-               Cluster& cluster, Journal& journal)
+Prober::Prober(std::unique_ptr<TargetChecker> checker, Duration timeout, WorkloadClients& clients,
+               ProgramCluster& cluster, Journal& journal)
     : m_checker(std::move(checker))
     , m_timeout(timeout)
     , m_clients(&clients)
     , m_cluster(&cluster)
     , m_journal(&journal)
 {
-    clients.observe([checker = m_checker.get()](const WorkloadOperation& operation, bool isProbe) {
-        checker->ended(operation, isProbe);
+    clients.setObserver([checker = m_checker.get()](const WorkloadOperation& operation, bool isProbe) {
+        checker->onRequestEnded(operation, isProbe);
     });
 }
 

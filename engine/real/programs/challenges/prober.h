@@ -13,7 +13,7 @@ class Prober
 {
 public:
     /// patience: how long the rounds may go on.
-    Prober(std::unique_ptr<TargetChecker>, Duration timeout, Clients&, Cluster&, Journal&);
+    Prober(std::unique_ptr<TargetChecker>, Duration timeout, WorkloadClients&, ProgramCluster&, Journal&);
 
     /// Begins the probes, or goes on with them. Returns whether they are over.
     bool advance();
@@ -26,8 +26,8 @@ public:
 private:
     std::unique_ptr<TargetChecker> m_checker;
     Duration m_timeout;
-    Clients* m_clients;
-    Cluster* m_cluster;
+    WorkloadClients* m_clients;
+    ProgramCluster* m_cluster;
     Journal* m_journal;
     EventId m_note{}; ///< the cause of all probes
     std::uint32_t m_rounds = 0;

@@ -36,7 +36,7 @@ void addSourcesIn(const std::filesystem::path& folder, std::set<std::filesystem:
 
 } // namespace
 
-std::string stampOf(const ProgramPlan& plan)
+std::string programFingerprint(const ProgramPlan& plan)
 {
     const support::process::Program program{plan.file, plan.arguments, plan.folder};
     std::error_code error;

@@ -10,13 +10,13 @@ namespace lightcone::real::programs {
 /// The sizes and times of the files that make up a program: its own file, the files that its
 /// arguments name, and the sources beside a script or in a folder that an argument names. Empty
 /// while the program's file is missing.
-std::string stampOf(const ProgramPlan&);
+std::string programFingerprint(const ProgramPlan&);
 
 /// Tells when a program has changed. Give it the program's stamp a few times a second.
-class ProgramWatch
+class ProgramChangeDetector
 {
 public:
-    explicit ProgramWatch(std::string stamp = {})
+    explicit ProgramChangeDetector(std::string stamp = {})
         : m_known(stamp)
         , m_newest(std::move(stamp))
     {

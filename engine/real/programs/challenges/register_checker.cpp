@@ -35,7 +35,7 @@ class RegisterChecker final : public TargetChecker
 public:
     using TargetChecker::TargetChecker;
 
-    void ended(const WorkloadOperation& operation, bool isProbe) override
+    void onRequestEnded(const WorkloadOperation& operation, bool isProbe) override
     {
         const auto& asked = operation.requestBody.at("txn").as_array();
         const bool answered = operation.ending == analysis::history::OperationStatus::Ok;
@@ -56,13 +56,13 @@ public:
         }
         const auto* steps = operation.responseBody.if_contains("txn");
         if (!hasTheSameSteps(asked, steps)) {
-            fails(Target::Of::Steps, operation.reply,
+            fails(ChallengeTarget::Kind::Steps, operation.reply,
                   fmt::format("{} was asked {} and answered {}", nameOf(operation.node),
                               shortText(operation.requestBody.at("txn")),
                               shortText(steps != nullptr ? *steps : json::value())));
             return;
         }
-        ++m_examined[Target::Of::Steps];
+        ++m_examined[ChallengeTarget::Kind::Steps];
         collectReads(steps->get_array(), transaction);
         for (const auto writer : nodes()) {
             const auto readsKey = [&](const json::value& step) {
@@ -102,7 +102,7 @@ public:
 
     [[nodiscard]] TargetVerdicts verdicts() const override
     {
-        using Of = Target::Of;
+        using Of = ChallengeTarget::Kind;
         auto verdicts = m_failures;
         for (const auto& [target, lacking] :
              {std::pair{Of::Steps, "no transaction was answered"},
@@ -141,7 +141,7 @@ private:
         return static_cast<std::int64_t>(static_cast<std::uint64_t>(m_highestKey) + node.value);
     }
 
-    void fails(Target::Of target, EventId event, std::string how)
+    void fails(ChallengeTarget::Kind target, EventId event, std::string how)
     {
         m_failures.emplace(target, analysis::checkers::Verdict::violated(std::move(how), event));
     }
@@ -173,9 +173,9 @@ private:
         if (isForeign) {
             m_seen.emplace(writer->node, reader.node);
         }
-        ++m_examined[Target::Of::WrittenValues];
+        ++m_examined[ChallengeTarget::Kind::WrittenValues];
         if (writer == nullptr && read.value != "null") {
-            fails(Target::Of::WrittenValues, reader.reply,
+            fails(ChallengeTarget::Kind::WrittenValues, reader.reply,
                   fmt::format("{} read {} from key {}, which no client has written: expected null "
                               "for a key without a value",
                               nameOf(reader.node), shown, read.key));
@@ -186,18 +186,18 @@ private:
         // Without isolation, another write can come between the two steps.
         const bool mayInterleave = isForeign
             && (writer->node != reader.node || !writer->isOver || writer->reply > reader.request);
-        ++m_examined[Target::Of::OwnWrites];
+        ++m_examined[ChallengeTarget::Kind::OwnWrites];
         if (read.value != *read.ownWrite && !mayInterleave) {
-            fails(Target::Of::OwnWrites, reader.reply,
+            fails(ChallengeTarget::Kind::OwnWrites, reader.reply,
                   fmt::format("{} wrote {} to key {}, and then read {} in the same transaction",
                               nameOf(reader.node), *read.ownWrite, read.key, shown));
         }
     }
 
     /// Storage: each node shows its own writes to later transactions. Replication: those of others.
-    [[nodiscard]] analysis::checkers::Verdict visibilityVerdict(Target::Of target) const
+    [[nodiscard]] analysis::checkers::Verdict visibilityVerdict(ChallengeTarget::Kind target) const
     {
-        const bool ofOthers = target == Target::Of::Replication;
+        const bool ofOthers = target == ChallengeTarget::Kind::Replication;
         std::uint64_t examined = 0;
         bool isComplete = true;
         for (const auto writer : nodes()) {
@@ -230,7 +230,7 @@ private:
     std::int64_t m_rounds = 0;
     std::set<NodeId> m_probeWriters; ///< that have acknowledged the write of their new key
     std::map<WriterAndReader, EventId> m_probeReads; ///< the newest
-    std::map<Target::Of, std::uint64_t> m_examined;
+    std::map<ChallengeTarget::Kind, std::uint64_t> m_examined;
     TargetVerdicts m_failures; ///< the first of each target
 };
 

@@ -14,15 +14,15 @@ namespace lightcone::real::programs {
 namespace {
 
 /// How the note of a figure begins, and the target that shows the same.
-struct FigureNote
+struct MetricNote
 {
     std::string_view head;
-    Target::Of target = Target::Of::Rules;
+    ChallengeTarget::Kind target = ChallengeTarget::Kind::Rules;
 };
 
-constexpr FigureNote messagesNote{"messages per operation: ", Target::Of::Messages};
-constexpr FigureNote latencyNote{"stable latency: ", Target::Of::MedianLatency};
-constexpr FigureNote availabilityNote{"availability: ", Target::Of::Availability};
+constexpr MetricNote messagesNote{"messages per operation: ", ChallengeTarget::Kind::Messages};
+constexpr MetricNote latencyNote{"stable latency: ", ChallengeTarget::Kind::MedianLatency};
+constexpr MetricNote availabilityNote{"availability: ", ChallengeTarget::Kind::Availability};
 
 constexpr std::string_view brokenRuleHead = "broken: ";
 
@@ -47,12 +47,12 @@ std::vector<std::string> closingNotes(const trace::Trace& trace, EventId last)
 
 } // namespace
 
-std::string messagesText(const Figures& figures)
+std::string messagesText(const RunMetrics& figures)
 {
     return fmt::format("{:.1f}", std::floor(figures.messagesPerOperation() * 10) / 10);
 }
 
-void recordChallenge(const Settings& settings, Journal& journal)
+void recordChallenge(const ProgramSettings& settings, Journal& journal)
 {
     const bool other =
         std::ranges::any_of(settings.scenario.cluster.settings, [](const auto& each) {
@@ -64,41 +64,41 @@ void recordChallenge(const Settings& settings, Journal& journal)
     }
 }
 
-void recordFigures(const Figures& figures, Journal& journal)
+void recordMetrics(const RunMetrics& figures, Journal& journal)
 {
     if (figures.operations == 0) {
         return;
     }
-    const auto note = [&](const FigureNote& figure, const std::string& value) {
+    const auto note = [&](const MetricNote& figure, const std::string& value) {
         journal.say(trace::Kind::Note, {}, {}, std::string(figure.head) + value);
     };
     note(messagesNote, messagesText(figures));
     if (const auto& stable = figures.stable) {
         note(latencyNote, fmt::format("median {} ms, longest {} ms", stable->median, stable->max));
     }
-    note(availabilityNote, shareText(figures.availability()));
+    note(availabilityNote, percentageText(figures.availability()));
 }
 
 EventId recordOutcome(const TargetOutcome& outcome, std::uint16_t number, Journal& journal)
 {
-    using Is = TargetOutcome::Is;
-    const bool checked = outcome.is == Is::Met || outcome.is == Is::Missed;
+    using Is = TargetOutcome::Status;
+    const bool checked = outcome.status == Is::Met || outcome.status == Is::Missed;
     return journal.say(checked ? trace::Kind::Expect : trace::Kind::Note, {}, outcome.event,
                        outcome.target + ": "
-                           + (outcome.brokenRule.empty()
+                           + (outcome.violatedRule.empty()
                                   ? outcome.measured
-                                  : std::string(brokenRuleHead) + outcome.brokenRule),
-                       number, outcome.is == Is::Met ? 1 : 0);
+                                  : std::string(brokenRuleHead) + outcome.violatedRule),
+                       number, outcome.status == Is::Met ? 1 : 0);
 }
 
-std::vector<TargetOutcome> targetsIn(const Challenge& challenge, const trace::Trace& trace,
+std::vector<TargetOutcome> targetOutcomesOf(const Challenge& challenge, const trace::Trace& trace,
                                      EventId last)
 {
-    using Is = TargetOutcome::Is;
+    using Is = TargetOutcome::Status;
     std::vector<TargetOutcome> outcomes;
     for (const auto& target : challenge.targets) {
         outcomes.push_back({target.text});
-        outcomes.back().isFurther = target.isFurther();
+        outcomes.back().isExtra = target.isExtra();
     }
     // They are the last events of a run.
     for (auto id = last; id && last.value - id.value < outcomes.size(); --id.value) {
@@ -113,25 +113,25 @@ std::vector<TargetOutcome> targetsIn(const Challenge& challenge, const trace::Tr
         if (!text.starts_with(outcome.target + ": ")) {
             continue;
         }
-        const auto unchecked = outcome.isFurther ? Is::NotChecked : Is::Measured;
-        outcome.is = !checked ? unchecked : event.detail == 1 ? Is::Met : Is::Missed;
+        const auto unchecked = outcome.isExtra ? Is::NotChecked : Is::Measured;
+        outcome.status = !checked ? unchecked : event.detail == 1 ? Is::Met : Is::Missed;
         outcome.measured = text.substr(outcome.target.size() + 2);
         outcome.event = event.cause ? event.cause : id;
         if (outcome.measured.starts_with(brokenRuleHead)) {
-            outcome.brokenRule = outcome.measured.substr(brokenRuleHead.size());
+            outcome.violatedRule = outcome.measured.substr(brokenRuleHead.size());
         }
     }
-    if (outcomes.front().is != Is::Open) {
+    if (outcomes.front().status != Is::Open) {
         std::erase_if(outcomes,
-                      [](const auto& each) { return each.isFurther && each.is == Is::Open; });
+                      [](const auto& each) { return each.isExtra && each.status == Is::Open; });
     }
     return outcomes;
 }
 
-RunResult resultIn(const trace::Trace& trace, EventId last)
+RecordedResult recordedResultOf(const trace::Trace& trace, EventId last)
 {
     const auto notes = closingNotes(trace, last);
-    RunResult result;
+    RecordedResult result;
     for (const auto& challenge : challenges()) {
         for (const bool other : {false, true}) {
             if (std::ranges::count(notes, noteOfChallenge(challenge, other)) > 0) {
@@ -143,7 +143,7 @@ RunResult resultIn(const trace::Trace& trace, EventId last)
         const auto note = std::ranges::find_if(
             notes, [&](const std::string& each) { return each.starts_with(figure.head); });
         const bool isTarget = result.challenge != nullptr
-            && std::ranges::count(result.challenge->targets, figure.target, &Target::of) > 0;
+            && std::ranges::count(result.challenge->targets, figure.target, &ChallengeTarget::kind) > 0;
         if (note != notes.end() && !isTarget) {
             result.figures.push_back(*note);
         }

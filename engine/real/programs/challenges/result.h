@@ -9,7 +9,7 @@
 namespace lightcone::real::programs {
 
 /// What a run that is over has recorded about itself. Recordings have it too.
-struct RunResult
+struct RecordedResult
 {
     const Challenge* challenge = nullptr;
     bool otherSettings = false; ///< than those of the challenge
@@ -17,10 +17,10 @@ struct RunResult
 };
 
 /// Empty until the run is over.
-RunResult resultIn(const trace::Trace&, EventId last);
+RecordedResult recordedResultOf(const trace::Trace&, EventId last);
 
 /// How the run up to that event has met each target. They are open until it is over. A recording
 /// has only the targets that the challenge had then.
-std::vector<TargetOutcome> targetsIn(const Challenge&, const trace::Trace&, EventId last);
+std::vector<TargetOutcome> targetOutcomesOf(const Challenge&, const trace::Trace&, EventId last);
 
 } // namespace lightcone::real::programs

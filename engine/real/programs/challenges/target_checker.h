@@ -12,7 +12,7 @@
 
 namespace lightcone::real::programs {
 
-using TargetVerdicts = std::map<Target::Of, analysis::checkers::Verdict>;
+using TargetVerdicts = std::map<ChallengeTarget::Kind, analysis::checkers::Verdict>;
 
 /// Judges what the text of a challenge asks for, and Maelstrom does not check. Where the workload's
 /// operations do not show enough, it sends probes: requests at the end of the run, after all
@@ -33,7 +33,7 @@ public:
     virtual ~TargetChecker() = default;
 
     /// Sees the end of every request.
-    virtual void ended(const WorkloadOperation&, bool isProbe) = 0;
+    virtual void onRequestEnded(const WorkloadOperation&, bool isProbe) = 0;
 
     /// What to ask next; nothing if all is known. It is called while no request is open, and once
     /// more after the last probes.

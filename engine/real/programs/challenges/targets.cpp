@@ -7,10 +7,10 @@ namespace lightcone::real::programs {
 
 namespace {
 
-TargetOutcome outcomeOfFurtherTarget(const Target& target, const TargetVerdicts& verdicts)
+TargetOutcome outcomeOfFurtherTarget(const ChallengeTarget& target, const TargetVerdicts& verdicts)
 {
-    using Is = TargetOutcome::Is;
-    const auto found = verdicts.find(target.of);
+    using Is = TargetOutcome::Status;
+    const auto found = verdicts.find(target.kind);
     const auto verdict = found != verdicts.end()
         ? found->second
         : Verdict::notChecked("the run has another workload");
@@ -21,22 +21,22 @@ TargetOutcome outcomeOfFurtherTarget(const Target& target, const TargetVerdicts&
             verdict.event};
 }
 
-TargetOutcome outcomeOfTarget(const Target& target, const Finished& run,
+TargetOutcome outcomeOfTarget(const ChallengeTarget& target, const ProgramRunResult& run,
                               const TargetVerdicts& further)
 {
-    using Is = TargetOutcome::Is;
-    using Of = Target::Of;
+    using Is = TargetOutcome::Status;
+    using Of = ChallengeTarget::Kind;
     const auto checked = [&](bool met, std::string measured) {
         return TargetOutcome{target.text, met ? Is::Met : Is::Missed, std::move(measured)};
     };
-    const auto& figures = run.figures;
+    const auto& figures = run.metrics;
     if (!run.problem.empty()) {
-        return checked(false, target.of == Of::Rules ? "the run ended early" : "not measured");
+        return checked(false, target.kind == Of::Rules ? "the run ended early" : "not measured");
     }
-    if (target.isFurther()) {
+    if (target.isExtra()) {
         return outcomeOfFurtherTarget(target, further);
     }
-    if (target.of == Of::Rules) {
+    if (target.kind == Of::Rules) {
         const auto& violations = run.verdict.violations;
         const auto broken = std::ranges::find_if(violations, [](const Verdict& each) {
             return each.rule != WorkloadChecker::availabilityRule;
@@ -46,26 +46,26 @@ TargetOutcome outcomeOfTarget(const Target& target, const Finished& run,
                           run.verdict.undecided.empty() ? "none is broken" : "not judged");
         }
         auto outcome = checked(false, {});
-        outcome.brokenRule = broken->rule;
+        outcome.violatedRule = broken->rule;
         outcome.event = broken->event;
         return outcome;
     }
-    if (target.of == Of::Availability) {
+    if (target.kind == Of::Availability) {
         return figures.operations == 0
             ? checked(false, "not measured")
-            : checked(figures.succeeded == figures.operations, shareText(figures.availability()));
+            : checked(figures.succeeded == figures.operations, percentageText(figures.availability()));
     }
-    if (target.of == Of::Messages) {
+    if (target.kind == Of::Messages) {
         auto outcome = checked(figures.messagesPerOperation() < static_cast<double>(target.below),
                               messagesText(figures));
-        outcome.is = target.below == 0 ? Is::Measured : outcome.is;
+        outcome.status = target.below == 0 ? Is::Measured : outcome.status;
         return outcome;
     }
     if (!figures.stable) {
         return checked(false, "not measured");
     }
     const auto latency =
-        target.of == Of::MedianLatency ? figures.stable->median : figures.stable->max;
+        target.kind == Of::MedianLatency ? figures.stable->median : figures.stable->max;
     return checked(latency < target.below, fmt::format("{} ms", latency));
 }
 
@@ -76,7 +76,7 @@ std::unique_ptr<TargetChecker> checkerOf(const Challenge& challenge, std::string
 {
     const auto own =
         std::ranges::find(challenge.settings, "workload", &scenario::parser::Setting::key);
-    if (own->value != workload || std::ranges::none_of(challenge.targets, &Target::isFurther)) {
+    if (own->value != workload || std::ranges::none_of(challenge.targets, &ChallengeTarget::isExtra)) {
         return nullptr;
     }
     return workload == "broadcast" ? broadcastChecker(nodes, names)
@@ -84,15 +84,15 @@ std::unique_ptr<TargetChecker> checkerOf(const Challenge& challenge, std::string
                                    : registerChecker(nodes, names);
 }
 
-void recordTargets(const Challenge& challenge, const TargetVerdicts& further, Finished& run,
+void recordTargets(const Challenge& challenge, const TargetVerdicts& further, ProgramRunResult& run,
                    Journal& journal)
 {
-    using Is = TargetOutcome::Is;
+    using Is = TargetOutcome::Status;
     std::uint16_t number = 0;
     for (const auto& target : challenge.targets) {
         const auto outcome = outcomeOfTarget(target, run, further);
         const auto event = recordOutcome(outcome, ++number, journal);
-        if (outcome.is == Is::Missed && (target.below != 0 || target.isFurther())
+        if (outcome.status == Is::Missed && (target.below != 0 || target.isExtra())
             && run.problem.empty()) {
             run.lines.push_back({0, target.text, true,
                                  scenario::interpreter::LineReport::Is::Failed, event,

@@ -65,7 +65,7 @@ bool isOfChannel(const trace::Event& event, trace::Channel channel)
 class CarrierReader
 {
 public:
-    CarrierReader(Carriers& into, const Holdings& holdings)
+    CarrierReader(ValueCarriers& into, const SetContents& holdings)
         : m_into(&into)
     {
         for (const auto& [value, added] : holdings.added) {
@@ -103,7 +103,7 @@ public:
     }
 
 private:
-    struct Use
+    struct FieldUsage
     {
         std::uint64_t count = 0;
         std::int64_t first = 0;
@@ -133,7 +133,7 @@ private:
 
     void send(EventId id, const trace::Event& event)
     {
-        ++m_into->talk[{event.peer, event.node}];
+        ++m_into->messageCounts[{event.peer, event.node}];
         m_flight = &m_flights[id];
         m_flight->hop = m_into->hops.size();
         m_into->hops.push_back({id, {}, event.node, event.peer});
@@ -208,13 +208,13 @@ private:
         }
     }
 
-    Carriers* m_into;
+    ValueCarriers* m_into;
     std::unordered_map<std::int64_t, std::size_t> m_valueIndices; ///< of the values; never iterated
-    std::vector<std::vector<Carriers::Hit>*> m_hits; ///< by place; nullptr: not wanted
+    std::vector<std::vector<ValueCarriers::Occurrence>*> m_hits; ///< by place; nullptr: not wanted
     std::map<EventId, std::size_t> m_arrivals;
     std::map<NodeId, std::vector<bool>> m_known; ///< by place
     std::map<std::string, std::uint32_t> m_fields;
-    std::vector<Use> m_uses; ///< by field
+    std::vector<FieldUsage> m_uses; ///< by field
     bool m_varied = false; ///< some field has shown several numbers
     std::map<EventId, Flight> m_flights;
 
@@ -267,10 +267,10 @@ std::optional<std::int64_t> wholeNumberIn(const describe::Value& body, std::stri
     return found != nullptr ? wholeNumberOf(*found) : std::nullopt;
 }
 
-Holdings::Holdings(const trace::Trace& trace, EventId last)
+SetContents::SetContents(const trace::Trace& trace, EventId last)
 {
     for (const auto& member : trace.about().members) {
-        if (std::ranges::count(Services::names, member.name) == 0) {
+        if (std::ranges::count(MaelstromServices::names, member.name) == 0) {
             programs.push_back(member.id);
         }
     }
@@ -286,7 +286,7 @@ Holdings::Holdings(const trace::Trace& trace, EventId last)
                    && event.payload->name() != "read") {
             const auto body = event.payload->describe();
             const auto value = wholeNumberIn(body, body.find("message") ? "message" : "element");
-            if (value && added.try_emplace(*value, Added{id}).second) {
+            if (value && added.try_emplace(*value, Addition{id}).second) {
                 order.push_back(*value);
                 byRequest[id] = *value;
             }
@@ -314,7 +314,7 @@ Holdings::Holdings(const trace::Trace& trace, EventId last)
     }
 }
 
-std::optional<bool> Holdings::has(NodeId node, std::int64_t value) const
+std::optional<bool> SetContents::lastReadContains(NodeId node, std::int64_t value) const
 {
     const auto read = reads.find(node);
     if (read == reads.end()) {
@@ -325,13 +325,13 @@ std::optional<bool> Holdings::has(NodeId node, std::int64_t value) const
                                                                    : std::nullopt;
 }
 
-std::vector<std::int64_t> Holdings::lost() const
+std::vector<std::int64_t> SetContents::lost() const
 {
     std::vector<std::int64_t> values;
     for (const auto value : order) {
         const auto any = [&](bool requested) {
             return std::ranges::any_of(programs,
-                                       [&](NodeId node) { return has(node, value) == requested; });
+                                       [&](NodeId node) { return lastReadContains(node, value) == requested; });
         };
         if (any(false) && (added.at(value).acknowledged || any(true))) {
             values.push_back(value);
@@ -340,7 +340,7 @@ std::vector<std::int64_t> Holdings::lost() const
     return values;
 }
 
-Carriers::Carriers(const trace::Trace& trace, EventId last, const Holdings& holdings,
+ValueCarriers::ValueCarriers(const trace::Trace& trace, EventId last, const SetContents& holdings,
                    const std::vector<std::int64_t>& requested)
 {
     for (const auto value : requested) {

@@ -19,7 +19,7 @@ public:
         : m_trace(&trace)
     {
         for (const auto& member : trace.about().members) {
-            if (std::ranges::count(Services::names, member.name) > 0) {
+            if (std::ranges::count(MaelstromServices::names, member.name) > 0) {
                 m_services.insert(member.id);
             }
         }
@@ -45,7 +45,7 @@ public:
     }
 
     CounterFindings findings;
-    std::vector<Explained> obscure; ///< collisions that are guessed, or whose second write adds 0
+    std::vector<ExplainedTree> obscure; ///< collisions that are guessed, or whose second write adds 0
 
 private:
     using Key = std::pair<NodeId, std::string>; ///< with its service
@@ -237,7 +237,7 @@ private:
     {
         ValueStep step;
         step.label = value ? fmt::format("{} = {}", key.second, *value) : key.second;
-        step.aside = name(key.first);
+        step.annotation = name(key.first);
         step.text = value
             ? fmt::format("The key {} of {} holds {}.", key.second, name(key.first), *value)
             : fmt::format("Two writes go to the key {} of {}.", key.second, name(key.first));
@@ -246,10 +246,10 @@ private:
         return step;
     }
 
-    [[nodiscard]] Explained collision(const Key& key, const Write& first, const Write& second,
+    [[nodiscard]] ExplainedTree collision(const Key& key, const Write& first, const Write& second,
                                       bool guess) const
     {
-        Explained reported;
+        ExplainedTree reported;
         auto& story = reported.tree;
         const auto& basis = second.basis;
         const bool same = basis && first.basis && first.basis->value == basis->value;
@@ -275,8 +275,8 @@ private:
             step.event = write->applied;
             step.message = write->send;
             step.node = write->node;
-            step.is = replaces ? ValueStep::Is::Bad : ValueStep::Is::Good;
-            step.stop = replaces;
+            step.status = replaces ? ValueStep::Status::Bad : ValueStep::Status::Good;
+            step.isFailurePoint = replaces;
             step.guess = replaces && guess;
             addStep(story, reads ? story.steps.size() - 1 : 0, std::move(step));
         }
@@ -293,13 +293,13 @@ private:
         return reported;
     }
 
-    [[nodiscard]] Explained staleRead(NodeId node, const Read& read) const
+    [[nodiscard]] ExplainedTree staleRead(NodeId node, const Read& read) const
     {
-        Explained reported;
+        ExplainedTree reported;
         addStep(reported.tree, 0, keyStep(read.key, read.current, read.answer));
         auto step = readStep(node, read);
-        step.is = ValueStep::Is::Bad;
-        step.stop = true;
+        step.status = ValueStep::Status::Bad;
+        step.isFailurePoint = true;
         addStep(reported.tree, 0, std::move(step));
         reported.tree.cause = 1;
         reported.clause =

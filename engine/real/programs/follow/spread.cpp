@@ -27,10 +27,10 @@ std::string_view whyDropped(const trace::Event& drop)
 }
 
 /// Gives each node its place in the tree of one value.
-class Spread
+class SpreadTreeBuilder
 {
 public:
-    Spread(const trace::Trace& trace, const Holdings& holdings, const Carriers& carriers,
+    SpreadTreeBuilder(const trace::Trace& trace, const SetContents& holdings, const ValueCarriers& carriers,
            std::int64_t value)
         : m_trace(&trace)
         , m_holdings(&holdings)
@@ -58,7 +58,7 @@ public:
         }
     }
 
-    Explained tell()
+    ExplainedTree build()
     {
         addOrigin();
         while (addNextReceiver() || addUnexplainedHolder()) { }
@@ -66,7 +66,7 @@ public:
             classifyReceiver(node, place);
         }
         addRemaining();
-        Explained reported{{m_value}};
+        ExplainedTree reported{{m_value}};
         ValueStep root;
         root.label = "client";
         root.text = fmt::format("A client sends {} to {}.", m_value, name(m_origin));
@@ -81,15 +81,15 @@ public:
     }
 
 private:
-    using Is = ValueStep::Is;
+    using Status = ValueStep::Status;
     using Delivery = ValueStep::Delivery;
 
     /// The lower, the better it explains a loss.
-    enum class LossCause : std::uint8_t { Forgot, Ignored, Dropped, Late, Untold, None };
+    enum class LossCause : std::uint8_t { Forgot, Ignored, Dropped, Late, NeverSent, None };
 
     struct Carrier
     {
-        Carriers::Hop hop;
+        ValueCarriers::Hop hop;
         bool sure = false;
     };
     struct TreeNode
@@ -105,7 +105,7 @@ private:
     [[nodiscard]] std::string name(NodeId node) const { return m_trace->about().nameOf(node); }
     [[nodiscard]] std::optional<bool> has(NodeId node) const
     {
-        return m_holdings->has(node, m_value);
+        return m_holdings->lastReadContains(node, m_value);
     }
     [[nodiscard]] bool received(NodeId node) const
     {
@@ -133,11 +133,11 @@ private:
         return place;
     }
 
-    static void blame(TreeNode& place, LossCause blame, Is is, std::string clause)
+    static void blame(TreeNode& place, LossCause blame, Status is, std::string clause)
     {
         place.blame = blame;
-        place.step.is = is;
-        place.step.stop = true;
+        place.step.status = is;
+        place.step.isFailurePoint = true;
         place.clause = std::move(clause);
     }
 
@@ -150,7 +150,7 @@ private:
                         : fmt::format("The request has not reached {}.", name(m_origin)));
         place.got = m_added.arrival;
         place.received = arrived;
-        place.step.delivery = arrived ? Delivery::Came : Delivery::Never;
+        place.step.delivery = arrived ? Delivery::Delivered : Delivery::Never;
         place.step.message = arrived ? (*m_trace)[m_added.arrival].cause : EventId{};
     }
 
@@ -186,7 +186,7 @@ private:
         place.received = true;
         place.step.message = hop.send;
         place.step.guess = !next->sure;
-        place.step.aside = "+" + since(hop.end);
+        place.step.annotation = "+" + since(hop.end);
         return true;
     }
 
@@ -196,8 +196,8 @@ private:
     {
         NodeId best;
         std::uint64_t maximum = 0;
-        for (auto each = m_carriers->talk.lower_bound({node, {}});
-             each != m_carriers->talk.end() && each->first.first == node; ++each) {
+        for (auto each = m_carriers->messageCounts.lower_bound({node, {}});
+             each != m_carriers->messageCounts.end() && each->first.first == node; ++each) {
             if (each->second > maximum && test(each->first.second)) {
                 best = each->first.second;
                 maximum = each->second;
@@ -221,7 +221,7 @@ private:
             return false;
         }
         from = from ? from : m_origin;
-        auto& place = put(chosen, from, m_holdings->reads.at(chosen).answer,
+        auto& place = put(chosen, from, m_holdings->reads.at(chosen).response,
                           fmt::format("{} has the value from {}, but no message contains it.",
                                       name(chosen), name(from)));
         place.received = true;
@@ -232,7 +232,7 @@ private:
     /// Says why a node that has received the value does not return it.
     void classifyReceiver(NodeId node, TreeNode& place) const
     {
-        place.step.is = has(node) == true ? Is::Good : Is::Plain;
+        place.step.status = has(node) == true ? Status::Good : Status::Plain;
         if (!place.got || has(node) != false) {
             return;
         }
@@ -240,27 +240,27 @@ private:
         auto newest = place.got;
         if (const auto carriers = m_to.find(node); carriers != m_to.end()) {
             for (const auto& [hop, sure] : carriers->second) {
-                const bool counts = hop.arrived && sure && hop.end < read.answer;
+                const bool counts = hop.arrived && sure && hop.end < read.response;
                 newest = counts ? std::max(newest, hop.end) : newest;
             }
         }
         EventId crash;
         if (const auto all = m_carriers->crashes.find(node); all != m_carriers->crashes.end()) {
             const auto after = std::ranges::upper_bound(all->second, newest);
-            crash = after != all->second.end() && *after < read.answer ? *after : EventId{};
+            crash = after != all->second.end() && *after < read.response ? *after : EventId{};
         }
         const auto who = name(node);
         if (place.got > read.request) {
             place.step.text = fmt::format("{} receives the value only after its last read.", who);
-            blame(place, LossCause::Late, Is::Late, fmt::format("it reached {} too late", who));
+            blame(place, LossCause::Late, Status::Late, fmt::format("it reached {} too late", who));
         } else if (crash) {
             place.step.text = fmt::format("{} receives the value, and loses it in a crash.", who);
             place.step.event = crash;
-            blame(place, LossCause::Forgot, Is::Bad, fmt::format("{} lost it in a crash", who));
+            blame(place, LossCause::Forgot, Status::Bad, fmt::format("{} lost it in a crash", who));
         } else {
             place.step.text =
                 fmt::format("{} receives the value, but omits it from its last read.", who);
-            blame(place, LossCause::Ignored, Is::Bad,
+            blame(place, LossCause::Ignored, Status::Bad,
                   fmt::format("it reached {}, which did not keep it", who));
         }
     }
@@ -288,7 +288,7 @@ private:
         if (!hop.end) {
             place.step.text = fmt::format("The value is still in flight from {} to {}.", from, to);
             place.step.delivery = Delivery::Never;
-            blame(place, LossCause::Late, Is::Late,
+            blame(place, LossCause::Late, Status::Late,
                   fmt::format("it was still on its way to {}", to));
             return;
         }
@@ -298,7 +298,7 @@ private:
             : fmt::format("{} sent the value to {}, but {}. All {} attempts were lost.", from, to,
                           why, dropped);
         place.step.delivery = Delivery::Lost;
-        blame(place, LossCause::Dropped, Is::Bad,
+        blame(place, LossCause::Dropped, Status::Bad,
               fmt::format("it stopped between {} and {}", from, to));
     }
 
@@ -320,13 +320,13 @@ private:
     /// else below a neighbour.
     void addNeverSent(NodeId node, NodeId from)
     {
-        const bool hears = m_carriers->talk.contains({node, from});
+        const bool hears = m_carriers->messageCounts.contains({node, from});
         const auto read = m_holdings->reads.find(node);
-        const auto event = has(node) == false ? read->second.answer : m_added.request;
+        const auto event = has(node) == false ? read->second.response : m_added.request;
         const auto who = name(node);
         auto& place = put(node, from ? from : m_origin, event, {});
         place.step.delivery = Delivery::Never;
-        place.step.is = has(node) == false ? Is::Bad : Is::Plain;
+        place.step.status = has(node) == false ? Status::Bad : Status::Plain;
         if (from && !received(from)) {
             place.step.text = hears
                 ? fmt::format("{} is missing the value too, as is {}, which sends to it.", who,
@@ -342,7 +342,7 @@ private:
             : fmt::format("No message to {} contains the value. No node that has the value sends "
                           "to this node.",
                           who);
-        blame(place, LossCause::Untold, place.step.is,
+        blame(place, LossCause::NeverSent, place.step.status,
               fmt::format("no message to {} shows it", who));
     }
 
@@ -455,10 +455,10 @@ private:
     }
 
     const trace::Trace* m_trace;
-    const Holdings* m_holdings;
-    const Carriers* m_carriers;
+    const SetContents* m_holdings;
+    const ValueCarriers* m_carriers;
     std::int64_t m_value;
-    Holdings::Added m_added;
+    SetContents::Addition m_added;
     NodeId m_origin;
     std::map<NodeId, std::vector<Carrier>> m_to; ///< in the order of sending
     std::set<std::string> m_paths;
@@ -467,10 +467,10 @@ private:
 
 } // namespace
 
-Explained spreadOf(const trace::Trace& trace, const Holdings& holdings, const Carriers& carriers,
+ExplainedTree spreadOf(const trace::Trace& trace, const SetContents& holdings, const ValueCarriers& carriers,
                    std::int64_t value)
 {
-    auto reported = Spread(trace, holdings, carriers, value).tell();
+    auto reported = SpreadTreeBuilder(trace, holdings, carriers, value).build();
     auto& story = reported.tree;
     if (story.cause) {
         reported.clause = (story.steps[*story.cause].guess ? "a guess: " : "") + reported.clause;

@@ -6,20 +6,20 @@
 namespace lightcone::real::programs {
 
 /// A story, and its cause as the end of a verdict's sentence: "it stopped between n1 and n2".
-struct Explained
+struct ExplainedTree
 {
     ValueTree tree;
     std::string clause{}; ///< empty if nothing went wrong
 };
 
 /// Who first got the value from whom, and where it stopped. The carriers must know the value.
-Explained spreadOf(const trace::Trace&, const Holdings&, const Carriers&, std::int64_t value);
+ExplainedTree spreadOf(const trace::Trace&, const SetContents&, const ValueCarriers&, std::int64_t value);
 
 /// What went wrong between the nodes of a counter and their key-value service.
 struct CounterFindings
 {
-    std::vector<Explained> collisions; ///< writes that replaced an addition, the plainest first
-    std::map<NodeId, Explained> staleReads; ///< behind a node's last answer to a read
+    std::vector<ExplainedTree> collisions; ///< writes that replaced an addition, the plainest first
+    std::map<NodeId, ExplainedTree> staleReads; ///< behind a node's last answer to a read
 };
 
 CounterFindings counterFindingsOf(const trace::Trace&, EventId last);

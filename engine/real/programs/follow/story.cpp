@@ -43,7 +43,7 @@ Result<ValueTree> followCounter(const trace::Trace& trace, EventId last,
     return story;
 }
 
-void addCause(Verdict& violation, const Explained& reported)
+void addCause(Verdict& violation, const ExplainedTree& reported)
 {
     if (reported.tree.cause) {
         violation.event = reported.tree.steps[*reported.tree.cause].event;
@@ -69,10 +69,10 @@ void explainCounter(const trace::Trace& trace, std::vector<Verdict>& violations)
 
 } // namespace
 
-Result<ValueTree> follow(const trace::Trace& trace, EventId last, std::optional<std::int64_t> subject)
+Result<ValueTree> followValue(const trace::Trace& trace, EventId last, std::optional<std::int64_t> subject)
 {
     const auto& workload = trace.about().card.id;
-    if (!canFollow(workload)) {
+    if (!canFollowValues(workload)) {
         return fail(fmt::format("expected a run of programs with the workload broadcast, g-set, "
                                 "g-counter or pn-counter, found {}",
                                 workload));
@@ -80,7 +80,7 @@ Result<ValueTree> follow(const trace::Trace& trace, EventId last, std::optional<
     if (isCounterWorkload(workload)) {
         return followCounter(trace, last, subject);
     }
-    const Holdings holdings(trace, last);
+    const SetContents holdings(trace, last);
     if (holdings.order.empty()) {
         return fail("no client has sent a value");
     }
@@ -90,7 +90,7 @@ Result<ValueTree> follow(const trace::Trace& trace, EventId last, std::optional<
         return fail(fmt::format("no client has sent {}: expected a value such as {}", value,
                                 holdings.order.front()));
     }
-    auto story = spreadOf(trace, holdings, Carriers(trace, last, holdings, {value}), value).tree;
+    auto story = spreadOf(trace, holdings, ValueCarriers(trace, last, holdings, {value}), value).tree;
     story.lost = std::move(lost);
     return story;
 }
@@ -115,7 +115,7 @@ std::optional<std::int64_t> valueAt(const trace::Trace& trace, EventId id)
 void explainViolations(const trace::Trace& trace, std::vector<Verdict>& violations)
 {
     const auto& workload = trace.about().card.id;
-    if (violations.empty() || !canFollow(workload)) {
+    if (violations.empty() || !canFollowValues(workload)) {
         return;
     }
     if (isCounterWorkload(workload)) {
@@ -123,7 +123,7 @@ void explainViolations(const trace::Trace& trace, std::vector<Verdict>& violatio
         return;
     }
     const EventId last(trace.size());
-    const Holdings holdings(trace, last);
+    const SetContents holdings(trace, last);
     std::vector<std::int64_t> requested;
     const auto lostIn = [&](const Verdict& each) {
         return each.nodes.empty() ? std::nullopt : valueAt(trace, each.event);
@@ -134,7 +134,7 @@ void explainViolations(const trace::Trace& trace, std::vector<Verdict>& violatio
             requested.push_back(*value);
         }
     }
-    const Carriers carriers(trace, last, holdings, requested);
+    const ValueCarriers carriers(trace, last, holdings, requested);
     for (auto& violation : violations) {
         if (const auto value = lostIn(violation); value && carriers.hits.contains(*value)) {
             addCause(violation, spreadOf(trace, holdings, carriers, *value));

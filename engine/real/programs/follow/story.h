@@ -17,14 +17,14 @@ namespace lightcone::real::programs {
 /// A box of a story's tree, with the line that leads to it.
 struct ValueStep
 {
-    enum class Is : std::uint8_t {
+    enum class Status : std::uint8_t {
         Plain, ///< a client, a service, or a node that has not been read
         Good,
         Late,
         Bad,
     };
     enum class Delivery : std::uint8_t {
-        Came,
+        Delivered,
         Lost, ///< a message was dropped
         Never, ///< no message came
     };
@@ -32,15 +32,15 @@ struct ValueStep
     std::size_t parent = 0; ///< its place among the steps
     std::size_t depth = 0;
     std::string label{};
-    std::string aside{}; ///< "+50 ms"
+    std::string annotation{}; ///< "+50 ms"
     std::string text{};
     EventId event{}; ///< where to look
     EventId message{}; ///< the Send of the message that it speaks of
     NodeId node{};
-    Is is = Is::Plain;
-    Delivery delivery = Delivery::Came;
+    Status status = Status::Plain;
+    Delivery delivery = Delivery::Delivered;
     bool guess = false;
-    bool stop = false; ///< something went wrong here, and not only before it
+    bool isFailurePoint = false; ///< something went wrong here, and not only before it
 };
 
 /// What became of one value, as a tree.
@@ -56,7 +56,7 @@ struct ValueTree
 };
 
 /// Whether runs of this workload have values that can be followed.
-constexpr bool canFollow(std::string_view workload)
+constexpr bool canFollowValues(std::string_view workload)
 {
     return workload == "broadcast" || workload == "g-set" || workload == "g-counter"
         || workload == "pn-counter";
@@ -64,7 +64,7 @@ constexpr bool canFollow(std::string_view workload)
 
 /// Follows a value through the events up to `last`. Without a subject, it takes the first that went
 /// wrong, or else the first.
-Result<ValueTree> follow(const trace::Trace&, EventId last, std::optional<std::int64_t> subject = {});
+Result<ValueTree> followValue(const trace::Trace&, EventId last, std::optional<std::int64_t> subject = {});
 
 /// The value of a set that an event is about: a request, a message, or the breach of a rule.
 std::optional<std::int64_t> valueAt(const trace::Trace&, EventId);

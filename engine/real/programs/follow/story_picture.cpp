@@ -57,7 +57,7 @@ public:
 private:
     using ColorRole = render::ColorRole;
     using Point = render::Point;
-    using Is = ValueStep::Is;
+    using Status = ValueStep::Status;
     using Delivery = ValueStep::Delivery;
 
     static constexpr double margin = 8;
@@ -132,11 +132,11 @@ private:
         return {render::Subject::Kind::Event, step.event, step.node, {}, place};
     }
 
-    static ColorRole colorOf(Is is)
+    static ColorRole colorOf(Status is)
     {
-        return is == Is::Good ? ColorRole::Good
-            : is == Is::Bad   ? ColorRole::Bad
-            : is == Is::Late  ? ColorRole::Cursor
+        return is == Status::Good ? ColorRole::Good
+            : is == Status::Bad   ? ColorRole::Bad
+            : is == Status::Late  ? ColorRole::Cursor
                               : ColorRole::Muted;
     }
 
@@ -164,8 +164,8 @@ private:
         const auto stroke = strokeOf(step.delivery, step.guess);
         // Steps with one parent share this part, so it shows only whether anything was sent.
         m_drawing.add(render::PathItem{
-            {from, fork, turn}, step.delivery == Delivery::Never ? stroke : strokeOf(Delivery::Came, step.guess)});
-        m_drawing.add(render::LineItem{turn, to, stroke, step.delivery == Delivery::Came}, subjectOf(place));
+            {from, fork, turn}, step.delivery == Delivery::Never ? stroke : strokeOf(Delivery::Delivered, step.guess)});
+        m_drawing.add(render::LineItem{turn, to, stroke, step.delivery == Delivery::Delivered}, subjectOf(place));
         const Point middle{(turn.x + to.x) / 2, (turn.y + to.y) / 2};
         if (step.delivery == Delivery::Lost) {
             m_drawing.add(render::MarkItem{render::Mark::Death, middle, 12 * m_scale, ColorRole::Bad},
@@ -184,8 +184,8 @@ private:
     {
         const auto& step = m_tree->steps[place];
         const auto box = boxOf(place);
-        const auto color = colorOf(step.is);
-        const bool behind = step.delivery == Delivery::Never && !step.stop;
+        const auto color = colorOf(step.status);
+        const bool behind = step.delivery == Delivery::Never && !step.isFailurePoint;
         if (m_style->chosen == place) {
             m_drawing.add(render::RectItem{box.grown(3), 8, {}, false, {ColorRole::Cursor, 2}, true});
         }
@@ -204,10 +204,10 @@ private:
                                        render::Typeface::UiBold,
                                        render::Align::Centre},
                       subjectOf(place));
-        const auto asideWidth = m_measure->width(step.aside, render::Typeface::Ui, type);
+        const auto asideWidth = m_measure->width(step.annotation, render::Typeface::Ui, type);
         if (!m_downwards && m_cell.y >= box.height + 18 && m_cell.x >= asideWidth + 8) {
             m_drawing.add(render::TextItem{{box.centre().x, box.y + box.height + 14},
-                                           step.aside,
+                                           step.annotation,
                                            ColorRole::Muted,
                                            type,
                                            render::Typeface::Ui,
@@ -228,8 +228,8 @@ private:
             m_drawing.add(render::TextItem{{at.x + 26, at.y + 4}, words, ColorRole::Muted, type});
             at.x += 42 + m_measure->width(words, render::Typeface::Ui, type);
         };
-        const auto box = [&](Is is, const std::string& text) {
-            entry([is](const ValueStep& step) { return step.is == is; }, text,
+        const auto box = [&](Status is, const std::string& text) {
+            entry([is](const ValueStep& step) { return step.status == is; }, text,
                   [&] {
                       m_drawing.add(render::RectItem{{at.x + 4, at.y - 5, 16, 10},
                                                      3,
@@ -249,13 +249,13 @@ private:
                   });
         };
         if (!m_tree->ofCounter) {
-            box(Is::Good, "has value");
-            box(Is::Late, "too late");
-            box(Is::Bad, "missing");
+            box(Status::Good, "has value");
+            box(Status::Late, "too late");
+            box(Status::Bad, "missing");
         }
         line(Delivery::Lost, false, "message lost");
         line(Delivery::Never, false, "no message");
-        line(Delivery::Came, true, "inferred");
+        line(Delivery::Delivered, true, "inferred");
     }
 
     const ValueTree* m_tree;

@@ -18,7 +18,7 @@ constexpr std::size_t longestType = 60;
 
 } // namespace
 
-Bodies::Type& Bodies::typeOf(const boost::json::object& body, trace::Channel channel,
+BodyRegistry::Type& BodyRegistry::typeOf(const boost::json::object& body, trace::Channel channel,
                              std::uint16_t& place)
 {
     auto& types = m_types[static_cast<std::size_t>(channel)];
@@ -41,12 +41,12 @@ Bodies::Type& Bodies::typeOf(const boost::json::object& body, trace::Channel cha
     return *found;
 }
 
-Bodies::Body Bodies::add(const boost::json::object& body, trace::Channel channel)
+BodyRegistry::Body BodyRegistry::add(const boost::json::object& body, trace::Channel channel)
 {
     Body described;
     auto& type = typeOf(body, channel, described.tag);
     auto shape = type.forms.size() < maxForms ? m_shapes.record(type.name, body)
-                                               : m_shapes.unread(type.name);
+                                               : m_shapes.opaqueRecord(type.name);
     if (type.forms.insert(shape).second) {
         auto joined = type.shape ? m_shapes.join(type.shape, shape) : shape;
         m_version += joined != type.shape ? 1 : 0;
@@ -60,7 +60,7 @@ Bodies::Body Bodies::add(const boost::json::object& body, trace::Channel channel
     return described;
 }
 
-describe::ShapePtr Bodies::typesOf(trace::Channel channel) const
+describe::ShapePtr BodyRegistry::typesOf(trace::Channel channel) const
 {
     const auto& types = m_types[static_cast<std::size_t>(channel)];
     if (types.empty()) {

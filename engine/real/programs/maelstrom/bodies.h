@@ -16,7 +16,7 @@
 namespace lightcone::real::programs {
 
 /// Describes the bodies of messages as payloads, and remembers which types there were.
-class Bodies
+class BodyRegistry
 {
 public:
     struct Body
@@ -43,7 +43,7 @@ private:
 
     Type& typeOf(const boost::json::object& body, trace::Channel, std::uint16_t& place);
 
-    Shapes m_shapes;
+    ShapeInferrer m_shapes;
     std::uint64_t m_version = 0;
     std::array<std::vector<Type>, 3> m_types; ///< by channel
 };

@@ -78,14 +78,14 @@ Result<Message> readMessage(const std::string& line)
     return Result<Message>(std::move(message));
 }
 
-void seal(Message& message, std::uint64_t id)
+void serialiseMessage(Message& message, std::uint64_t id)
 {
     // The names are those of known nodes, which need no escapes.
     message.line = fmt::format("{{\"id\":{},\"src\":\"{}\",\"dest\":\"{}\",\"body\":{}}}\n", id,
                                message.from, message.to, jsonText(message.body));
 }
 
-std::string whyNoAnswer(const Message& message, std::int64_t request)
+std::string whyNotResponse(const Message& message, std::int64_t request)
 {
     const auto* given = message.body.if_contains("in_reply_to");
     return fmt::format("{} sent {} {}: expected \"in_reply_to\": {}, the msg_id of the request",

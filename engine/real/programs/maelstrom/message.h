@@ -37,9 +37,9 @@ std::string shortText(const boost::json::value&);
 Result<Message> readMessage(const std::string& line);
 
 /// Writes the message's line, with the id that the network gives it.
-void seal(Message&, std::uint64_t id);
+void serialiseMessage(Message&, std::uint64_t id);
 
 /// Why a message does not count as the answer to the request with that msg_id.
-std::string whyNoAnswer(const Message&, std::int64_t request);
+std::string whyNotResponse(const Message&, std::int64_t request);
 
 } // namespace lightcone::real::programs

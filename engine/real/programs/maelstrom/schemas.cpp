@@ -83,7 +83,7 @@ void SchemaChecker::checkEnvelope(std::string_view node, const Message& message,
     }
 }
 
-void SchemaChecker::checkAnswer(const Message& answer, std::string_view readField, EventId event)
+void SchemaChecker::checkResponse(const Message& answer, std::string_view readField, EventId event)
 {
     if (m_refusedTypes.contains(answer.type())) {
         return;

@@ -21,7 +21,7 @@ public:
 
     /// An answer that a client has waited for. Maelstrom checks neither errors nor init_ok.
     /// readField: the name of the result in read_ok.
-    void checkAnswer(const Message&, std::string_view readField, EventId);
+    void checkResponse(const Message&, std::string_view readField, EventId);
 
     /// The first of each type of answer, and the first envelope.
     [[nodiscard]] const std::vector<Remark>& refusals() const { return m_refusals; }

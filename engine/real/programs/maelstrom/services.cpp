@@ -38,22 +38,22 @@ std::string clojureText(const json::value& value)
     return value.is_null() ? "nil" : jsonText(value);
 }
 
-struct Served
+struct ServiceResult
 {
     json::object reply;
     std::optional<json::value> written{};
 };
 
 /// What a key-value store does with a request, if the key has this value (nullptr: none).
-Served serve(const json::object& request, const json::value* current)
+ServiceResult serve(const json::object& request, const json::value* current)
 {
     const auto type = memberOf(request, "type");
     if (type == "write") {
         return {{{"type", "write_ok"}}, memberOf(request, "value")};
     }
     if (type == "read") {
-        return current != nullptr ? Served{{{"type", "read_ok"}, {"value", *current}}}
-                                  : Served{errorBody(20, "key does not exist")};
+        return current != nullptr ? ServiceResult{{{"type", "read_ok"}, {"value", *current}}}
+                                  : ServiceResult{errorBody(20, "key does not exist")};
     }
     const auto from = memberOf(request, "from");
     const auto creates = memberOf(request, "create_if_not_exists");
@@ -69,7 +69,7 @@ Served serve(const json::object& request, const json::value* current)
 
 } // namespace
 
-json::object Services::answer(std::size_t service, const std::string& from,
+json::object MaelstromServices::handleRequest(std::size_t service, const std::string& from,
                               const json::object& request)
 {
     const auto type = memberOf(request, "type");
@@ -88,7 +88,7 @@ json::object Services::answer(std::size_t service, const std::string& from,
     return reply;
 }
 
-json::object Services::resultOf(std::size_t service, const std::string& from,
+json::object MaelstromServices::resultOf(std::size_t service, const std::string& from,
                                 const json::object& request)
 {
     const auto key = canonicalJsonText(memberOf(request, "key"));
@@ -104,7 +104,7 @@ json::object Services::resultOf(std::size_t service, const std::string& from,
     }
 }
 
-json::object Services::linearizable(const std::string& key, const json::object& request)
+json::object MaelstromServices::linearizable(const std::string& key, const json::object& request)
 {
     const auto known = m_linearizable.find(key);
     auto served = serve(request, known != m_linearizable.end() ? &known->second : nullptr);
@@ -116,7 +116,7 @@ json::object Services::linearizable(const std::string& key, const json::object& 
 
 /// A request that changes nothing may see any state since the last one that this client saw. A
 /// change applies to the newest state.
-json::object Services::sequential(const std::string& key, const std::string& from,
+json::object MaelstromServices::sequential(const std::string& key, const std::string& from,
                                   const json::object& request)
 {
     auto& versions = m_versions[key];
@@ -148,7 +148,7 @@ json::object Services::sequential(const std::string& key, const std::string& fro
 }
 
 /// One random replica merges the state of a random replica.
-void Services::mergeReplicas()
+void MaelstromServices::mergeReplicas()
 {
     const auto& source = m_replicas[m_dice.below(m_replicas.size())];
     auto& learner = m_replicas[m_dice.below(m_replicas.size())];
@@ -164,7 +164,7 @@ void Services::mergeReplicas()
 }
 
 /// Any replica answers. Maelstrom computes a merge too, but then discards it.
-json::object Services::eventual(const std::string& key, json::object request)
+json::object MaelstromServices::eventual(const std::string& key, json::object request)
 {
     if (m_asMaelstrom) {
         request.erase("create_if_not_exists");

@@ -17,12 +17,12 @@
 namespace lightcone::real::programs {
 
 /// The nodes that Maelstrom provides: programs build on them.
-class Services
+class MaelstromServices
 {
 public:
     /// asMaelstrom: they are no more helpful than Maelstrom's. They ignore a request that they do
     /// not know, and lww-kv neither creates a key in a cas nor merges its replicas.
-    explicit Services(const Dice& dice, bool asMaelstrom = false)
+    explicit MaelstromServices(const Dice& dice, bool asMaelstrom = false)
         : m_dice(dice)
         , m_asMaelstrom(asMaelstrom)
     {
@@ -31,7 +31,7 @@ public:
     static constexpr std::array<std::string_view, 4> names{"lin-kv", "seq-kv", "lww-kv", "lin-tso"};
 
     /// The answer of the service with that place in `names`; empty if it gives none.
-    boost::json::object answer(std::size_t service, const std::string& from,
+    boost::json::object handleRequest(std::size_t service, const std::string& from,
                                const boost::json::object& request);
 
 private:
@@ -55,7 +55,7 @@ private:
     std::uint64_t m_writes = 0;
     std::map<std::string, std::uint64_t> m_seen; ///< the newest write that each client has seen
 
-    struct Stamped
+    struct TimestampedValue
     {
         std::uint64_t time = 0;
         Json value;
@@ -63,7 +63,7 @@ private:
     struct Replica
     {
         std::uint64_t clock = 0;
-        std::map<std::string, Stamped> values;
+        std::map<std::string, TimestampedValue> values;
     };
     std::array<Replica, 2> m_replicas;
 

@@ -91,7 +91,7 @@ std::string stringOf(const json::value& value)
 
 } // namespace
 
-Shapes::Shapes()
+ShapeInferrer::ShapeInferrer()
 {
     for (const auto kind :
          {ShapeKind::Bool, ShapeKind::Int, ShapeKind::UInt, ShapeKind::Real, ShapeKind::Text}) {
@@ -105,7 +105,7 @@ Shapes::Shapes()
     m_empty = container(ShapeKind::Map, m_nothing);
 }
 
-ShapePtr Shapes::keep(Shape shape)
+ShapePtr ShapeInferrer::intern(Shape shape)
 {
     std::uint64_t parts = 1 + (shape.key ? 1 : 0) + (shape.of ? m_parts.at(shape.of.get()) : 0);
     for (const auto& field : shape.fields) {
@@ -127,27 +127,27 @@ ShapePtr Shapes::keep(Shape shape)
     return kept;
 }
 
-ShapePtr Shapes::container(ShapeKind kind, const ShapePtr& of)
+ShapePtr ShapeInferrer::container(ShapeKind kind, const ShapePtr& of)
 {
     Shape shape{kind};
     shape.of = of;
     if (kind == ShapeKind::Map) {
         shape.key = describe::shapeOfKind(ShapeKind::Text);
     }
-    return keep(std::move(shape));
+    return intern(std::move(shape));
 }
 
-ShapePtr Shapes::optional(const ShapePtr& shape)
+ShapePtr ShapeInferrer::optional(const ShapePtr& shape)
 {
     return shape->kind == ShapeKind::Optional ? shape : container(ShapeKind::Optional, shape);
 }
 
-ShapePtr Shapes::of(const json::value& value)
+ShapePtr ShapeInferrer::infer(const json::value& value)
 {
     return any(value, deepest);
 }
 
-ShapePtr Shapes::any(const json::value& value, unsigned depth)
+ShapePtr ShapeInferrer::any(const json::value& value, unsigned depth)
 {
     switch (value.kind()) {
     case json::kind::null:
@@ -182,7 +182,7 @@ ShapePtr Shapes::any(const json::value& value, unsigned depth)
     return container(ShapeKind::List, element);
 }
 
-ShapePtr Shapes::object(const json::object& members, unsigned depth)
+ShapePtr ShapeInferrer::object(const json::object& members, unsigned depth)
 {
     if (members.empty()) {
         return m_empty;
@@ -193,7 +193,7 @@ ShapePtr Shapes::object(const json::object& members, unsigned depth)
         for (const auto& member : members) {
             shape.fields.push_back({std::string(member.key()), any(member.value(), depth)});
         }
-        return keep(std::move(shape));
+        return intern(std::move(shape));
     }
     auto element = m_nothing;
     for (const auto& member : members) {
@@ -202,24 +202,24 @@ ShapePtr Shapes::object(const json::object& members, unsigned depth)
     return container(ShapeKind::Map, element);
 }
 
-ShapePtr Shapes::record(std::string_view name, const json::object& members)
+ShapePtr ShapeInferrer::record(std::string_view name, const json::object& members)
 {
     Shape shape{ShapeKind::Record, std::string(name)};
     shape.tone = name == "error" ? describe::Tone::Bad : describe::Tone::Neutral;
     for (const auto& member : members) {
         const std::string_view key = member.key();
         if (key.size() > longestName || shape.fields.size() == maxFields) {
-            return unread(name);
+            return opaqueRecord(name);
         }
         if (key != "type") {
-            shape.fields.push_back({std::string(key), of(member.value()), facetOf(key)});
+            shape.fields.push_back({std::string(key), infer(member.value()), facetOf(key)});
         }
     }
-    auto kept = keep(std::move(shape));
-    return kept == m_json ? unread(name) : kept;
+    auto kept = intern(std::move(shape));
+    return kept == m_json ? opaqueRecord(name) : kept;
 }
 
-ShapePtr Shapes::unread(std::string_view name)
+ShapePtr ShapeInferrer::opaqueRecord(std::string_view name)
 {
     Shape shape{ShapeKind::Record, std::string(name)};
     shape.fields.push_back({"json", m_json});
@@ -232,7 +232,7 @@ ShapePtr Shapes::unread(std::string_view name)
     return known;
 }
 
-ShapePtr Shapes::join(const ShapePtr& one, const ShapePtr& other)
+ShapePtr ShapeInferrer::join(const ShapePtr& one, const ShapePtr& other)
 {
     if (one == other || other == m_nothing) {
         return one;
@@ -266,7 +266,7 @@ ShapePtr Shapes::join(const ShapePtr& one, const ShapePtr& other)
 }
 
 /// A field that only one of them has is optional.
-ShapePtr Shapes::joinRecords(const Shape& one, const Shape& other)
+ShapePtr ShapeInferrer::joinRecords(const Shape& one, const Shape& other)
 {
     Shape joined{ShapeKind::Record, one.name, one.tone};
     for (const auto& field : one.fields) {
@@ -281,10 +281,10 @@ ShapePtr Shapes::joinRecords(const Shape& one, const Shape& other)
             joined.fields.push_back({field.name, optional(field.shape), field.facet});
         }
     }
-    return keep(std::move(joined));
+    return intern(std::move(joined));
 }
 
-Value Shapes::value(const json::object& members, const ShapePtr& shape) const
+Value ShapeInferrer::value(const json::object& members, const ShapePtr& shape) const
 {
     Value::List fields;
     fields.reserve(shape->fields.size());
@@ -301,7 +301,7 @@ Value Shapes::value(const json::object& members, const ShapePtr& shape) const
     return Value::list(shape, std::move(fields));
 }
 
-Value Shapes::value(const json::value& from, const ShapePtr& shape) const
+Value ShapeInferrer::value(const json::value& from, const ShapePtr& shape) const
 {
     if (shape == m_json) {
         return Value::text(shape, analysis::checkers::jsonText(from));

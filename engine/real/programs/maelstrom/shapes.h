@@ -15,18 +15,18 @@ namespace lightcone::real::programs {
 
 /// Infers shapes for JSON values, which have no declared types. Equal types have the same shape.
 /// The number and size of shapes are limited; values beyond the limits are shown as JSON text.
-class Shapes
+class ShapeInferrer
 {
 public:
-    Shapes();
+    ShapeInferrer();
 
-    [[nodiscard]] describe::ShapePtr of(const boost::json::value&);
+    [[nodiscard]] describe::ShapePtr infer(const boost::json::value&);
 
     /// A record of the members, without "type", which is its name.
     [[nodiscard]] describe::ShapePtr record(std::string_view name, const boost::json::object&);
 
     /// The same as one JSON text.
-    [[nodiscard]] describe::ShapePtr unread(std::string_view name);
+    [[nodiscard]] describe::ShapePtr opaqueRecord(std::string_view name);
 
     /// A shape that fits the values of both shapes.
     [[nodiscard]] describe::ShapePtr join(const describe::ShapePtr&, const describe::ShapePtr&);
@@ -44,7 +44,7 @@ public:
     }
 
 private:
-    [[nodiscard]] describe::ShapePtr keep(describe::Shape);
+    [[nodiscard]] describe::ShapePtr intern(describe::Shape);
     [[nodiscard]] describe::ShapePtr any(const boost::json::value&, unsigned depth);
     [[nodiscard]] describe::ShapePtr object(const boost::json::object&, unsigned depth);
     [[nodiscard]] describe::ShapePtr container(describe::ShapeKind, const describe::ShapePtr& of);

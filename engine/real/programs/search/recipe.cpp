@@ -110,10 +110,10 @@ void addNetworkSettings(const sim::LinkModel& network,
     }
 }
 
-scenario::parser::Cluster clusterLineOf(const Settings& settings, const RunSchedule& schedule)
+scenario::parser::Cluster clusterLineOf(const ProgramSettings& settings, const RunSchedule& schedule)
 {
-    const Settings usual;
-    const auto& terms = settings.terms;
+    const ProgramSettings usual;
+    const auto& terms = settings.workloadSettings;
     scenario::parser::Cluster cluster{"program"};
     const auto add = [&](bool needed, const char* key, const auto& value) {
         if (needed) {
@@ -136,16 +136,16 @@ scenario::parser::Cluster clusterLineOf(const Settings& settings, const RunSched
     add(settings.topology != usual.topology, "topology", settings.topology);
     add(settings.load.availability.has_value(), "availability",
         settings.load.availability.value_or(0));
-    add(terms.consistencyModels != usual.terms.consistencyModels, "consistencyModels",
+    add(terms.consistencyModels != usual.workloadSettings.consistencyModels, "consistencyModels",
         fmt::to_string(fmt::join(terms.consistencyModels, ",")));
     add(schedule.repeats > 1, "repeats", schedule.repeats);
-    add(schedule.atOnce > 0, "atOnce", schedule.atOnce);
+    add(schedule.parallelRuns > 0, "atOnce", schedule.parallelRuns);
     if (schedule.rate > 0) {
         add(true, "concurrency",
             std::max(settings.load.clientsOf(settings.nodes) * schedule.nodes / settings.nodes, 1U));
-        add(terms.keyCount != usual.terms.keyCount, "keyCount", terms.keyCount);
-        add(terms.maxTxnLength != usual.terms.maxTxnLength, "maxTxnLength", terms.maxTxnLength);
-        add(terms.maxWritesPerKey != usual.terms.maxWritesPerKey, "maxWritesPerKey",
+        add(terms.keyCount != usual.workloadSettings.keyCount, "keyCount", terms.keyCount);
+        add(terms.maxTxnLength != usual.workloadSettings.maxTxnLength, "maxTxnLength", terms.maxTxnLength);
+        add(terms.maxWritesPerKey != usual.workloadSettings.maxWritesPerKey, "maxWritesPerKey",
             terms.maxWritesPerKey);
     }
     return cluster;
@@ -157,13 +157,13 @@ Duration inWholeMilliseconds(Duration time)
 }
 
 /// Adds where a breach began: the request of a lost value, or the first of two writes.
-void locateFailure(Symptom& failure, const Settings& settings, const trace::Trace& trace,
+void locateFailure(FailureSignature& failure, const ProgramSettings& settings, const trace::Trace& trace,
                    EventId cause)
 {
     auto began = cause;
     const auto story = failure.rule == WorkloadChecker::lostValueRule
             || failure.rule == WorkloadChecker::lostAdditionRule
-        ? follow(trace, EventId(trace.size()))
+        ? followValue(trace, EventId(trace.size()))
         : fail({});
     if (story && story->cause) {
         began = story->steps.front().event;
@@ -215,7 +215,7 @@ std::string commandOf(const support::process::Program& program)
     return fmt::format("{}", fmt::join(words, " "));
 }
 
-bool Symptom::isLike(const Symptom& other) const
+bool FailureSignature::isLike(const FailureSignature& other) const
 {
     const auto kindOf = [](const std::string& whole) {
         constexpr std::size_t telling = 30;
@@ -228,8 +228,8 @@ bool Symptom::isLike(const Symptom& other) const
             || kindOf(text) == kindOf(other.text));
 }
 
-std::optional<Symptom> failureIn(const Settings& settings, const trace::Trace& trace,
-                                 const Symptom* like)
+std::optional<FailureSignature> failureIn(const ProgramSettings& settings, const trace::Trace& trace,
+                                 const FailureSignature* like)
 {
     const auto& rules = trace.about().card.invariants;
     for (EventId id(1); id.value <= trace.size(); ++id.value) {
@@ -237,7 +237,7 @@ std::optional<Symptom> failureIn(const Settings& settings, const trace::Trace& t
         if (event.kind != Kind::Violation || event.tag >= rules.size()) {
             continue;
         }
-        Symptom failure{rules[event.tag].name, trace::textOf(event)};
+        FailureSignature failure{rules[event.tag].name, trace::textOf(event)};
         if (like == nullptr || failure.isLike(*like)) {
             locateFailure(failure, settings, trace, event.cause ? event.cause : id);
             return failure;
@@ -272,7 +272,7 @@ RunSize RunSchedule::size() const
     return size;
 }
 
-RunSchedule scheduleOf(const Settings& settings, const trace::Trace& trace, bool spelled)
+RunSchedule scheduleOf(const ProgramSettings& settings, const trace::Trace& trace, bool spelled)
 {
     RunSchedule schedule{settings.nodes, {}, settings.time, settings.settle, settings.network};
     schedule.rate = spelled ? 0 : settings.load.rate;
@@ -310,13 +310,13 @@ RunSchedule scheduleOf(const Settings& settings, const trace::Trace& trace, bool
     return schedule;
 }
 
-std::string scenarioOf(const Settings& settings, const RunSchedule& schedule)
+std::string scenarioOf(const ProgramSettings& settings, const RunSchedule& schedule)
 {
     auto text = toText(clusterLineOf(settings, schedule)) + "\n";
     for (const auto& line : schedule.lines) {
         const auto at = toScenarioText(inWholeMilliseconds(line.at));
         text += line.to ? fmt::format("at {} request {} to {}\n", at, line.text,
-                                      settings.terms.names.nameOf(line.to))
+                                      settings.workloadSettings.names.nameOf(line.to))
                         : fmt::format("at {} {}\n", at, line.text);
     }
     return text;

@@ -10,7 +10,7 @@
 namespace lightcone::real::programs {
 
 /// What a smaller run must show again: a rule that is broken, and what is part of that.
-struct Symptom
+struct FailureSignature
 {
     std::string rule{};
     std::string text{};
@@ -20,12 +20,12 @@ struct Symptom
     std::optional<std::string> loss{}; ///< a rule that drops the message that was lost by chance
 
     /// The rules about answers and programs cover many things, so their texts must agree too.
-    [[nodiscard]] bool isLike(const Symptom&) const;
+    [[nodiscard]] bool isLike(const FailureSignature&) const;
 };
 
 /// The first breach of a run, or the first that is like another.
-std::optional<Symptom> failureIn(const Settings&, const trace::Trace&,
-                                 const Symptom* like = nullptr);
+std::optional<FailureSignature> failureIn(const ProgramSettings&, const trace::Trace&,
+                                 const FailureSignature* like = nullptr);
 
 /// A run that can be changed and written as a scenario: each request and fault with its time.
 struct RunSchedule
@@ -51,14 +51,14 @@ struct RunSchedule
     double rate = 0; ///< of requests that the workload makes itself
     std::size_t leftOut = 0; ///< requests of the first run that have no words
     std::uint32_t repeats = 1;
-    std::uint32_t atOnce = 0;
+    std::uint32_t parallelRuns = 0;
 
     [[nodiscard]] RunSize size() const;
 };
 
 /// What was done in a run. With `spelled`, each request is a line, and those for which scenarios
 /// have no words are left out.
-RunSchedule scheduleOf(const Settings&, const trace::Trace&, bool spelled);
+RunSchedule scheduleOf(const ProgramSettings&, const trace::Trace&, bool spelled);
 
 /// The command that starts the program in its folder, as short as it can be.
 std::string commandOf(const support::process::Program&);
@@ -67,17 +67,17 @@ std::string commandOf(const support::process::Program&);
 std::string quotedWord(const std::string&);
 
 /// The cluster line and the lines of a recipe, with the program and the workload of the settings.
-std::string scenarioOf(const Settings&, const RunSchedule&);
+std::string scenarioOf(const ProgramSettings&, const RunSchedule&);
 
 /// The recipe whose last faults stay until its last request has had time to spread. A run mends
 /// them at its end anyway, and programs that are a little slower this time must still meet them.
-RunSchedule withOpenEnd(RunSchedule);
+RunSchedule withLastFaultsKept(RunSchedule);
 
 // Smaller recipes, the boldest first.
-std::vector<RunSchedule> aroundFailure(const RunSchedule&, const Symptom&);
-std::vector<RunSchedule> withFewerNodes(const RunSchedule&, const Symptom&, const ProgramNames&);
+std::vector<RunSchedule> aroundFailure(const RunSchedule&, const FailureSignature&);
+std::vector<RunSchedule> withFewerNodes(const RunSchedule&, const FailureSignature&, const ProgramNames&);
 std::vector<RunSchedule> withFewerLines(const RunSchedule&);
-std::vector<RunSchedule> withCalmerNetwork(const RunSchedule&, const Symptom&);
+std::vector<RunSchedule> withCalmerNetwork(const RunSchedule&, const FailureSignature&);
 std::vector<RunSchedule> withLessTime(const RunSchedule&);
 
 } // namespace lightcone::real::programs

@@ -45,8 +45,8 @@ auto sideBySide(std::size_t count, const Work& work)
 class ProgramShrinker
 {
 public:
-    ProgramShrinker(const Settings& settings, const SearchOptions& options,
-                    const Progress& progress, Symptom failure)
+    ProgramShrinker(const ProgramSettings& settings, const SearchOptions& options,
+                    const Progress& progress, FailureSignature failure)
         : m_settings(&settings)
         , m_options(options)
         , m_progress(&progress)
@@ -55,9 +55,9 @@ public:
     {
     }
 
-    Shrunk shrink(const RunSchedule& generated, const RunSchedule& spelled)
+    ShrinkResult shrink(const RunSchedule& generated, const RunSchedule& spelled)
     {
-        Shrunk result{m_first.rule};
+        ShrinkResult result{m_first.rule};
         result.before = spelled.size();
         result.before.requests += spelled.leftOut;
         // A short wait saves most of the time, but a program that is only slow fails with it too.
@@ -88,10 +88,10 @@ public:
         result.after = m_best.size();
         result.runs = m_runs;
         m_best.repeats = m_options.repeats;
-        m_best.atOnce = m_options.threads;
+        m_best.parallelRuns = m_options.threads;
         result.scenario =
             fmt::format("# Violated: {}\n# Shrunk from {}. {}\n{}", result.rule,
-                        result.before.text(), result.howOften(), scenarioOf(*m_settings, m_best));
+                        result.before.text(), result.failureRateText(), scenarioOf(*m_settings, m_best));
         return result;
     }
 
@@ -100,8 +100,8 @@ private:
 
     struct FailedRun
     {
-        Symptom symptom;
-        std::shared_ptr<const KeptRun> run;
+        FailureSignature symptom;
+        std::shared_ptr<const ReplayableRun> run;
     };
 
     void reduce(RunSchedule generated, RunSchedule spelled, Duration settle)
@@ -122,7 +122,7 @@ private:
             adoptOneOf({spelled});
         }
         const std::array<std::function<std::vector<RunSchedule>()>, 4> ways{
-            [&] { return withFewerNodes(m_best, m_failure, m_settings->terms.names); },
+            [&] { return withFewerNodes(m_best, m_failure, m_settings->workloadSettings.names); },
             [&] { return withLessTime(m_best); }, [&] { return withFewerLines(m_best); },
             [&] { return withCalmerNetwork(m_best, m_failure); }};
         for (bool smaller = true; smaller;) {
@@ -143,7 +143,7 @@ private:
         if (!settings) {
             return std::nullopt;
         }
-        auto kept = runAndKeep(std::make_shared<const Settings>(*settings), m_progress->cancelled);
+        auto kept = runReplayable(std::make_shared<const ProgramSettings>(*settings), m_progress->cancelled);
         const auto& finished = kept->result;
         const bool whole =
             std::ranges::count(finished.lines, scenario::interpreter::LineReport::Is::Failed,
@@ -155,10 +155,10 @@ private:
     }
 
     /// Only a run that fails in the same way counts as failed here.
-    Repeated repeat(const RunSchedule& schedule, std::uint32_t times)
+    RepeatResult repeat(const RunSchedule& schedule, std::uint32_t times)
     {
         const auto text = scenarioOf(*m_settings, schedule);
-        Repeated counted;
+        RepeatResult counted;
         while (counted.runs < times && !m_progress->cancelled()) {
             const auto count = std::min<std::size_t>(times - counted.runs,
                                                      runsAtOnce(m_options.threads, schedule.nodes));
@@ -225,12 +225,12 @@ private:
         return false;
     }
 
-    const Settings* m_settings;
+    const ProgramSettings* m_settings;
     SearchOptions m_options;
     const Progress* m_progress;
-    Symptom m_first;
-    Symptom m_failure; ///< of m_best
-    std::shared_ptr<const KeptRun> m_failing; ///< a run of m_best
+    FailureSignature m_first;
+    FailureSignature m_failure; ///< of m_best
+    std::shared_ptr<const ReplayableRun> m_failing; ///< a run of m_best
     RunSchedule m_best;
     std::set<std::size_t> m_tried;
     Clock::time_point m_deadline;
@@ -240,34 +240,34 @@ private:
 
 } // namespace
 
-Repeated repeatRun(const std::shared_ptr<const Settings>& settings, const Progress& progress)
+RepeatResult repeatRun(const std::shared_ptr<const ProgramSettings>& settings, const Progress& progress)
 {
-    Repeated repeated;
+    RepeatResult repeated;
     while (repeated.runs < settings->repeats && repeated.failed == 0) {
         progress.report(static_cast<double>(repeated.runs) / settings->repeats);
         const auto count = std::min<std::size_t>(settings->repeats - repeated.runs,
-                                                 runsAtOnce(settings->atOnce, settings->nodes));
+                                                 runsAtOnce(settings->parallelRuns, settings->nodes));
         const auto runs = sideBySide(
-            count, [&](std::size_t) { return runAndKeep(settings, progress.cancelled); });
+            count, [&](std::size_t) { return runReplayable(settings, progress.cancelled); });
         for (const auto& each : runs) {
             const auto& result = each->result;
             if (!result.problem.empty() && progress.cancelled()) {
                 repeated.worst = each;
                 return repeated;
             }
-            const bool passes = result.good() && result.verdict.undecided.empty();
+            const bool passes = result.passed() && result.verdict.undecided.empty();
             if (!repeated.worst || (!passes && repeated.failed == 0)) {
                 repeated.worst = each;
             }
             ++repeated.runs;
             repeated.passed += passes ? 1 : 0;
-            repeated.failed += result.good() ? 0 : 1;
+            repeated.failed += result.passed() ? 0 : 1;
         }
     }
     return repeated;
 }
 
-bool hasBrokenRule(const trace::Trace& trace)
+bool hasViolation(const trace::Trace& trace)
 {
     // The verdict is recorded at the last instant.
     const EventId last(trace.size());
@@ -279,7 +279,7 @@ bool hasBrokenRule(const trace::Trace& trace)
     return false;
 }
 
-Result<Shrunk> shrinkFailure(const Settings& settings, const trace::Trace& trace,
+Result<ShrinkResult> shrinkFailure(const ProgramSettings& settings, const trace::Trace& trace,
                              const SearchOptions& options, const Progress& progress)
 {
     auto failure = failureIn(settings, trace);
@@ -287,10 +287,10 @@ Result<Shrunk> shrinkFailure(const Settings& settings, const trace::Trace& trace
         return fail("the run passed all checks: expected a run that fails");
     }
     return ProgramShrinker(settings, options, progress, std::move(*failure))
-        .shrink(scheduleOf(settings, trace, false), withOpenEnd(scheduleOf(settings, trace, true)));
+        .shrink(scheduleOf(settings, trace, false), withLastFaultsKept(scheduleOf(settings, trace, true)));
 }
 
-Result<SeedsTried> searchSeeds(const Settings& settings, const SearchOptions& options,
+Result<SeedSearchResult> searchSeeds(const ProgramSettings& settings, const SearchOptions& options,
                                const Progress& progress)
 {
     const auto deadline = std::chrono::steady_clock::now() + options.seedTime;
@@ -299,7 +299,7 @@ Result<SeedsTried> searchSeeds(const Settings& settings, const SearchOptions& op
         seeded.seed = options.keepsSeed ? settings.seed : seed;
         return seeded;
     };
-    SeedsTried seeds;
+    SeedSearchResult seeds;
     trace::TracePtr failing;
     while (!failing && seeds.tried < options.seeds && !progress.cancelled()
            && (seeds.tried == 0 || std::chrono::steady_clock::now() < deadline)) {
@@ -317,7 +317,7 @@ Result<SeedsTried> searchSeeds(const Settings& settings, const SearchOptions& op
                 return fail(runs[i].problem);
             }
             ++seeds.tried;
-            if (hasBrokenRule(*runs[i].trace) && seeds.failed++ == 0) {
+            if (hasViolation(*runs[i].trace) && seeds.failed++ == 0) {
                 seeds.seed = withSeed(first + i).seed;
                 failing = runs[i].trace;
             }

@@ -14,8 +14,8 @@
 
 namespace lightcone::real::programs {
 
-struct KeptRun;
-struct Settings;
+struct ReplayableRun;
+struct ProgramSettings;
 
 struct SearchOptions
 {
@@ -43,16 +43,16 @@ struct RunSize
 
 /// How the same run has ended several times. A run that proves nothing has neither passed nor
 /// failed.
-struct Repeated
+struct RepeatResult
 {
     std::uint32_t runs = 0;
     std::uint32_t passed = 0;
     std::uint32_t failed = 0;
-    std::shared_ptr<const KeptRun> worst{}; ///< one that failed, if any did
+    std::shared_ptr<const ReplayableRun> worst{}; ///< one that failed, if any did
 };
 
 /// A small run that breaks the same rule as a larger one.
-struct Shrunk
+struct ShrinkResult
 {
     std::string rule{};
     std::string text{}; ///< of its breach
@@ -63,10 +63,10 @@ struct Shrunk
     std::uint32_t failed = 0; ///< of the repeats
     std::uint32_t runs = 0; ///< all that shrinking took
     bool smallest = true; ///< false if time ran out, or the work was cancelled
-    std::shared_ptr<const KeptRun>
+    std::shared_ptr<const ReplayableRun>
         failing{}; ///< a run of the scenario that broke the rule, if any did
 
-    [[nodiscard]] std::string howOften() const
+    [[nodiscard]] std::string failureRateText() const
     {
         return repeats == 0 ? "The failure rate was not measured."
                             : "It failed in " + std::to_string(failed) + " of "
@@ -74,27 +74,27 @@ struct Shrunk
     }
 };
 
-struct SeedsTried
+struct SeedSearchResult
 {
     std::uint32_t tried = 0;
     std::uint32_t failed = 0;
     std::uint64_t seed = 0; ///< the first that failed
-    std::optional<Shrunk> found{};
+    std::optional<ShrinkResult> found{};
 };
 
 /// Runs the programs as often as their settings say, but no further once a run has failed. There is
 /// at least one run; if the work is cancelled, it is the worst and is not counted.
-Repeated repeatRun(const std::shared_ptr<const Settings>&, const Progress&);
+RepeatResult repeatRun(const std::shared_ptr<const ProgramSettings>&, const Progress&);
 
 /// Whether a run that is over has anything to shrink.
-bool hasBrokenRule(const trace::Trace&);
+bool hasViolation(const trace::Trace&);
 
 /// Runs the programs with one seed after another until a rule breaks, and shrinks that run.
-Result<SeedsTried> searchSeeds(const Settings&, const SearchOptions&, const Progress&);
+Result<SeedSearchResult> searchSeeds(const ProgramSettings&, const SearchOptions&, const Progress&);
 
 /// Shrinks a run of these settings that has broken a rule: fewer nodes, requests and faults, and
 /// less time. If the work is cancelled, the result is the smallest run so far.
-Result<Shrunk> shrinkFailure(const Settings&, const trace::Trace&, const SearchOptions&,
+Result<ShrinkResult> shrinkFailure(const ProgramSettings&, const trace::Trace&, const SearchOptions&,
                              const Progress&);
 
 } // namespace lightcone::real::programs

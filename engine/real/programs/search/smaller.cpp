@@ -139,7 +139,7 @@ void addWithout(std::vector<RunSchedule>& schedules, const RunSchedule& whole, c
 
 } // namespace
 
-RunSchedule withOpenEnd(RunSchedule schedule)
+RunSchedule withLastFaultsKept(RunSchedule schedule)
 {
     auto& lines = schedule.lines;
     while (!lines.empty() && lines.back().endsFault() && lines.back().at >= schedule.end) {
@@ -151,7 +151,7 @@ RunSchedule withOpenEnd(RunSchedule schedule)
     return schedule;
 }
 
-std::vector<RunSchedule> aroundFailure(const RunSchedule& whole, const Symptom& failure)
+std::vector<RunSchedule> aroundFailure(const RunSchedule& whole, const FailureSignature& failure)
 {
     const auto breath = breathOf(whole);
     const auto at = std::min(failure.at, whole.end);
@@ -170,7 +170,7 @@ std::vector<RunSchedule> aroundFailure(const RunSchedule& whole, const Symptom& 
     return schedules;
 }
 
-std::vector<RunSchedule> withFewerNodes(const RunSchedule& whole, const Symptom& failure, const ProgramNames& names)
+std::vector<RunSchedule> withFewerNodes(const RunSchedule& whole, const FailureSignature& failure, const ProgramNames& names)
 {
     std::vector<NodeId> order;
     const auto add = [&](NodeId node) {
@@ -229,7 +229,7 @@ std::vector<RunSchedule> withFewerLines(const RunSchedule& whole)
     return schedules;
 }
 
-std::vector<RunSchedule> withCalmerNetwork(const RunSchedule& whole, const Symptom& failure)
+std::vector<RunSchedule> withCalmerNetwork(const RunSchedule& whole, const FailureSignature& failure)
 {
     std::vector<RunSchedule> schedules;
     for (const auto chance :

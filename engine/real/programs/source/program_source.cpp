@@ -11,21 +11,21 @@ constexpr std::chrono::milliseconds timeToAnswer{100};
 
 } // namespace
 
-void ProgramSource::Programs::renew()
+void ProgramSource::SharedProcesses::resetHost()
 {
-    host = std::make_unique<Host>(*settings, watchdog, std::make_shared<Tape>());
+    host = std::make_unique<ProgramHost>(*settings, watchdog, std::make_shared<RecordedInputs>());
 }
 
-ProgramSource::ProgramSource(std::shared_ptr<const Settings> settings)
-    : ProgramSource(std::make_shared<Programs>(), {})
+ProgramSource::ProgramSource(std::shared_ptr<const ProgramSettings> settings)
+    : ProgramSource(std::make_shared<SharedProcesses>(), {})
 {
     m_programs->settings = std::move(settings);
-    m_programs->renew();
+    m_programs->resetHost();
     session::Playback stopped;
-    remember(stopped);
+    updateHistory(stopped);
 }
 
-ProgramSource::ProgramSource(std::shared_ptr<Programs> programs, Past past)
+ProgramSource::ProgramSource(std::shared_ptr<SharedProcesses> programs, BranchHistory past)
     : session::Source(session::programAbilities)
     , m_programs(std::move(programs))
     , m_past(std::move(past))
@@ -42,12 +42,12 @@ bool ProgramSource::isBusy(const session::Playback& playback) const
 {
     return !m_past.result
         && (playback.running() || !m_acts.empty()
-            || (hasPrograms() && (m_programs->byHand || Clock::now() < m_listensUntil)));
+            || (hasPrograms() && (m_programs->manual || Clock::now() < m_listensUntil)));
 }
 
 void ProgramSource::start(session::Playback& playback)
 {
-    m_programs->byHand = m_programs->byHand && playback.goal().kind != session::Goal::Kind::Play;
+    m_programs->manual = m_programs->manual && playback.goal().kind != session::Goal::Kind::Play;
     if (m_past.result) {
         playback.stop(session::Status::Kind::Paused);
     }
@@ -56,19 +56,19 @@ void ProgramSource::start(session::Playback& playback)
 Duration ProgramSource::advance(session::Playback& playback)
 {
     if (m_past.inputs == 0) {
-        (void)host().give({Input::Kind::Start});
+        (void)host().submitInput({RunInput::Kind::Start});
         m_listensUntil = Clock::now() + timeToAnswer;
-        remember(playback);
+        updateHistory(playback);
     } else if (isBusy(playback) && hasPrograms()) {
-        turn(playback);
+        runOnce(playback);
     } else if (isBusy(playback)) {
-        revive(playback);
+        advanceReplay(playback);
     }
     if (isBusy(playback)) {
         return {};
     }
     if (m_programs->host) {
-        host().setMode(Host::Mode::Frozen);
+        host().setMode(ProgramHost::Mode::Frozen);
     }
     return session::untilWoken;
 }
@@ -76,15 +76,15 @@ Duration ProgramSource::advance(session::Playback& playback)
 void ProgramSource::halt(const session::Playback&, Halt why)
 {
     if (why != Halt::OtherBranch) {
-        m_programs->byHand = why == Halt::ByHand;
+        m_programs->manual = why == Halt::ByHand;
     }
     if (why != Halt::ByHand) {
-        giveUp();
+        cancelReplay();
     }
 }
 
 /// Ends a repetition with the acts that wait for it.
-void ProgramSource::giveUp()
+void ProgramSource::cancelReplay()
 {
     if (!m_acts.empty()) {
         pendingUpdate().problem =
@@ -92,25 +92,25 @@ void ProgramSource::giveUp()
     }
     m_acts.clear();
     m_listensUntil = {};
-    if (m_programs->repetition) {
+    if (m_programs->replay) {
         close();
     }
 }
 
 void ProgramSource::close()
 {
-    m_programs->repetition.reset();
+    m_programs->replay.reset();
     m_programs->host.reset();
 }
 
-void ProgramSource::turn(session::Playback& playback)
+void ProgramSource::runOnce(session::Playback& playback)
 {
-    using Mode = Host::Mode;
-    auto& world = host().world();
+    using Mode = ProgramHost::Mode;
+    auto& world = host().programRun();
     host().setMode(playback.running() ? Mode::Playing : Mode::Listening);
-    const Host::Enough enough = [&](Input::Kind kind) { return reached(playback, kind); };
+    const ProgramHost::StopCondition enough = [&](RunInput::Kind kind) { return hasReachedGoal(playback, kind); };
     for (const auto end = Clock::now() + session::sliceTime; Clock::now() < end;) {
-        if (host().turn(session::sliceTime, enough)) {
+        if (host().runOnce(session::sliceTime, enough)) {
             break;
         }
         if (world.over()
@@ -126,22 +126,22 @@ void ProgramSource::turn(session::Playback& playback)
         && !playback.running()) {
         world.renewTrace();
     }
-    remember(playback);
+    updateHistory(playback);
 }
 
 /// Shows an input to the playback, and returns whether that has stopped it.
-bool ProgramSource::reached(session::Playback& playback, Input::Kind kind)
+bool ProgramSource::hasReachedGoal(session::Playback& playback, RunInput::Kind kind)
 {
     if (!playback.running()) {
         return false;
     }
     if (playback.goal().query) {
-        const auto states = host().world().states();
+        const auto states = host().programRun().states();
         const EventId last(states->trace()->size());
         const auto state = playback.asksStates() ? states->at(last) : trace::ClusterState{};
         const analysis::query::RecordedCluster nodes(state);
         playback.checkBreakpoint(states->trace(), last, &nodes);
-    } else if (kind == Input::Kind::Arrival) {
+    } else if (kind == RunInput::Kind::Arrival) {
         playback.countStep();
         if (!playback.running()) {
             m_listensUntil = Clock::now() + timeToAnswer;
@@ -151,38 +151,38 @@ bool ProgramSource::reached(session::Playback& playback, Input::Kind kind)
 }
 
 /// Starts new programs for this branch, and brings them a slice closer to its end.
-void ProgramSource::revive(session::Playback& playback)
+void ProgramSource::advanceReplay(session::Playback& playback)
 {
-    auto& repetition = m_programs->repetition;
+    auto& repetition = m_programs->replay;
     if (!repetition) {
-        m_programs->renew();
+        m_programs->resetHost();
         repetition.emplace(host(), m_past.tape, m_past.inputs, m_programs->settings->startTimeout);
         pendingUpdate().problem = "";
     }
     const auto done = repetition->advance(session::sliceTime);
     invalidate();
     if (!done) {
-        giveUp();
+        cancelReplay();
         playback.stop(session::Status::Kind::Paused);
         pendingUpdate().problem = "the run cannot be replayed: " + done.error().message;
     } else if (*done) {
         pendingUpdate().problem = repetition->differences();
         m_past.differed = !repetition->differences().empty();
         const auto notes = m_past.states->trace()->annotations().upTo(m_past.last);
-        host().world().states()->trace()->annotations().put(notes);
+        host().programRun().states()->trace()->annotations().put(notes);
         repetition.reset();
-        remember(playback);
-        doActs(playback);
+        updateHistory(playback);
+        performQueuedActs(playback);
     }
 }
 
 void ProgramSource::act(const session::UserAct& act, session::Playback& playback)
 {
     m_acts.push_back(act.name);
-    doActs(playback);
+    performQueuedActs(playback);
 }
 
-void ProgramSource::doActs(session::Playback& playback)
+void ProgramSource::performQueuedActs(session::Playback& playback)
 {
     if (m_past.result && !m_acts.empty()) {
         m_acts.clear();
@@ -194,22 +194,22 @@ void ProgramSource::doActs(session::Playback& playback)
         return;
     }
     for (auto& line : std::exchange(m_acts, {})) {
-        host().setMode(Host::Mode::Listening);
-        if (const auto done = host().give({Input::Kind::Act, {}, std::move(line)})) {
+        host().setMode(ProgramHost::Mode::Listening);
+        if (const auto done = host().submitInput({RunInput::Kind::Act, {}, std::move(line)})) {
             m_past.acts.push_back(host().tape()->size() - 1);
             pendingUpdate().acted = true;
             m_listensUntil = Clock::now() + timeToAnswer;
         } else {
             pendingUpdate().problem = done.error().message;
         }
-        remember(playback);
+        updateHistory(playback);
     }
 }
 
 /// Makes what the host has done the past of this branch.
-void ProgramSource::remember(session::Playback& playback)
+void ProgramSource::updateHistory(session::Playback& playback)
 {
-    auto& world = host().world();
+    auto& world = host().programRun();
     m_past.states = world.states();
     m_past.tape = host().tape();
     m_past.inputs = m_past.tape->size();
@@ -222,7 +222,7 @@ void ProgramSource::remember(session::Playback& playback)
     m_past.lines = world.script().lines();
     m_past.remarks = world.script().remarks();
     if (world.over() && !m_past.result) {
-        m_past.result = std::make_shared<const Finished>(world.result());
+        m_past.result = std::make_shared<const ProgramRunResult>(world.result());
         const auto& violations = m_past.result->verdict.violations;
         pendingUpdate().problem = violations.empty() ? m_past.result->problem : violations.front().text;
         playback.stop(session::Status::Kind::Paused);
@@ -258,7 +258,7 @@ Result<session::Source::Fork> ProgramSource::fork(EventId event, const std::stri
     const auto last = begin + static_cast<std::ptrdiff_t>(m_past.inputs - 1);
     const auto made = event >= m_past.last
         ? last
-        : std::ranges::lower_bound(begin, last, event, {}, &Input::last);
+        : std::ranges::lower_bound(begin, last, event, {}, &RunInput::last);
     return Fork{shortened(static_cast<std::size_t>(made - begin) + 1), made->last};
 }
 

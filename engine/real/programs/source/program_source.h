@@ -19,24 +19,24 @@ class ProgramSource final : public session::Source
 {
 public:
     /// The processes, which all branches share.
-    struct Programs
+    struct SharedProcesses
     {
-        std::shared_ptr<const Settings> settings;
+        std::shared_ptr<const ProgramSettings> settings;
         support::process::Watchdog watchdog{};
-        std::unique_ptr<Host> host{};
-        std::optional<Repetition> repetition{}; ///< while the host is on its way
+        std::unique_ptr<ProgramHost> host{};
+        std::optional<InputReplay> replay{}; ///< while the host is on its way
         std::uint64_t stateChanges = 0;
-        bool byHand = false;
+        bool manual = false;
 
         /// Replaces the host by one that has started nothing.
-        void renew();
+        void resetHost();
     };
 
     /// What has happened on a branch.
-    struct Past
+    struct BranchHistory
     {
         std::shared_ptr<const trace::LoggedStates> states{};
-        std::shared_ptr<const Tape> tape{}; ///< only for the session's thread
+        std::shared_ptr<const RecordedInputs> tape{}; ///< only for the session's thread
         std::size_t inputs = 0; ///< how many of the tape belong to it
         EventId last{};
         Instant now{};
@@ -45,13 +45,13 @@ public:
         std::vector<scenario::interpreter::Remark> remarks{};
         std::vector<std::size_t> acts{}; ///< the places of the person's acts on the tape
         bool differed = false; ///< its processes answered differently when it was repeated
-        std::shared_ptr<const Finished> result{}; ///< nullptr until it is over
+        std::shared_ptr<const ProgramRunResult> result{}; ///< nullptr until it is over
     };
 
     /// The first branch. It starts the programs when it first advances, because they end with the
     /// thread that has started them.
-    explicit ProgramSource(std::shared_ptr<const Settings>);
-    ProgramSource(std::shared_ptr<Programs>, Past);
+    explicit ProgramSource(std::shared_ptr<const ProgramSettings>);
+    ProgramSource(std::shared_ptr<SharedProcesses>, BranchHistory);
 
     [[nodiscard]] EventId last() const override { return m_past.last; }
     [[nodiscard]] Instant now() const override { return m_past.now; }
@@ -74,20 +74,20 @@ public:
 private:
     using Clock = std::chrono::steady_clock;
 
-    [[nodiscard]] Host& host() const { return *m_programs->host; }
+    [[nodiscard]] ProgramHost& host() const { return *m_programs->host; }
     [[nodiscard]] bool hasPrograms() const;
     [[nodiscard]] bool isBusy(const session::Playback&) const;
-    void turn(session::Playback&);
-    bool reached(session::Playback&, Input::Kind);
-    void revive(session::Playback&);
-    void giveUp();
-    void doActs(session::Playback&);
-    void remember(session::Playback&);
+    void runOnce(session::Playback&);
+    bool hasReachedGoal(session::Playback&, RunInput::Kind);
+    void advanceReplay(session::Playback&);
+    void cancelReplay();
+    void performQueuedActs(session::Playback&);
+    void updateHistory(session::Playback&);
     [[nodiscard]] session::SourcePtr shortened(std::size_t inputs) const;
     [[nodiscard]] session::Status status(const session::Snapshot&) const;
 
-    std::shared_ptr<Programs> m_programs;
-    Past m_past;
+    std::shared_ptr<SharedProcesses> m_programs;
+    BranchHistory m_past;
     std::vector<std::string> m_acts; ///< that wait for the programs
     Clock::time_point m_listensUntil{}; ///< for the answers to a step or an act
 };

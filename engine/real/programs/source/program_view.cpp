@@ -27,17 +27,17 @@ std::vector<analysis::checkers::Check> checksOfPrograms(const trace::Trace& trac
 
 struct ProgramView final : session::SourceView
 {
-    std::shared_ptr<const Settings> settings;
+    std::shared_ptr<const ProgramSettings> settings;
     std::shared_ptr<const trace::LoggedStates> ownStates;
     std::vector<PerformedAct> acts;
     bool hasActs = false;
     bool over = false;
     std::vector<trace::Life> lives; ///< empty while the branch has no processes
 
-    [[nodiscard]] Result<Order> orderOf(std::string_view line) const
+    [[nodiscard]] Result<ScenarioCommand> orderOf(std::string_view line) const
     {
         const auto statement = support::hosting::readOrder(line);
-        return statement ? programs::orderOf(*statement, *settings, trace->about())
+        return statement ? programs::scenarioCommandOf(*statement, *settings, trace->about())
                          : statement.error();
     }
 
@@ -60,7 +60,7 @@ struct ProgramView final : session::SourceView
             return std::nullopt;
         }
         bool known = true; // not if a query selects the node
-        const auto nameOf = [this](NodeId node) { return settings->terms.names.nameOf(node); };
+        const auto nameOf = [this](NodeId node) { return settings->workloadSettings.names.nameOf(node); };
         const auto why = support::hosting::whyNotInLife(*action, nameOf, [&](NodeId node) {
             known = node && node.value <= lives.size();
             return known ? lives[node.value - 1] : trace::Life::Up;
@@ -124,7 +124,7 @@ session::SourceViewPtr ProgramSource::view(const session::Playback*)
     view->over = m_past.result != nullptr;
     view->hasActs = !m_past.acts.empty();
     if (hasPrograms()) {
-        const auto& cluster = host().world().cluster();
+        const auto& cluster = host().programRun().cluster();
         for (const auto node : cluster.nodes()) {
             view->lives.push_back(cluster.lifeOf(node));
         }
@@ -136,35 +136,35 @@ session::SourceViewPtr ProgramSource::view(const session::Playback*)
 session::Status ProgramSource::status(const session::Snapshot& snapshot) const
 {
     using Kind = session::Status::Kind;
-    using Phase = World::Phase;
+    using Phase = ProgramRun::Phase;
     if (const auto& result = m_past.result) {
-        return {result->good()                ? Kind::Passed
+        return {result->passed()                ? Kind::Passed
                     : m_past.differed         ? Kind::FailedAfterReplay
                     : result->problem.empty() ? Kind::Failed
                                               : Kind::EndedEarly};
     }
-    if (const auto& repetition = m_programs->repetition) {
+    if (const auto& repetition = m_programs->replay) {
         return {Kind::Repeating, {}, static_cast<std::uint64_t>(repetition->percent())};
     }
     if (snapshot.status.kind == Kind::Stopped) {
         return snapshot.status;
     }
     if (!snapshot.running) {
-        return {m_programs->byHand ? Kind::ByHand : Kind::Paused};
+        return {m_programs->manual ? Kind::ByHand : Kind::Paused};
     }
-    const auto phase = hasPrograms() ? host().world().phase() : Phase::Starting;
+    const auto phase = hasPrograms() ? host().programRun().phase() : Phase::Starting;
     return {phase == Phase::Starting     ? Kind::WaitingForInit
-                : phase == Phase::Asking ? Kind::Running
+                : phase == Phase::Requesting ? Kind::Running
                                          : Kind::WaitingForAgreement};
 }
 
 void ProgramSource::describe(session::Snapshot& snapshot) const
 {
     snapshot.status = status(snapshot);
-    snapshot.running = snapshot.running || m_programs->repetition;
+    snapshot.running = snapshot.running || m_programs->replay;
     snapshot.finished = m_past.result != nullptr;
     snapshot.pace.kind =
-        m_programs->byHand ? session::Pace::Kind::ByHand : session::Pace::Kind::Scaled;
+        m_programs->manual ? session::Pace::Kind::ByHand : session::Pace::Kind::Scaled;
     snapshot.checks = checksOfPrograms(*m_past.states->trace(), m_past.last, snapshot.finished);
     session::describeLines(m_past.lines, m_past.remarks, m_past.last, snapshot);
 }

@@ -21,7 +21,7 @@ Result<ProgramPlan> planPrograms(scenario::parser::Scenario scenario)
     if (!read) {
         return read.error();
     }
-    const auto settings = std::make_shared<const Settings>(std::move(*read));
+    const auto settings = std::make_shared<const ProgramSettings>(std::move(*read));
     const auto& program = settings->program;
     return ProgramPlan{program.file.string(), program.arguments, program.folder.string(),
                        settings->nodes,       settings,          settings->repeats};
@@ -33,11 +33,11 @@ std::unique_ptr<session::Session> startPrograms(const ProgramPlan& plan)
         session::Opening::of("main", std::make_unique<ProgramSource>(plan.settings)));
 }
 
-std::unique_ptr<session::Session> openKeptRun(const ProgramPlan& plan, const KeptRun& run)
+std::unique_ptr<session::Session> openReplayableRun(const ProgramPlan& plan, const ReplayableRun& run)
 {
-    auto shared = std::make_shared<ProgramSource::Programs>();
+    auto shared = std::make_shared<ProgramSource::SharedProcesses>();
     shared->settings = plan.settings;
-    ProgramSource::Past past;
+    ProgramSource::BranchHistory past;
     past.states = run.result.states;
     past.tape = run.tape;
     past.inputs = run.tape->size();
@@ -46,7 +46,7 @@ std::unique_ptr<session::Session> openKeptRun(const ProgramPlan& plan, const Kep
     past.performed = run.acts;
     past.lines = run.result.lines;
     past.remarks = run.result.remarks;
-    past.result = std::make_shared<const Finished>(run.result);
+    past.result = std::make_shared<const ProgramRunResult>(run.result);
     return std::make_unique<session::BranchingSession>(session::Opening::of(
         "main", std::make_unique<ProgramSource>(std::move(shared), std::move(past))));
 }

@@ -10,8 +10,8 @@
 #include <vector>
 
 namespace lightcone::real::programs {
-struct KeptRun;
-struct Settings;
+struct ReplayableRun;
+struct ProgramSettings;
 } // namespace lightcone::real::programs
 
 namespace lightcone::real::programs {
@@ -23,7 +23,7 @@ struct ProgramPlan
     std::vector<std::string> arguments;
     std::string folder;
     std::uint32_t nodes = 0;
-    std::shared_ptr<const Settings> settings;
+    std::shared_ptr<const ProgramSettings> settings;
     std::uint32_t repeats = 1; ///< so many runs must pass
 };
 
@@ -43,6 +43,6 @@ std::unique_ptr<session::Session> startPrograms(const ProgramPlan&);
 
 /// Shows a run of the plan that is over. It starts the programs only to go on from an earlier
 /// event.
-std::unique_ptr<session::Session> openKeptRun(const ProgramPlan&, const KeptRun&);
+std::unique_ptr<session::Session> openReplayableRun(const ProgramPlan&, const ReplayableRun&);
 
 } // namespace lightcone::real::programs

@@ -45,8 +45,8 @@ Duration maelstromTimeoutOf(const Workload& workload, Duration latency)
         : maelstromTimeout;
 }
 
-Clients::Clients(const Workload& workload, const WorkloadSettings& terms, const ClientLoad& load,
-                 const Dice& dice, Cluster& cluster, Journal& journal)
+WorkloadClients::WorkloadClients(const Workload& workload, const WorkloadSettings& terms, const ClientLoad& load,
+                 const Dice& dice, ProgramCluster& cluster, Journal& journal)
     : m_workload(&workload)
     , m_load(load)
     , m_cluster(&cluster)
@@ -65,14 +65,14 @@ Clients::Clients(const Workload& workload, const WorkloadSettings& terms, const 
     logClients();
 }
 
-Clients::Client& Clients::add(NodeId node)
+WorkloadClients::Client& WorkloadClients::add(NodeId node)
 {
     m_clients.push_back({{}, node, static_cast<std::uint32_t>(m_clients.size())});
-    renew(m_clients.back());
+    replaceIdentity(m_clients.back());
     return m_clients.back();
 }
 
-void Clients::logClients()
+void WorkloadClients::logClients()
 {
     std::vector<NodeId> ids;
     ids.reserve(m_clients.size());
@@ -82,14 +82,14 @@ void Clients::logClients()
     m_cluster->log()->clients(m_journal->last(), std::move(ids));
 }
 
-bool Clients::canSubmit(NodeId node) const
+bool WorkloadClients::canSubmit(NodeId node) const
 {
     return m_newest < trace::maxPlannedClients
         || std::ranges::any_of(m_clients,
                                [node](const Client& each) { return each.isFreeFor(node); });
 }
 
-Clients::Client& Clients::freeFor(NodeId node)
+WorkloadClients::Client& WorkloadClients::idleClientFor(NodeId node)
 {
     const auto free = std::ranges::find_if(
         m_clients, [node](const Client& each) { return each.isFreeFor(node); });
@@ -101,21 +101,21 @@ Clients::Client& Clients::freeFor(NodeId node)
     return added;
 }
 
-void Clients::submit(NodeId node, json::object body, EventId act)
+void WorkloadClients::submit(NodeId node, json::object body, EventId act)
 {
-    start(freeFor(node), std::move(body), false, act);
+    start(idleClientFor(node), std::move(body), false, act);
 }
 
-void Clients::probe(NodeId node, json::object body, EventId cause)
+void WorkloadClients::probe(NodeId node, json::object body, EventId cause)
 {
-    auto& client = freeFor(node);
+    auto& client = idleClientFor(node);
     client.probes = true;
-    ask(client, std::move(body), false, cause);
+    sendRequest(client, std::move(body), false, cause);
 }
 
 /// A client whose request has an unknown end is replaced by a new one, because the old request may
 /// still be answered.
-void Clients::renew(Client& client)
+void WorkloadClients::replaceIdentity(Client& client)
 {
     client.process = ++m_processes;
     if (m_newest < trace::maxPlannedClients) {
@@ -123,7 +123,7 @@ void Clients::renew(Client& client)
     }
 }
 
-void Clients::begin(double rate)
+void WorkloadClients::begin(double rate)
 {
     const auto now = m_journal->played();
     if (m_load.rate > 0) {
@@ -135,7 +135,7 @@ void Clients::begin(double rate)
     m_next = rate > 0 ? now : Instant::max();
 }
 
-Instant Clients::due() const
+Instant WorkloadClients::due() const
 {
     auto due = Instant::max();
     for (const auto& client : m_clients) {
@@ -148,13 +148,13 @@ Instant Clients::due() const
     return due;
 }
 
-std::size_t Clients::open() const
+std::size_t WorkloadClients::pendingCount() const
 {
     return static_cast<std::size_t>(std::ranges::count_if(
         m_clients, [](const Client& client) { return client.open.has_value(); }));
 }
 
-void Clients::serve()
+void WorkloadClients::processDue()
 {
     const auto now = m_journal->played();
     for (auto& client : m_clients) {
@@ -185,39 +185,39 @@ void Clients::serve()
 }
 
 /// Whether a fault can explain that the open request fails. Maelstrom takes no partition for that.
-bool Clients::faultExcuses(const Client& client) const
+bool WorkloadClients::isExcusedByFault(const Client& client) const
 {
-    return (!client.calm || client.calm != m_cluster->calm())
+    return (!client.faultVersion || client.faultVersion != m_cluster->faultFreeVersion())
         && (!m_load.asMaelstrom || m_cluster->hasStoppedNodes());
 }
 
-void Clients::timeOut(Client& client)
+void WorkloadClients::timeOut(Client& client)
 {
-    client.open->excused = faultExcuses(client) || m_load.timeout < maelstromTimeout;
-    if (client.calm && client.calm == m_cluster->calm()) {
-        m_answerCounts.try_emplace(client.node, AnswerCounts{false, client.open->request});
+    client.open->excused = isExcusedByFault(client) || m_load.timeout < maelstromTimeout;
+    if (client.faultVersion && client.faultVersion == m_cluster->faultFreeVersion()) {
+        m_responseStatus.try_emplace(client.node, ResponseStatus{false, client.open->request});
     }
     if (!m_stray) {
         m_stray = client.stray;
     }
-    end(client, OperationStatus::Unknown, node::Answer::Unknown, {});
+    endRequest(client, OperationStatus::Unknown, node::Answer::Unknown, {});
 }
 
-void Clients::readAll()
+void WorkloadClients::startFinalReads()
 {
     m_lastReadsEnd = m_journal->played() + longestLastReads;
     for (const auto node : m_cluster->nodes()) {
-        readOn(freeFor(node));
+        nextFinalRead(idleClientFor(node));
     }
 }
 
-void Clients::readOn(Client& client)
+void WorkloadClients::nextFinalRead(Client& client)
 {
     if (m_journal->played() >= m_lastReadsEnd) {
         return;
     }
     if (auto body =
-            m_generator->last({client.index, client.process, client.node}, client.lastReads)) {
+            m_generator->finalRequest({client.index, client.process, client.node}, client.lastReads)) {
         if (client.lastReads++ == 0) {
             m_silent.insert(client.node);
         }
@@ -225,13 +225,13 @@ void Clients::readOn(Client& client)
     }
 }
 
-void Clients::start(Client& client, json::object body, bool last, EventId cause)
+void WorkloadClients::start(Client& client, json::object body, bool last, EventId cause)
 {
     ++m_operations;
-    ask(client, std::move(body), last, cause);
+    sendRequest(client, std::move(body), last, cause);
 }
 
-void Clients::ask(Client& client, json::object body, bool last, EventId cause)
+void WorkloadClients::sendRequest(Client& client, json::object body, bool last, EventId cause)
 {
     const auto type = typeOf(body);
     const RequestId id{client.id, static_cast<std::uint32_t>(++client.sent)};
@@ -250,19 +250,19 @@ void Clients::ask(Client& client, json::object body, bool last, EventId cause)
     operation.request = m_journal->add(std::move(event));
     operation.at = m_journal->now();
     if (!client.probes) {
-        ++m_counts.asked;
+        ++m_counts.sent;
         m_asked.try_emplace(type, operation.request);
         m_checker->onInvoked(operation);
     }
     client.deadline = m_journal->played() + m_load.timeout;
-    client.calm = m_cluster->calm();
+    client.faultVersion = m_cluster->faultFreeVersion();
     client.stray.reset();
     const auto request = operation.request;
     client.open = std::move(operation);
-    m_cluster->ask(client.id, client.node, std::move(body), id, request);
+    m_cluster->sendFromClient(client.id, client.node, std::move(body), id, request);
 }
 
-void Clients::end(Client& client, OperationStatus ending, node::Answer answer, EventId heard)
+void WorkloadClients::endRequest(Client& client, OperationStatus ending, node::Answer answer, EventId heard)
 {
     auto operation = std::move(*client.open);
     client.open.reset();
@@ -289,19 +289,19 @@ void Clients::end(Client& client, OperationStatus ending, node::Answer answer, E
     }
     if (operation.ending == OperationStatus::Unknown) {
         const auto before = client.id;
-        renew(client);
+        replaceIdentity(client);
         if (client.id != before) {
             logClients();
         }
     }
     if (!isProbe) {
-        goOn(client, operation);
+        continueOperation(client, operation);
     }
 }
 
-void Clients::count(const WorkloadOperation& operation, OperationStatus ending)
+void WorkloadClients::count(const WorkloadOperation& operation, OperationStatus ending)
 {
-    m_counts.answered += ending == OperationStatus::Ok ? 1 : 0;
+    m_counts.succeeded += ending == OperationStatus::Ok ? 1 : 0;
     m_counts.refused += ending == OperationStatus::Failed ? 1 : 0;
     m_counts.unknown += ending == OperationStatus::Unknown ? 1 : 0;
     if (ending == OperationStatus::Ok) {
@@ -313,10 +313,10 @@ void Clients::count(const WorkloadOperation& operation, OperationStatus ending)
 }
 
 /// Sends the next request of the operation, or counts its end.
-void Clients::goOn(Client& client, const WorkloadOperation& ended)
+void WorkloadClients::continueOperation(Client& client, const WorkloadOperation& ended)
 {
-    if (auto body = m_generator->after(ended)) {
-        ask(client, std::move(*body), ended.isFinalRead, ended.reply);
+    if (auto body = m_generator->followUp(ended)) {
+        sendRequest(client, std::move(*body), ended.isFinalRead, ended.reply);
         return;
     }
     if (ended.ending == OperationStatus::Ok) {
@@ -325,11 +325,11 @@ void Clients::goOn(Client& client, const WorkloadOperation& ended)
         m_firstFailure = ended.reply;
     }
     if (ended.isFinalRead) {
-        readOn(client);
+        nextFinalRead(client);
     }
 }
 
-void Clients::hear(NodeId id, const Message& message, EventId event)
+void WorkloadClients::handleMessage(NodeId id, const Message& message, EventId event)
 {
     const auto found = std::ranges::find(m_clients, id, &Client::id);
     if (found == m_clients.end() || !found->open) {
@@ -339,15 +339,15 @@ void Clients::hear(NodeId id, const Message& message, EventId event)
     if (const auto question = message.number("in_reply_to"); question != found->sent) {
         const bool late = question && *question >= 1 && *question < found->sent;
         if (!late && (message.type() == expected || message.type() == "error")) {
-            found->stray = {whyNoAnswer(message, found->sent), event};
+            found->stray = {whyNotResponse(message, found->sent), event};
         }
         return;
     }
-    m_answerCounts[found->node].answers = true;
-    found->open->excused = faultExcuses(*found);
+    m_responseStatus[found->node].answers = true;
+    found->open->excused = isExcusedByFault(*found);
     if (message.type() == "error") {
         const bool definite = isDefinite(message.number("code").value_or(0));
-        end(*found, definite ? OperationStatus::Failed : OperationStatus::Unknown,
+        endRequest(*found, definite ? OperationStatus::Failed : OperationStatus::Unknown,
             definite ? node::Answer::Refused : node::Answer::Unknown, event);
         return;
     }
@@ -357,27 +357,27 @@ void Clients::hear(NodeId id, const Message& message, EventId event)
                                                          quoteLine(message.line), expected),
                                              event)
                                  .forRule(WorkloadChecker::formRule));
-        end(*found, OperationStatus::Unknown, node::Answer::Unknown, event);
+        endRequest(*found, OperationStatus::Unknown, node::Answer::Unknown, event);
         return;
     }
-    m_cluster->schemas().checkAnswer(message, m_workload->topology ? "messages" : "value", event);
+    m_cluster->schemas().checkResponse(message, m_workload->topology ? "messages" : "value", event);
     found->open->responseBody = message.body;
-    end(*found, OperationStatus::Ok, node::Answer::Done, event);
+    endRequest(*found, OperationStatus::Ok, node::Answer::Done, event);
 }
 
-Figures Clients::figures() const
+RunMetrics WorkloadClients::metrics() const
 {
-    Figures figures;
+    RunMetrics figures;
     figures.operations = m_operations;
     figures.succeeded = m_succeeded;
     if (m_askingTime > Duration::zero()) {
         figures.requestedRate = m_expectedOperations / secondsOf(m_askingTime);
-        figures.reachedRate = static_cast<double>(m_generated) / secondsOf(m_askingTime);
+        figures.achievedRate = static_cast<double>(m_generated) / secondsOf(m_askingTime);
     }
     return figures;
 }
 
-void Clients::checkResponses(WorkloadResult& verdict) const
+void WorkloadClients::checkResponses(WorkloadResult& verdict) const
 {
     const auto before = std::ssize(verdict.violations);
     const auto fails = [&](EventId event, std::string text) {
@@ -389,7 +389,7 @@ void Clients::checkResponses(WorkloadResult& verdict) const
             fails(first, fmt::format("no {} was answered well", type));
         }
     }
-    for (const auto& [node, answers] : m_answerCounts) {
+    for (const auto& [node, answers] : m_responseStatus) {
         if (!answers.answers) {
             fails(answers.firstIgnored,
                   fmt::format("{} has never answered a request within {}", m_cluster->nameOf(node),
@@ -399,7 +399,7 @@ void Clients::checkResponses(WorkloadResult& verdict) const
     for (const auto node : m_silent) {
         fails({}, fmt::format("{} has not answered the last read", m_cluster->nameOf(node)));
     }
-    if (m_asked.empty() && !m_load.mayRest) {
+    if (m_asked.empty() && !m_load.mayBeIdle) {
         fails({}, "nothing was asked");
     }
     // The cause comes before all that follows from it.
@@ -412,16 +412,16 @@ void Clients::checkResponses(WorkloadResult& verdict) const
     }
 }
 
-void Clients::checkMetrics(WorkloadResult& verdict) const
+void WorkloadClients::checkMetrics(WorkloadResult& verdict) const
 {
-    const auto reached = figures();
+    const auto reached = metrics();
     if (const auto requested = m_load.availability; requested && reached.availability() < *requested) {
         verdict.violations.push_back(
             Verdict::violated(
                 fmt::format(
                     "{} of {} operations did not succeed: the availability is {}, expected {}",
-                    m_operations - m_succeeded, m_operations, shareText(reached.availability()),
-                    shareText(*requested)),
+                    m_operations - m_succeeded, m_operations, percentageText(reached.availability()),
+                    percentageText(*requested)),
                 m_firstFailure)
                 .forRule(WorkloadChecker::availabilityRule));
     }
@@ -431,11 +431,11 @@ void Clients::checkMetrics(WorkloadResult& verdict) const
         verdict.remarks.push_back(
             {fmt::format("the rate was {:.1f}/s instead of {:g}/s, because each client waits for "
                          "its answer: more clients would ask more",
-                         reached.reachedRate, reached.requestedRate)});
+                         reached.achievedRate, reached.requestedRate)});
     }
 }
 
-WorkloadResult Clients::verdict() const
+WorkloadResult WorkloadClients::verdict() const
 {
     auto verdict = m_checker->verdict();
     verdict.violations.insert(verdict.violations.end(), m_violations.begin(), m_violations.end());

@@ -16,10 +16,10 @@
 namespace lightcone::real::programs {
 
 /// How many requests ended in which way.
-struct Counts
+struct OutcomeCounts
 {
-    std::uint64_t asked = 0;
-    std::uint64_t answered = 0;
+    std::uint64_t sent = 0;
+    std::uint64_t succeeded = 0;
     std::uint64_t refused = 0; ///< they certainly did not happen
     std::uint64_t unknown = 0; ///< a time-out, or an error with an indefinite outcome
 };
@@ -31,7 +31,7 @@ struct ClientLoad
     Duration timeout{};
     std::uint32_t concurrency = 0; ///< all clients together; 0: `clients` decides
     std::optional<double> availability{}; ///< the share of operations that must succeed
-    bool mayRest = false; ///< a run without any request breaks no rule
+    bool mayBeIdle = false; ///< a run without any request breaks no rule
     bool asMaelstrom = false; ///< what Maelstrom refuses is no remark, but breaks a rule
 
     [[nodiscard]] std::uint32_t clientsOf(std::uint32_t nodes) const
@@ -48,10 +48,10 @@ Duration maelstromTimeoutOf(const Workload&, Duration latency);
 
 /// The clients of a workload. Each asks one node, one request at a time. Operations begin
 /// with random gaps, each at any client that is free.
-class Clients
+class WorkloadClients
 {
 public:
-    Clients(const Workload&, const WorkloadSettings&, const ClientLoad&, const Dice&, Cluster&,
+    WorkloadClients(const Workload&, const WorkloadSettings&, const ClientLoad&, const Dice&, ProgramCluster&,
             Journal&);
 
     /// Asks at this rate from now on; at 0, not at all.
@@ -66,29 +66,29 @@ public:
 
     /// The observer sees the end of every request.
     using Observer = std::function<void(const WorkloadOperation&, bool isProbe)>;
-    void observe(Observer observer) { m_observer = std::move(observer); }
+    void setObserver(Observer observer) { m_observer = std::move(observer); }
 
     /// Sends the requests that are due, and abandons those that have timed out.
-    void serve();
+    void processDue();
     void stop() { begin(0); }
 
     /// Begins the last reads of the workload, at every node.
-    void readAll();
+    void startFinalReads();
 
-    [[nodiscard]] bool busy() const { return open() > 0; }
-    [[nodiscard]] std::size_t open() const; ///< the number of requests without an end
+    [[nodiscard]] bool busy() const { return pendingCount() > 0; }
+    [[nodiscard]] std::size_t pendingCount() const; ///< the number of requests without an end
     [[nodiscard]] std::vector<node::InvariantCard> rules() const { return m_checker->rules(); }
     [[nodiscard]] Instant due() const; ///< when serve() has something to do
 
-    void hear(NodeId client, const Message&, EventId);
+    void handleMessage(NodeId client, const Message&, EventId);
 
     /// The verdict on this workload's rules and on the rules that all workloads share.
     [[nodiscard]] WorkloadResult verdict() const;
     [[nodiscard]] const WorkloadChecker& checker() const { return *m_checker; }
-    [[nodiscard]] const Counts& counts() const { return m_counts; }
+    [[nodiscard]] const OutcomeCounts& counts() const { return m_counts; }
 
     /// Without what only the network and the judge know.
-    [[nodiscard]] Figures figures() const;
+    [[nodiscard]] RunMetrics metrics() const;
 
     [[nodiscard]] std::uint32_t newest() const { return m_newest; } ///< clients are c1 … newest()
 
@@ -103,7 +103,7 @@ private:
         std::int64_t sent = 0; ///< the newest msg_id
         std::optional<WorkloadOperation> open{};
         Instant deadline{};
-        std::optional<std::uint64_t> calm{}; ///< of the cluster when it asked
+        std::optional<std::uint64_t> faultVersion{}; ///< of the cluster when it asked
         std::optional<Remark>
             stray{}; ///< what looked like the answer, but did not name the request
 
@@ -113,33 +113,33 @@ private:
     };
 
     /// How a node has answered so far.
-    struct AnswerCounts
+    struct ResponseStatus
     {
         bool answers = false;
         EventId firstIgnored{}; ///< a request whose time-out no fault explains
     };
 
     Client& add(NodeId);
-    Client& freeFor(NodeId);
+    Client& idleClientFor(NodeId);
     void start(Client&, boost::json::object body, bool last, EventId cause = {});
-    void ask(Client&, boost::json::object body, bool last, EventId cause);
-    void readOn(Client&);
+    void sendRequest(Client&, boost::json::object body, bool last, EventId cause);
+    void nextFinalRead(Client&);
     void timeOut(Client&);
-    void goOn(Client&, const WorkloadOperation&);
-    [[nodiscard]] bool faultExcuses(const Client&) const;
+    void continueOperation(Client&, const WorkloadOperation&);
+    [[nodiscard]] bool isExcusedByFault(const Client&) const;
     void checkResponses(WorkloadResult&) const;
     void checkMetrics(WorkloadResult&) const;
     void logClients();
-    void end(Client&, analysis::history::OperationStatus, node::Answer, EventId heard);
+    void endRequest(Client&, analysis::history::OperationStatus, node::Answer, EventId heard);
     void count(const WorkloadOperation&, analysis::history::OperationStatus);
-    void renew(Client&);
+    void replaceIdentity(Client&);
 
     const Workload* m_workload;
     ClientLoad m_load;
-    Cluster* m_cluster;
+    ProgramCluster* m_cluster;
     Journal* m_journal;
     std::unique_ptr<WorkloadChecker> m_checker;
-    std::unique_ptr<Generator> m_generator;
+    std::unique_ptr<RequestGenerator> m_generator;
     Observer m_observer;
     Dice m_requestDice;
     Dice m_turnDice; ///< when, and which client
@@ -156,11 +156,11 @@ private:
     std::uint64_t m_operations = 0;
     std::uint64_t m_succeeded = 0;
     EventId m_firstFailure{};
-    Counts m_counts;
+    OutcomeCounts m_counts;
     std::map<std::string, std::uint64_t> m_answered; ///< by type of request
     std::map<std::string, EventId> m_asked; ///< the first of each type
     std::set<NodeId> m_silent; ///< nodes that have not answered the last read
-    std::map<NodeId, AnswerCounts> m_answerCounts;
+    std::map<NodeId, ResponseStatus> m_responseStatus;
     std::optional<Remark> m_stray; ///< the first one whose request then timed out
     std::vector<Verdict> m_violations;
 };

@@ -19,7 +19,7 @@ namespace {
 class KeyPool
 {
 public:
-    struct Use
+    struct KeyAccess
     {
         std::int64_t key = 0;
         std::int64_t value = 0; ///< from 1 for each key; 0: a read
@@ -34,7 +34,7 @@ public:
         }
     }
 
-    Use next(Dice& dice)
+    KeyAccess next(Dice& dice)
     {
         while (true) {
             const bool writes = dice.chance(0.5);
@@ -56,10 +56,10 @@ public:
 private:
     std::int64_t m_maxWrites;
     std::int64_t m_fresh = 0;
-    std::vector<Use> m_active; ///< with the newest value
+    std::vector<KeyAccess> m_active; ///< with the newest value
 };
 
-class TransactionGenerator final : public Generator
+class TransactionGenerator final : public RequestGenerator
 {
 public:
     TransactionGenerator(const WorkloadSettings& terms, std::string_view write)
@@ -100,7 +100,7 @@ KafkaOffsets highestPolled(const json::object& answer)
 
 /// Clients send, and poll the keys that they have been assigned. They commit what they have polled.
 /// In the end they poll everything from the start.
-class KafkaGenerator final : public Generator
+class KafkaGenerator final : public RequestGenerator
 {
 public:
     explicit KafkaGenerator(const WorkloadSettings& terms)
@@ -131,7 +131,7 @@ public:
                               : json::object{{"type", "send"}, {"key", key}, {"msg", use.value}};
     }
 
-    std::optional<json::object> after(const WorkloadOperation& ended) override
+    std::optional<json::object> followUp(const WorkloadOperation& ended) override
     {
         m_now = ended.until;
         const auto& type = ended.requestBody.at("type");
@@ -158,7 +158,7 @@ public:
         return std::nullopt;
     }
 
-    std::optional<json::object> last(const Requester& requester, std::uint64_t made) override
+    std::optional<json::object> finalRequest(const Requester& requester, std::uint64_t made) override
     {
         constexpr std::uint32_t maxFruitless = 50; // as many as Maelstrom has time for
         auto& consumer = m_consumers[requester.client];
@@ -208,7 +208,7 @@ private:
     }
 
     KeyPool m_pool;
-    std::optional<KeyPool::Use> m_postponed; ///< an assignment of its key came first
+    std::optional<KeyPool::KeyAccess> m_postponed; ///< an assignment of its key came first
     std::map<std::uint32_t, Consumer> m_consumers;
     KafkaOffsets m_sent; ///< the highest of each key
     KafkaOffsets m_polled;
@@ -217,17 +217,17 @@ private:
 
 } // namespace
 
-std::unique_ptr<Generator> kafkaGenerator(const WorkloadSettings& terms)
+std::unique_ptr<RequestGenerator> kafkaGenerator(const WorkloadSettings& terms)
 {
     return std::make_unique<KafkaGenerator>(terms);
 }
 
-std::unique_ptr<Generator> listAppendGenerator(const WorkloadSettings& terms)
+std::unique_ptr<RequestGenerator> listAppendGenerator(const WorkloadSettings& terms)
 {
     return std::make_unique<TransactionGenerator>(terms, "append");
 }
 
-std::unique_ptr<Generator> rwRegisterGenerator(const WorkloadSettings& terms)
+std::unique_ptr<RequestGenerator> rwRegisterGenerator(const WorkloadSettings& terms)
 {
     return std::make_unique<TransactionGenerator>(terms, "w");
 }

@@ -11,9 +11,9 @@
 /// What the clients of Kafka and of transactions ask.
 namespace lightcone::real::programs {
 
-std::unique_ptr<Generator> kafkaGenerator(const WorkloadSettings&);
-std::unique_ptr<Generator> listAppendGenerator(const WorkloadSettings&);
-std::unique_ptr<Generator> rwRegisterGenerator(const WorkloadSettings&);
+std::unique_ptr<RequestGenerator> kafkaGenerator(const WorkloadSettings&);
+std::unique_ptr<RequestGenerator> listAppendGenerator(const WorkloadSettings&);
+std::unique_ptr<RequestGenerator> rwRegisterGenerator(const WorkloadSettings&);
 
 /// A transaction that a person writes like the sample: "txn r 0 w 0 1".
 Result<boost::json::object> readTransaction(std::string_view sample,

@@ -81,7 +81,7 @@ json::object nextOfStore(Dice& dice, std::uint64_t number)
 using NextRequest = json::object (*)(Dice&, std::uint64_t number);
 
 /// Requests that depend only on the number of those before them that were no reads.
-class CountingGenerator final : public Generator
+class CountingGenerator final : public RequestGenerator
 {
 public:
     explicit CountingGenerator(NextRequest request)
@@ -102,7 +102,7 @@ private:
 };
 
 template <NextRequest Request>
-std::unique_ptr<Generator> counting(const WorkloadSettings& /*terms*/)
+std::unique_ptr<RequestGenerator> counting(const WorkloadSettings& /*terms*/)
 {
     return std::make_unique<CountingGenerator>(Request);
 }

@@ -31,27 +31,27 @@ struct Requester
 
 /// What the clients of one run ask. It may depend only on its calls and the dice, because a run is
 /// repeated from its inputs.
-class Generator
+class RequestGenerator
 {
 public:
-    Generator() = default;
-    Generator(const Generator&) = delete;
-    Generator& operator=(const Generator&) = delete;
-    virtual ~Generator() = default;
+    RequestGenerator() = default;
+    RequestGenerator(const RequestGenerator&) = delete;
+    RequestGenerator& operator=(const RequestGenerator&) = delete;
+    virtual ~RequestGenerator() = default;
 
     /// The first request of the next operation.
     virtual boost::json::object next(const Requester&, Dice&) = 0;
 
     /// Sees the end of every request. A request that it returns is sent at once by the same client,
     /// and the figures count both as one operation.
-    virtual std::optional<boost::json::object> after(const WorkloadOperation&)
+    virtual std::optional<boost::json::object> followUp(const WorkloadOperation&)
     {
         return std::nullopt;
     }
 
     /// After the quiet wait, one client of each node asks this until it gives nothing, for at most
     /// ten seconds. `made`: the operations that the client has begun in this phase.
-    virtual std::optional<boost::json::object> last(const Requester&, std::uint64_t made)
+    virtual std::optional<boost::json::object> finalRequest(const Requester&, std::uint64_t made)
     {
         return made == 0 ? std::optional(boost::json::object{{"type", "read"}}) : std::nullopt;
     }
@@ -66,7 +66,7 @@ struct Workload
     bool topology = false; ///< nodes are told their neighbours
     bool readsAtEnd = false; ///< it is judged by what all nodes hold in the end
 
-    std::unique_ptr<Generator> (*generator)(const WorkloadSettings&) = nullptr;
+    std::unique_ptr<RequestGenerator> (*generator)(const WorkloadSettings&) = nullptr;
 
     [[nodiscard]] std::unique_ptr<WorkloadChecker> makeChecker(const WorkloadSettings&) const;
 };

@@ -34,7 +34,7 @@ std::optional<std::uint32_t> numberInName(std::string_view name, char letter)
 
 } // namespace
 
-Cluster::Cluster(support::process::Program program, std::uint32_t nodes, ProgramNames names,
+ProgramCluster::ProgramCluster(support::process::Program program, std::uint32_t nodes, ProgramNames names,
                  const sim::LinkModel& conditions, const Dice& dice, bool asMaelstrom,
                  const support::process::Watchdog& watchdog, Journal& journal, ToClient toClient)
     : m_program(std::move(program))
@@ -53,16 +53,16 @@ Cluster::Cluster(support::process::Program program, std::uint32_t nodes, Program
     m_network.setMembers(m_ids);
 }
 
-std::string Cluster::nameOf(NodeId id) const
+std::string ProgramCluster::nameOf(NodeId id) const
 {
     if (isClient(id)) {
         return fmt::format("c{}", id.value - firstClient);
     }
-    return isService(id) ? std::string(Services::names[id.value - m_nodes.size() - 1])
+    return isService(id) ? std::string(MaelstromServices::names[id.value - m_nodes.size() - 1])
                          : m_names.nameOf(id);
 }
 
-std::optional<NodeId> Cluster::find(std::string_view name) const
+std::optional<NodeId> ProgramCluster::find(std::string_view name) const
 {
     if (name.starts_with('n')) {
         return m_names.find(name, static_cast<std::uint32_t>(m_nodes.size()));
@@ -70,15 +70,15 @@ std::optional<NodeId> Cluster::find(std::string_view name) const
     if (const auto place = numberInName(name, 'c')) {
         return *place <= trace::maxPlannedClients ? std::optional(clientId(*place)) : std::nullopt;
     }
-    const auto service = std::ranges::find(Services::names, name);
+    const auto service = std::ranges::find(MaelstromServices::names, name);
     const auto place =
-        m_nodes.size() + 1 + static_cast<std::size_t>(service - Services::names.begin());
-    return service != Services::names.end()
+        m_nodes.size() + 1 + static_cast<std::size_t>(service - MaelstromServices::names.begin());
+    return service != MaelstromServices::names.end()
         ? std::optional(NodeId(static_cast<std::uint32_t>(place)))
         : std::nullopt;
 }
 
-std::string Cluster::whyUnknown(std::string_view field, std::string_view name) const
+std::string ProgramCluster::whyUnknown(std::string_view field, std::string_view name) const
 {
     auto why = fmt::format("there is no node that its \"{}\" names", field);
     if (name == "n0") {
@@ -91,7 +91,7 @@ std::string Cluster::whyUnknown(std::string_view field, std::string_view name) c
     return why;
 }
 
-std::optional<std::uint64_t> Cluster::calm() const
+std::optional<std::uint64_t> ProgramCluster::faultFreeVersion() const
 {
     const auto ready = [](const Node& node) { return node.life == Life::Up && !node.starting; };
     const bool calm = !m_network.hasCuts() && !m_network.isChanged() && m_network.rules().empty()
@@ -99,12 +99,12 @@ std::optional<std::uint64_t> Cluster::calm() const
     return calm ? std::optional(m_faults) : std::nullopt;
 }
 
-Duration Cluster::lateness() const
+Duration ProgramCluster::lateness() const
 {
     return m_lateness / std::max<std::int64_t>(m_arrivals, 1);
 }
 
-std::vector<node::Member> Cluster::members() const
+std::vector<node::Member> ProgramCluster::members() const
 {
     std::vector<node::Member> members;
     for (const auto id : m_ids) {
@@ -119,21 +119,21 @@ std::vector<node::Member> Cluster::members() const
     return members;
 }
 
-void Cluster::start()
+void ProgramCluster::start()
 {
     for (auto& node : m_nodes) {
         boot(node, {});
     }
 }
 
-void Cluster::close()
+void ProgramCluster::close()
 {
     for (auto& node : m_nodes) {
         node.process.reset();
     }
 }
 
-void Cluster::boot(Node& node, EventId cause)
+void ProgramCluster::boot(Node& node, EventId cause)
 {
     auto process = support::process::Process::start(m_program, m_watchdog);
     if (!process) {
@@ -150,20 +150,20 @@ void Cluster::boot(Node& node, EventId cause)
     log()->state(node.start, node.id, {});
 }
 
-void Cluster::admit(NodeId id)
+void ProgramCluster::admit(NodeId id)
 {
     nodeOf(id).starting = false;
     releaseTo(id);
 }
 
-void Cluster::holdMessages(bool holds)
+void ProgramCluster::holdMessages(bool holds)
 {
     if (std::exchange(m_holdsMessages, holds) && !holds) {
-        release([](const Flight& flight) { return flight.waits; });
+        release([](const InFlightMessage& flight) { return flight.waits; });
     }
 }
 
-void Cluster::fail(std::string problem, EventId where)
+void ProgramCluster::fail(std::string problem, EventId where)
 {
     if (!m_problem) {
         m_problem = std::move(problem);
@@ -172,7 +172,7 @@ void Cluster::fail(std::string problem, EventId where)
 }
 
 /// Counts a line against the limits of a run.
-void Cluster::count(std::size_t bytes)
+void ProgramCluster::countBytes(std::size_t bytes)
 {
     constexpr std::size_t overhead = 64; // even an empty line is kept for a repetition
     m_bytes += bytes + overhead;
@@ -181,7 +181,7 @@ void Cluster::count(std::size_t bytes)
     }
 }
 
-EventId Cluster::record(const Flight& flight, Kind kind, EventId cause, std::uint8_t detail)
+EventId ProgramCluster::record(const InFlightMessage& flight, Kind kind, EventId cause, std::uint8_t detail)
 {
     const bool arrives = kind == Kind::Deliver;
     if (arrives && m_listener.received) {
@@ -196,20 +196,20 @@ EventId Cluster::record(const Flight& flight, Kind kind, EventId cause, std::uin
     return m_journal->add(std::move(event));
 }
 
-void Cluster::ask(NodeId client, NodeId node, json::object body, RequestId request, EventId cause)
+void ProgramCluster::sendFromClient(NodeId client, NodeId node, json::object body, RequestId request, EventId cause)
 {
-    leave({nameOf(client), nameOf(node), std::move(body)}, client, node, cause, request);
+    sendMessage({nameOf(client), nameOf(node), std::move(body)}, client, node, cause, request);
 }
 
 /// Records the Send of a message and decides its fate.
-void Cluster::leave(Message message, NodeId from, NodeId to, EventId cause, RequestId request)
+void ProgramCluster::sendMessage(Message message, NodeId from, NodeId to, EventId cause, RequestId request)
 {
-    seal(message, m_messages++);
-    count(message.line.size());
+    serialiseMessage(message, m_messages++);
+    countBytes(message.line.size());
     if (m_listener.sent) {
         m_listener.sent(message.line);
     }
-    Flight flight;
+    InFlightMessage flight;
     flight.from = from;
     flight.to = to;
     flight.request = request;
@@ -221,7 +221,7 @@ void Cluster::leave(Message message, NodeId from, NodeId to, EventId cause, Requ
     const auto channel = static_cast<std::uint8_t>(flight.channel);
     flight.event = record(flight, Kind::Send, cause, channel);
     if (from == setupClient || to == setupClient) {
-        arrive(std::move(flight));
+        deliver(std::move(flight));
         return;
     }
     const auto outcome = m_network.send(from, to, flight.body.payload->name(), Instant());
@@ -229,14 +229,14 @@ void Cluster::leave(Message message, NodeId from, NodeId to, EventId cause, Requ
     if (outcome.isDuplicated) {
         auto copy = flight;
         copy.event = record(copy, Kind::Duplicate, flight.event, channel);
-        launch(std::move(copy), m_network.drawLatency(from, to));
+        scheduleDelivery(std::move(copy), m_network.drawLatency(from, to));
     }
     flight.lost = outcome.lost;
     const auto after = outcome.due - Instant();
-    launch(std::move(flight), outcome.lost ? after / 2 : after);
+    scheduleDelivery(std::move(flight), outcome.lost ? after / 2 : after);
 }
 
-void Cluster::launch(Flight flight, Duration after)
+void ProgramCluster::scheduleDelivery(InFlightMessage flight, Duration after)
 {
     flight.due = m_journal->now() + after;
     flight.waits = false;
@@ -251,7 +251,7 @@ void Cluster::launch(Flight flight, Duration after)
     m_flights.emplace(id, std::move(flight));
 }
 
-Cluster::Flight Cluster::take(EventId message)
+ProgramCluster::InFlightMessage ProgramCluster::takeInFlight(EventId message)
 {
     auto flight = std::move(m_flights.at(message));
     m_flights.erase(message);
@@ -260,7 +260,7 @@ Cluster::Flight Cluster::take(EventId message)
 }
 
 /// Lets these messages go on, which were held or had to wait.
-void Cluster::release(const std::function<bool(const Flight&)>& which)
+void ProgramCluster::release(const std::function<bool(const InFlightMessage&)>& which)
 {
     std::vector<EventId> released;
     for (const auto& [id, flight] : m_flights) {
@@ -269,31 +269,31 @@ void Cluster::release(const std::function<bool(const Flight&)>& which)
         }
     }
     for (const auto id : released) {
-        auto flight = take(id);
+        auto flight = takeInFlight(id);
         flight.heldBy = 0;
         const auto left = std::max(flight.due - m_journal->now(), Duration::zero());
-        launch(std::move(flight), left);
+        scheduleDelivery(std::move(flight), left);
     }
 }
 
-void Cluster::releaseTo(NodeId id)
+void ProgramCluster::releaseTo(NodeId id)
 {
-    release([id](const Flight& flight) { return flight.waits && flight.to == id; });
+    release([id](const InFlightMessage& flight) { return flight.waits && flight.to == id; });
 }
 
-void Cluster::drop(const Flight& flight, DropReason reason)
+void ProgramCluster::drop(const InFlightMessage& flight, DropReason reason)
 {
     record(flight, Kind::Drop, flight.event, static_cast<std::uint8_t>(reason));
 }
 
-void Cluster::arrive(Flight flight)
+void ProgramCluster::deliver(InFlightMessage flight)
 {
     if (flight.lost || m_network.isCut(flight.from, flight.to)) {
         drop(flight, flight.lost.value_or(DropReason::Cut));
         return;
     }
     if (isService(flight.to)) {
-        serve(flight);
+        deliverToService(flight);
         return;
     }
     const auto channel = static_cast<std::uint8_t>(flight.channel);
@@ -325,7 +325,7 @@ void Cluster::arrive(Flight flight)
     node.process->send(flight.message->line);
 }
 
-void Cluster::serve(const Flight& flight)
+void ProgramCluster::deliverToService(const InFlightMessage& flight)
 {
     const auto place = flight.to.value - m_nodes.size() - 1;
     auto& step = m_serviceSteps[place];
@@ -335,7 +335,7 @@ void Cluster::serve(const Flight& flight)
     }
     step = record(flight, Kind::Deliver, flight.event, static_cast<std::uint8_t>(flight.channel));
     const auto& request = *flight.message;
-    auto answer = m_services.answer(place, request.from, request.body);
+    auto answer = m_services.handleRequest(place, request.from, request.body);
     if (answer.empty()) {
         m_journal->say(
             Kind::Note, flight.to, step,
@@ -343,21 +343,21 @@ void Cluster::serve(const Flight& flight)
                         request.to, quoteLine(request.type())));
         return;
     }
-    leave({request.to, request.from, std::move(answer)}, flight.to, flight.from, step,
+    sendMessage({request.to, request.from, std::move(answer)}, flight.to, flight.from, step,
           flight.request);
 }
 
-void Cluster::deliverNext()
+void ProgramCluster::deliverNext()
 {
-    auto flight = take(m_agenda.begin()->second);
+    auto flight = takeInFlight(m_agenda.begin()->second);
     if (flight.channel == Channel::Message) {
         ++m_arrivals;
         m_lateness += std::max(m_journal->now() - flight.due, Duration::zero());
     }
-    arrive(std::move(flight));
+    deliver(std::move(flight));
 }
 
-void Cluster::hear(NodeId writer, const std::string& line)
+void ProgramCluster::handleStdout(NodeId writer, const std::string& line)
 {
     auto& node = nodeOf(writer);
     const auto name = nameOf(node.id);
@@ -398,22 +398,22 @@ void Cluster::hear(NodeId writer, const std::string& line)
     }
     if (const auto read = isClient(*to) ? lastReadOf(*message) : std::nullopt) {
         const auto shape = m_states.shape();
-        m_states.lastRead(node.step, writer, *read);
+        m_states.recordLastRead(node.step, writer, *read);
         m_version += shape != m_states.shape() ? 1 : 0;
     }
-    leave(std::move(*message), node.id, *to, asked.event, asked.request);
+    sendMessage(std::move(*message), node.id, *to, asked.event, asked.request);
 }
 
-void Cluster::note(NodeId writer, const std::string& line)
+void ProgramCluster::handleStderr(NodeId writer, const std::string& line)
 {
     auto& node = nodeOf(writer);
-    count(line.size());
+    countBytes(line.size());
     if (m_listener.noted) {
         m_listener.noted(nameOf(writer), line);
     }
     const auto shape = m_states.shape();
     if (line.starts_with(stateMark)
-        && m_states.state(node.step, writer, std::string_view(line).substr(stateMark.size()))) {
+        && m_states.recordState(node.step, writer, std::string_view(line).substr(stateMark.size()))) {
         m_version += shape != m_states.shape() ? 1 : 0;
         return;
     }
@@ -425,7 +425,7 @@ void Cluster::note(NodeId writer, const std::string& line)
     }
 }
 
-void Cluster::ended(NodeId id, const std::string& how)
+void ProgramCluster::handleExit(NodeId id, const std::string& how)
 {
     auto& node = nodeOf(id);
     auto text = fmt::format("{} ended {}", nameOf(node.id), how);

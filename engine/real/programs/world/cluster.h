@@ -30,7 +30,7 @@ namespace lightcone::real::programs {
 constexpr NodeId setupClient = clientId(1);
 
 /// Follows the lines of a run while it goes on. Each function may be empty.
-struct Listener
+struct LineListener
 {
     std::function<void(std::string_view line)> sent{};
     std::function<void(std::string_view line)> received{};
@@ -39,22 +39,22 @@ struct Listener
 
 /// Programs as nodes, and the network between them. Every message passes through here and is
 /// recorded.
-class Cluster
+class ProgramCluster
 {
 public:
     /// A client has received a message.
     using ToClient = std::function<void(NodeId client, NodeId from, const Message&, EventId)>;
 
-    Cluster(support::process::Program, std::uint32_t nodes, ProgramNames, const sim::LinkModel&,
+    ProgramCluster(support::process::Program, std::uint32_t nodes, ProgramNames, const sim::LinkModel&,
             const Dice&, bool asMaelstrom, const support::process::Watchdog&, Journal&, ToClient);
 
-    void listen(Listener listener) { m_listener = std::move(listener); }
+    void setListener(LineListener listener) { m_listener = std::move(listener); }
 
     /// Starts all programs.
     void start();
 
     /// Sends a message of a client to a node.
-    void ask(NodeId client, NodeId node, boost::json::object body, RequestId, EventId cause);
+    void sendFromClient(NodeId client, NodeId node, boost::json::object body, RequestId, EventId cause);
 
     /// When the next message arrives; Instant::max() if none is on its way.
     [[nodiscard]] Instant due() const
@@ -64,9 +64,9 @@ public:
     void deliverNext();
 
     // What a program has done.
-    void hear(NodeId, const std::string& line); ///< on stdout
-    void note(NodeId, const std::string& line); ///< on stderr
-    void ended(NodeId, const std::string& how); ///< "with exit status 1"
+    void handleStdout(NodeId, const std::string& line); ///< on stdout
+    void handleStderr(NodeId, const std::string& line); ///< on stderr
+    void handleExit(NodeId, const std::string& how); ///< "with exit status 1"
 
     /// A restarted node has answered init, so other messages may reach it.
     void admit(NodeId);
@@ -91,7 +91,7 @@ public:
     [[nodiscard]] const std::optional<std::string>& problem() const { return m_problem; }
 
     /// Nothing while a fault lasts; otherwise a number that every fault changes.
-    [[nodiscard]] std::optional<std::uint64_t> calm() const;
+    [[nodiscard]] std::optional<std::uint64_t> faultFreeVersion() const;
 
     /// Whether any node has been crashed or paused.
     [[nodiscard]] bool hasStoppedNodes() const { return m_hasStoppedNodes; }
@@ -103,9 +103,9 @@ public:
     [[nodiscard]] const ProgramNames& names() const { return m_names; }
     [[nodiscard]] const std::vector<NodeId>& nodes() const { return m_ids; }
     [[nodiscard]] std::string nameOf(NodeId) const;
-    [[nodiscard]] Bodies& bodies() { return m_bodies; }
+    [[nodiscard]] BodyRegistry& bodies() { return m_bodies; }
     [[nodiscard]] SchemaChecker& schemas() { return m_schemas; }
-    [[nodiscard]] const ShownStates& states() const { return m_states; }
+    [[nodiscard]] const ReportedStates& states() const { return m_states; }
     [[nodiscard]] const std::shared_ptr<trace::StateLog>& log() const { return m_states.log(); }
     [[nodiscard]] const faults::network::Network& network() const { return m_network; }
     [[nodiscard]] trace::Life lifeOf(NodeId id) const { return m_nodes[id.value - 1].life; }
@@ -125,7 +125,7 @@ public:
     [[nodiscard]] std::vector<node::Member> members() const;
 
 private:
-    struct Flight
+    struct InFlightMessage
     {
         std::shared_ptr<const Message> message;
         NodeId from;
@@ -133,7 +133,7 @@ private:
         EventId event{}; ///< its Send or Duplicate
         trace::Channel channel = trace::Channel::Message;
         RequestId request{};
-        Bodies::Body body{};
+        BodyRegistry::Body body{};
         std::optional<trace::DropReason> lost{};
         std::uint32_t heldBy = 0; ///< the id of a rule
         Instant due{};
@@ -158,20 +158,20 @@ private:
         std::uint64_t notes = 0;
     };
 
-    struct Faults;
+    struct FaultApplier;
 
     void boot(Node&, EventId cause);
-    void leave(Message, NodeId from, NodeId to, EventId cause, RequestId);
-    void launch(Flight, Duration after);
-    void arrive(Flight);
-    void serve(const Flight&);
-    void drop(const Flight&, trace::DropReason);
-    EventId record(const Flight&, trace::Kind, EventId cause, std::uint8_t detail);
-    Flight take(EventId message);
-    void release(const std::function<bool(const Flight&)>&);
+    void sendMessage(Message, NodeId from, NodeId to, EventId cause, RequestId);
+    void scheduleDelivery(InFlightMessage, Duration after);
+    void deliver(InFlightMessage);
+    void deliverToService(const InFlightMessage&);
+    void drop(const InFlightMessage&, trace::DropReason);
+    EventId record(const InFlightMessage&, trace::Kind, EventId cause, std::uint8_t detail);
+    InFlightMessage takeInFlight(EventId message);
+    void release(const std::function<bool(const InFlightMessage&)>&);
     void releaseTo(NodeId);
     [[nodiscard]] std::string whyUnknown(std::string_view field, std::string_view name) const;
-    void count(std::size_t bytes);
+    void countBytes(std::size_t bytes);
     [[nodiscard]] std::optional<NodeId> find(std::string_view name) const;
     [[nodiscard]] Node& nodeOf(NodeId id) { return m_nodes[id.value - 1]; }
     [[nodiscard]] bool isService(NodeId id) const
@@ -181,18 +181,18 @@ private:
 
     support::process::Program m_program;
     ProgramNames m_names;
-    Listener m_listener;
+    LineListener m_listener;
     Journal* m_journal;
     ToClient m_toClient;
     const support::process::Watchdog* m_watchdog;
     std::vector<Node> m_nodes;
     std::vector<NodeId> m_ids;
     faults::network::Network m_network;
-    Services m_services;
-    std::array<EventId, Services::names.size()> m_serviceSteps{}; ///< none: not used yet
-    Bodies m_bodies;
+    MaelstromServices m_services;
+    std::array<EventId, MaelstromServices::names.size()> m_serviceSteps{}; ///< none: not used yet
+    BodyRegistry m_bodies;
     SchemaChecker m_schemas;
-    std::map<EventId, Flight> m_flights;
+    std::map<EventId, InFlightMessage> m_flights;
     std::set<std::pair<Instant, EventId>> m_agenda; ///< the flights that nothing holds back
     std::uint64_t m_bytes = 0; ///< of all lines so far
     std::uint64_t m_version = 0;
@@ -202,7 +202,7 @@ private:
     bool m_holdsMessages = false;
     std::int64_t m_arrivals = 0;
     Duration m_lateness{}; ///< of all arrivals together
-    ShownStates m_states;
+    ReportedStates m_states;
     EventId m_problemAt{};
     std::optional<std::string> m_problem;
 };

@@ -12,9 +12,9 @@ using trace::Kind;
 using trace::Life;
 
 /// What each fault does to the programs and their network.
-struct Cluster::Faults
+struct ProgramCluster::FaultApplier
 {
-    Cluster& cluster;
+    ProgramCluster& cluster;
     EventId act;
 
     void operator()(const sim::Crash& crash) const
@@ -50,7 +50,7 @@ struct Cluster::Faults
         for (const auto& change : cluster.m_network.apply(fault)) {
             cluster.m_journal->add(change.event(act, {}));
             if (change.releases != 0) {
-                cluster.release([&](const Flight& each) { return each.heldBy == change.releases; });
+                cluster.release([&](const InFlightMessage& each) { return each.heldBy == change.releases; });
             }
         }
         logNetwork();
@@ -58,15 +58,15 @@ struct Cluster::Faults
 
     void operator()(const sim::DeliverMessage& deliver) const
     {
-        auto flight = cluster.take(deliver.message);
+        auto flight = cluster.takeInFlight(deliver.message);
         flight.lost.reset();
         flight.heldBy = 0;
-        cluster.arrive(std::move(flight));
+        cluster.deliver(std::move(flight));
     }
 
     void operator()(const sim::DropMessage& drop) const
     {
-        cluster.drop(cluster.take(drop.message), trace::DropReason::Hand);
+        cluster.drop(cluster.takeInFlight(drop.message), trace::DropReason::Hand);
     }
 
     void operator()(const sim::DuplicateMessage& duplicate) const
@@ -80,7 +80,7 @@ struct Cluster::Faults
 
     void operator()(const sim::DelayMessage& delay) const
     {
-        postpone(cluster.take(delay.message), delay.by);
+        postpone(cluster.takeInFlight(delay.message), delay.by);
     }
 
     template <class Other>
@@ -89,10 +89,10 @@ struct Cluster::Faults
         check(false, "a fault that programs can have");
     }
 
-    void postpone(Flight flight, Duration by) const
+    void postpone(InFlightMessage flight, Duration by) const
     {
         const auto left = std::max(flight.due - cluster.m_journal->now(), Duration::zero());
-        cluster.launch(std::move(flight), left + by);
+        cluster.scheduleDelivery(std::move(flight), left + by);
     }
 
     void live(Node& node, Life life, Kind kind) const
@@ -111,7 +111,7 @@ struct Cluster::Faults
     }
 };
 
-std::optional<std::string> Cluster::whyNot(const sim::Action& action) const
+std::optional<std::string> ProgramCluster::whyNot(const sim::Action& action) const
 {
     const auto messageOf = [](const auto& each) {
         if constexpr (requires { each.message; }) {
@@ -133,10 +133,10 @@ std::optional<std::string> Cluster::whyNot(const sim::Action& action) const
         [this](NodeId id) { return lifeOf(id); });
 }
 
-void Cluster::apply(const sim::Action& action, EventId act)
+void ProgramCluster::apply(const sim::Action& action, EventId act)
 {
     ++m_faults;
-    std::visit(Faults{*this, act}, action);
+    std::visit(FaultApplier{*this, act}, action);
 }
 
 } // namespace lightcone::real::programs

@@ -22,8 +22,8 @@ std::vector<NodeId> drawVictims(const std::vector<NodeId>& nodes, Dice& dice)
 
 } // namespace
 
-Nemesis::Nemesis(const Settings& settings, const Dice& dice, const Cluster& cluster,
-                 const Journal& journal, CauseFault cause)
+Nemesis::Nemesis(const ProgramSettings& settings, const Dice& dice, const ProgramCluster& cluster,
+                 const Journal& journal, FaultInjector cause)
     : m_settings(&settings)
     , m_cluster(&cluster)
     , m_journal(&journal)
@@ -62,7 +62,7 @@ Instant Nemesis::due() const
     return due;
 }
 
-void Nemesis::serve()
+void Nemesis::processDue()
 {
     const auto now = m_journal->played();
     for (auto& each : m_schedules) {
@@ -74,7 +74,7 @@ void Nemesis::serve()
             : m_settings->interval;
         each.active = !each.active;
         if (each.active) {
-            strike(each);
+            injectFault(each);
         } else {
             repair(each);
         }
@@ -102,11 +102,11 @@ void Nemesis::repair(Schedule& schedule)
     }
 }
 
-void Nemesis::strike(Schedule& schedule)
+void Nemesis::injectFault(Schedule& schedule)
 {
     if (!schedule.fault) {
         for (const auto& fault : m_settings->faults) {
-            strike(schedule, fault);
+            injectFault(schedule, fault);
         }
     } else if (schedule.fault == NemesisFault::Partition) {
         for (const auto& fault :
@@ -120,7 +120,7 @@ void Nemesis::strike(Schedule& schedule)
     }
 }
 
-void Nemesis::strike(Schedule& schedule, const PeriodicFault& fault)
+void Nemesis::injectFault(Schedule& schedule, const PeriodicFault& fault)
 {
     auto nodes = m_cluster->nodes();
     if (fault.kind == PeriodicFault::Kind::Partition) {

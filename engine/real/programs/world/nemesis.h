@@ -16,9 +16,9 @@ namespace lightcone::real::programs {
 enum class NemesisFault : std::uint8_t { Partition, Kill, Pause };
 
 /// Records the fault as an act, and causes it.
-using CauseFault = std::function<void(const sim::Action&)>;
+using FaultInjector = std::function<void(const sim::Action&)>;
 
-struct Settings;
+struct ProgramSettings;
 
 /// Begins and ends the faults that no line asks for, in turn. The periodic faults share a schedule:
 /// the cluster is healthy for one interval, faulty for the next, and so on. Each fault of --nemesis
@@ -28,14 +28,14 @@ class Nemesis
 {
 public:
     /// The settings must outlive it. dice: those of the run.
-    Nemesis(const Settings&, const Dice& dice, const Cluster&, const Journal&, CauseFault);
+    Nemesis(const ProgramSettings&, const Dice& dice, const ProgramCluster&, const Journal&, FaultInjector);
 
     /// A partition of --nemesis begins at once. A kill or a pause can hit all nodes, so clients get
     /// some of their time before it.
     void begin();
 
     [[nodiscard]] Instant due() const;
-    void serve();
+    void processDue();
 
     /// Ends all schedules, and mends only the periodic faults.
     void end();
@@ -50,15 +50,15 @@ private:
         std::vector<sim::Action> repairs{};
     };
 
-    void strike(Schedule&);
-    void strike(Schedule&, const PeriodicFault&);
+    void injectFault(Schedule&);
+    void injectFault(Schedule&, const PeriodicFault&);
     void stopNode(Schedule&, NodeId, bool kills);
     void repair(Schedule&);
 
-    const Settings* m_settings;
-    const Cluster* m_cluster;
+    const ProgramSettings* m_settings;
+    const ProgramCluster* m_cluster;
     const Journal* m_journal;
-    CauseFault m_cause;
+    FaultInjector m_cause;
     std::vector<Schedule> m_schedules;
     Instant m_askingEnd{};
 };

@@ -11,22 +11,22 @@ namespace {
 using scenario::parser::Expect;
 
 /// A plan with the names of all nodes and services, also of those that have not been used.
-scenario::parser::Plan namesFor(const Settings& settings, const trace::About& about)
+scenario::parser::Plan namesFor(const ProgramSettings& settings, const trace::About& about)
 {
     scenario::parser::Plan plan;
     plan.about = about;
     auto& members = plan.about.members;
     members.clear();
-    for (std::uint32_t i = 0; i < settings.nodes + Services::names.size(); ++i) {
+    for (std::uint32_t i = 0; i < settings.nodes + MaelstromServices::names.size(); ++i) {
         members.push_back({NodeId(i + 1),
-                           i < settings.nodes ? settings.terms.names.nameOf(NodeId(i + 1))
-                                              : std::string(Services::names[i - settings.nodes]),
+                           i < settings.nodes ? settings.workloadSettings.names.nameOf(NodeId(i + 1))
+                                              : std::string(MaelstromServices::names[i - settings.nodes]),
                            {}});
     }
     return plan;
 }
 
-Result<Order> requestOrder(const scenario::parser::Request& request, const Settings& settings,
+Result<ScenarioCommand> requestOrder(const scenario::parser::Request& request, const ProgramSettings& settings,
                            const scenario::parser::BindingContext& context, std::int64_t fresh)
 {
     if (request.from) {
@@ -44,13 +44,13 @@ Result<Order> requestOrder(const scenario::parser::Request& request, const Setti
     if (to->value > settings.nodes) {
         return fail("only a program accepts requests: expected a node such as n1");
     }
-    return Order(SendRequest{std::move(*body), *to});
+    return ScenarioCommand(SendRequest{std::move(*body), *to});
 }
 
-Result<Order> loadOrder(const scenario::parser::Load& load)
+Result<ScenarioCommand> loadOrder(const scenario::parser::Load& load)
 {
     if (load.stop) {
-        return Order(SetRate{});
+        return ScenarioCommand(SetRate{});
     }
     if (load.settings.size() != 1 || load.settings.front().key != "rate") {
         return fail("the workload determines the requests to programs: expected load rate=100/s or "
@@ -60,12 +60,12 @@ Result<Order> loadOrder(const scenario::parser::Load& load)
     if (!rate) {
         return rate.error();
     }
-    return Order(SetRate{*rate});
+    return ScenarioCommand(SetRate{*rate});
 }
 
 /// Why programs cannot have this fault at any time; nullptr if they can.
 template <class Fault>
-const char* whyNever(const Fault& fault, const Settings& settings)
+const char* whyNever(const Fault& fault, const ProgramSettings& settings)
 {
     Duration time{};
     if constexpr (sim::plainVerb<Fault> != faults::actions::Verb::Other) {
@@ -97,7 +97,7 @@ const char* whyNever(const Fault& fault, const Settings& settings)
                                                          : nullptr;
 }
 
-Result<void> checkLine(const scenario::parser::Line& line, const Settings& settings,
+Result<void> checkLine(const scenario::parser::Line& line, const ProgramSettings& settings,
                        const trace::About& about)
 {
     const auto* act = std::get_if<scenario::parser::Act>(&line.statement);
@@ -116,7 +116,7 @@ Result<void> checkLine(const scenario::parser::Line& line, const Settings& setti
     }
     // A query may name a field that no program has shown yet.
     if (act != nullptr && toText(*act).find('(') == std::string::npos) {
-        if (const auto order = orderOf(line.statement, settings, about); !order) {
+        if (const auto order = scenarioCommandOf(line.statement, settings, about); !order) {
             return order.error();
         }
     }
@@ -141,7 +141,7 @@ Result<void> checkLine(const scenario::parser::Line& line, const Settings& setti
 
 } // namespace
 
-Result<void> checkLines(const Settings& settings)
+Result<void> checkLines(const ProgramSettings& settings)
 {
     auto about = aboutOf(settings);
     for (std::uint32_t i = 0; i <= settings.load.clientsOf(settings.nodes); ++i) {
@@ -155,12 +155,12 @@ Result<void> checkLines(const Settings& settings)
     return {};
 }
 
-Result<Order> orderOf(const scenario::parser::Statement& statement, const Settings& settings,
+Result<ScenarioCommand> scenarioCommandOf(const scenario::parser::Statement& statement, const ProgramSettings& settings,
                       const trace::About& about, const analysis::query::ClusterView* nodes,
                       std::int64_t fresh)
 {
     if (std::holds_alternative<scenario::parser::Stop>(statement)) {
-        return Order(FinishAndCheck{});
+        return ScenarioCommand(FinishAndCheck{});
     }
     const auto* act = std::get_if<scenario::parser::Act>(&statement);
     if (act == nullptr) {
@@ -194,7 +194,7 @@ Result<Order> orderOf(const scenario::parser::Statement& statement, const Settin
             std::visit([&](const auto& fault) { return whyNever(fault, settings); }, *action)) {
         return fail(why);
     }
-    return Order(std::move(*action));
+    return ScenarioCommand(std::move(*action));
 }
 
 } // namespace lightcone::real::programs

@@ -29,14 +29,14 @@ struct FinishAndCheck
 };
 
 /// What a line of the scenario language means to a cluster of programs.
-using Order = std::variant<sim::Action, SendRequest, SetRate, FinishAndCheck>;
+using ScenarioCommand = std::variant<sim::Action, SendRequest, SetRate, FinishAndCheck>;
 
 /// Without `nodes`, names are only checked, and a query selects no node. `fresh`: see
 /// readRequest().
-Result<Order> orderOf(const scenario::parser::Statement&, const Settings&, const trace::About&,
+Result<ScenarioCommand> scenarioCommandOf(const scenario::parser::Statement&, const ProgramSettings&, const trace::About&,
                       const analysis::query::ClusterView* nodes = nullptr, std::int64_t fresh = 0);
 
 /// Checks what can be known of a scenario's lines before the programs have shown their types.
-Result<void> checkLines(const Settings&);
+Result<void> checkLines(const ProgramSettings&);
 
 } // namespace lightcone::real::programs

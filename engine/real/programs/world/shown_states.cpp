@@ -6,7 +6,7 @@
 
 namespace lightcone::real::programs {
 
-ShownStates::ShownStates()
+ReportedStates::ReportedStates()
     : m_log(std::make_shared<trace::StateLog>(
         [shapes = m_shapes](BytesView text, const describe::ShapePtr& shape) {
             boost::system::error_code ignored; // it was read before
@@ -15,7 +15,7 @@ ShownStates::ShownStates()
 {
 }
 
-bool ShownStates::state(EventId step, NodeId node, std::string_view text)
+bool ReportedStates::recordState(EventId step, NodeId node, std::string_view text)
 {
     boost::system::error_code error;
     const auto state = analysis::checkers::parseExactly(text, error);
@@ -27,24 +27,24 @@ bool ShownStates::state(EventId step, NodeId node, std::string_view text)
         m_unread = false;
         m_log->forgetStates();
     }
-    keep(step, node, state.get_object(), text);
+    store(step, node, state.get_object(), text);
     return true;
 }
 
-void ShownStates::lastRead(EventId step, NodeId node, const boost::json::object& read)
+void ReportedStates::recordLastRead(EventId step, NodeId node, const boost::json::object& read)
 {
     if (!m_shown) {
-        keep(step, node, read, analysis::checkers::jsonText(read));
+        store(step, node, read, analysis::checkers::jsonText(read));
     }
 }
 
-void ShownStates::keep(EventId step, NodeId node, const boost::json::object& state,
+void ReportedStates::store(EventId step, NodeId node, const boost::json::object& state,
                        std::string_view text)
 {
     if (!m_unread) {
         const auto shape = m_shapes->record("State", state);
         const auto joined = m_shape ? m_shapes->join(m_shape, shape) : shape;
-        const auto unread = m_shapes->unread("State");
+        const auto unread = m_shapes->opaqueRecord("State");
         m_unread = shape == unread || joined->kind != describe::ShapeKind::Record;
         m_shape = m_unread ? unread : joined;
     }

@@ -23,19 +23,19 @@ constexpr std::size_t maxViolations = 100; ///< the trace records at most this m
 
 } // namespace
 
-World::World(const Settings& settings, const support::process::Watchdog& watchdog)
+ProgramRun::ProgramRun(const ProgramSettings& settings, const support::process::Watchdog& watchdog)
     : m_settings(settings)
     , m_dice(settings.seed)
     , m_journal(aboutOf(settings))
-    , m_cluster(settings.program, settings.nodes, settings.terms.names, settings.network,
+    , m_cluster(settings.program, settings.nodes, settings.workloadSettings.names, settings.network,
                 m_dice.fork(1), settings.load.asMaelstrom, watchdog, m_journal,
                 [this](NodeId client, NodeId from, const Message& message, EventId event) {
-                    hear(client, from, message, event);
+                    handleClientMessage(client, from, message, event);
                 })
-    , m_clients(*settings.workload, settings.terms, settings.load, m_dice.fork(2), m_cluster,
+    , m_clients(*settings.workload, settings.workloadSettings, settings.load, m_dice.fork(2), m_cluster,
                 m_journal)
     , m_nemesis(settings, m_dice, m_cluster, m_journal,
-                [this](const sim::Action& fault) { causeOwn(fault); })
+                [this](const sim::Action& fault) { injectNemesisFault(fault); })
     , m_script(*this)
     , m_namedClients(m_clients.newest())
 {
@@ -43,14 +43,14 @@ World::World(const Settings& settings, const support::process::Watchdog& watchdo
     m_cluster.bodies().add({{"type", "error"}, {"code", 0}}, trace::Channel::Reply);
     if (auto checker = settings.challenge != nullptr
             ? checkerOf(*settings.challenge, settings.workload->name, m_cluster.nodes(),
-                        settings.terms.names)
+                        settings.workloadSettings.names)
             : nullptr) {
         m_prober.emplace(std::move(checker), std::max(settings.settle, maelstromTimeout), m_clients,
                          m_cluster, m_journal);
     }
 }
 
-const std::shared_ptr<const trace::LoggedStates>& World::states()
+const std::shared_ptr<const trace::LoggedStates>& ProgramRun::states()
 {
     if (m_states && m_describedVersion == m_cluster.version()) {
         return m_states;
@@ -70,47 +70,47 @@ const std::shared_ptr<const trace::LoggedStates>& World::states()
     return m_states;
 }
 
-Result<void> World::take(const Input& input)
+Result<void> ProgramRun::applyInput(const RunInput& input)
 {
     if (over()) {
         return fail("the run is over: step back to continue from an earlier event");
     }
     m_journal.setTime(input.at, input.played);
     switch (input.kind) {
-    case Input::Kind::Start:
+    case RunInput::Kind::Start:
         m_cluster.start();
         for (const auto node : m_cluster.nodes()) {
-            greet(node);
+            sendInit(node);
         }
         break;
-    case Input::Kind::Arrival:
+    case RunInput::Kind::Arrival:
         m_cluster.deliverNext();
         break;
-    case Input::Kind::Alarm:
-        checkGreetings();
-        m_nemesis.serve();
-        m_clients.serve();
+    case RunInput::Kind::Alarm:
+        checkSetupTimeouts();
+        m_nemesis.processDue();
+        m_clients.processDue();
         break;
-    case Input::Kind::Line:
-        m_cluster.hear(input.node, input.text);
+    case RunInput::Kind::Line:
+        m_cluster.handleStdout(input.node, input.text);
         break;
-    case Input::Kind::Note:
-        m_cluster.note(input.node, input.text);
+    case RunInput::Kind::Note:
+        m_cluster.handleStderr(input.node, input.text);
         break;
-    case Input::Kind::Exit:
-        m_cluster.ended(input.node, input.text);
+    case RunInput::Kind::Exit:
+        m_cluster.handleExit(input.node, input.text);
         break;
-    case Input::Kind::Act: {
+    case RunInput::Kind::Act: {
         const auto statement = support::hosting::readOrder(input.text);
         if (const auto done = statement ? perform(*statement) : statement.error(); !done) {
             return done.error();
         }
         break;
     }
-    case Input::Kind::Remark:
+    case RunInput::Kind::Remark:
         m_journal.say(Kind::Note, input.node, input.about, input.text);
         break;
-    case Input::Kind::Failure:
+    case RunInput::Kind::Failure:
         m_cluster.fail(input.text, input.node ? m_cluster.stepOf(input.node) : EventId{});
         break;
     }
@@ -128,20 +128,20 @@ Result<void> World::take(const Input& input)
     return {};
 }
 
-Instant World::due() const
+Instant ProgramRun::due() const
 {
     auto due = std::min({m_clients.due(), m_nemesis.due(), m_script.due(),
                          m_prober ? m_prober->due() : Instant::max()});
-    for (const auto& each : m_greetings) {
+    for (const auto& each : m_setupRequests) {
         due = std::min(due, each.second.deadline);
     }
-    const bool ends = (m_phase == Phase::Resting && m_journal.played() < m_phaseEnd)
-        || (m_phase == Phase::Asking && m_script.done());
+    const bool ends = (m_phase == Phase::Settling && m_journal.played() < m_phaseEnd)
+        || (m_phase == Phase::Requesting && m_script.done());
     return ends ? std::min(due, m_phaseEnd) : due;
 }
 
 /// Sends a node its identity, and then the list of its neighbours.
-void World::greet(NodeId node)
+void ProgramRun::sendInit(NodeId node)
 {
     json::array names;
     for (const auto each : m_cluster.nodes()) {
@@ -151,7 +151,7 @@ void World::greet(NodeId node)
          {{"type", "init"}, {"node_id", m_cluster.nameOf(node)}, {"node_ids", std::move(names)}});
 }
 
-void World::tellNeighbours(NodeId node)
+void ProgramRun::sendTopology(NodeId node)
 {
     json::object topology;
     const auto all = neighboursOf(m_settings.topology, m_settings.nodes);
@@ -165,58 +165,58 @@ void World::tellNeighbours(NodeId node)
     send(node, {{"type", "topology"}, {"topology", std::move(topology)}});
 }
 
-void World::send(NodeId node, json::object body)
+void ProgramRun::send(NodeId node, json::object body)
 {
     body["msg_id"] = ++m_sent;
     const std::string type(body["type"].as_string());
     const auto timeout =
         m_settings.load.asMaelstrom && type == "topology" ? maelstromTimeout : m_settings.startTimeout;
-    m_greetings[node] = {m_sent, type, timeout, m_journal.played() + timeout};
-    m_cluster.ask(setupClient, node, std::move(body), {}, {});
+    m_setupRequests[node] = {m_sent, type, timeout, m_journal.played() + timeout};
+    m_cluster.sendFromClient(setupClient, node, std::move(body), {}, {});
 }
 
-void World::hear(NodeId client, NodeId from, const Message& message, EventId event)
+void ProgramRun::handleClientMessage(NodeId client, NodeId from, const Message& message, EventId event)
 {
     if (client != setupClient) {
-        m_clients.hear(client, message, event);
+        m_clients.handleMessage(client, message, event);
         return;
     }
-    const auto greeting = m_greetings.find(from);
-    if (greeting == m_greetings.end()) {
+    const auto greeting = m_setupRequests.find(from);
+    if (greeting == m_setupRequests.end()) {
         return;
     }
     const auto expected = greeting->second.type + "_ok";
     if (const auto question = message.number("in_reply_to"); question != greeting->second.id) {
         if (message.type() == expected && question.value_or(0) == 0) {
-            m_cluster.fail(whyNoAnswer(message, greeting->second.id), event);
+            m_cluster.fail(whyNotResponse(message, greeting->second.id), event);
         }
         return;
     }
-    m_greetings.erase(greeting);
+    m_setupRequests.erase(greeting);
     if (message.type() != expected) {
         m_cluster.fail(
             fmt::format("{} refused to start: {}", m_cluster.nameOf(from), quoteLine(message.line)),
             event);
     } else if (expected == "init_ok" && m_settings.workload->topology) {
         if (m_introduced) {
-            tellNeighbours(from);
-        } else if (m_greetings.empty()) {
+            sendTopology(from);
+        } else if (m_setupRequests.empty()) {
             m_introduced = true;
             for (const auto node : m_cluster.nodes()) {
-                tellNeighbours(node);
+                sendTopology(node);
             }
         }
     } else {
         if (expected == "topology_ok") {
-            m_cluster.schemas().checkAnswer(message, {}, event);
+            m_cluster.schemas().checkResponse(message, {}, event);
         }
         m_cluster.admit(from);
     }
 }
 
-void World::checkGreetings()
+void ProgramRun::checkSetupTimeouts()
 {
-    for (auto& [node, greeting] : m_greetings) {
+    for (auto& [node, greeting] : m_setupRequests) {
         if (greeting.deadline > m_journal.played()) {
             continue;
         }
@@ -232,7 +232,7 @@ void World::checkGreetings()
     }
 }
 
-NodeId World::receiverOf(const SendRequest& request) const
+NodeId ProgramRun::receiverOf(const SendRequest& request) const
 {
     const auto& nodes = m_cluster.nodes();
     const auto up = std::ranges::find(nodes, trace::Life::Up,
@@ -240,12 +240,12 @@ NodeId World::receiverOf(const SendRequest& request) const
     return request.to ? request.to : up != nodes.end() ? *up : nodes.front();
 }
 
-std::optional<std::string> World::whyNot(const Order& order) const
+std::optional<std::string> ProgramRun::whyNot(const ScenarioCommand& order) const
 {
     if (const auto* action = std::get_if<sim::Action>(&order)) {
         return m_cluster.whyNot(*action);
     }
-    if (m_phase != Phase::Asking) {
+    if (m_phase != Phase::Requesting) {
         return m_phase == Phase::Starting ? "not all nodes have responded to init yet"
                                           : "the run is being checked";
     }
@@ -256,12 +256,12 @@ std::optional<std::string> World::whyNot(const Order& order) const
     return std::nullopt;
 }
 
-Result<void> World::perform(const scenario::parser::Statement& statement)
+Result<void> ProgramRun::perform(const scenario::parser::Statement& statement)
 {
     const auto known = states();
     const auto state = known->at(last());
     const analysis::query::RecordedCluster nodes(state);
-    const auto order = orderOf(statement, m_settings, known->trace()->about(), &nodes, m_fresh);
+    const auto order = scenarioCommandOf(statement, m_settings, known->trace()->about(), &nodes, m_fresh);
     if (!order) {
         return order.error();
     }
@@ -272,42 +272,42 @@ Result<void> World::perform(const scenario::parser::Statement& statement)
     m_acts.push_back(
         {act, m_result.began ? m_journal.played() - m_begin : Duration::zero(), statement});
     if (const auto* action = std::get_if<sim::Action>(&*order)) {
-        cause(*action, act);
+        injectFault(*action, act);
     } else if (const auto* request = std::get_if<SendRequest>(&*order)) {
         ++m_fresh;
         m_clients.submit(receiverOf(*request), request->body, act);
     } else if (const auto* load = std::get_if<SetRate>(&*order)) {
         m_clients.begin(load->rate);
     } else {
-        stopAsking();
+        stopRequests();
     }
     return {};
 }
 
-void World::cause(const sim::Action& action, EventId act)
+void ProgramRun::injectFault(const sim::Action& action, EventId act)
 {
     m_cluster.apply(action, act);
     if (const auto* restart = std::get_if<sim::Restart>(&action)) {
-        greet(restart->node);
+        sendInit(restart->node);
     }
     // A node that was paused while it started has had no time to answer.
     if (const auto* resume = std::get_if<sim::Resume>(&action);
-        resume != nullptr && m_greetings.contains(resume->node)) {
-        auto& greeting = m_greetings.at(resume->node);
+        resume != nullptr && m_setupRequests.contains(resume->node)) {
+        auto& greeting = m_setupRequests.at(resume->node);
         greeting.deadline = m_journal.played() + greeting.timeout;
     }
 }
 
 /// Causes or mends a fault that no line has asked for, and records that as an act.
-void World::causeOwn(const sim::Action& action)
+void ProgramRun::injectNemesisFault(const sim::Action& action)
 {
     const describe::NodeNames names{[this](NodeId id) { return m_cluster.nameOf(id); }, {}};
-    cause(action,
+    injectFault(action,
           m_journal.say(Kind::Act, {}, {}, sim::toLine(action, names, {}), 0, trace::actOfNemesis));
 }
 
 /// Ends the requests and all faults, so that the nodes can agree.
-void World::stopAsking()
+void ProgramRun::stopRequests()
 {
     m_phase = Phase::Draining;
     m_script.skip();
@@ -315,7 +315,7 @@ void World::stopAsking()
     m_nemesis.end();
     const auto repair = [this](bool needed, const sim::Action& action) {
         if (needed) {
-            causeOwn(action);
+            injectNemesisFault(action);
         }
     };
     const auto& network = m_cluster.network();
@@ -331,11 +331,11 @@ void World::stopAsking()
 }
 
 /// Enters each phase whose time has come.
-void World::advance()
+void ProgramRun::advance()
 {
     const auto now = m_journal.played();
-    if (m_phase == Phase::Starting && m_greetings.empty()) {
-        m_phase = Phase::Asking;
+    if (m_phase == Phase::Starting && m_setupRequests.empty()) {
+        m_phase = Phase::Requesting;
         m_result.began = true;
         m_begin = now;
         m_phaseEnd = now + m_settings.time;
@@ -344,17 +344,17 @@ void World::advance()
         m_script.begin();
     }
     m_script.serve();
-    if (m_phase == Phase::Asking && now >= m_phaseEnd && m_script.done()) {
-        stopAsking();
+    if (m_phase == Phase::Requesting && now >= m_phaseEnd && m_script.done()) {
+        stopRequests();
     }
-    if (m_phase == Phase::Draining && !m_clients.busy() && m_greetings.empty()) {
-        m_phase = m_settings.workload->readsAtEnd ? Phase::Resting : Phase::Probing;
+    if (m_phase == Phase::Draining && !m_clients.busy() && m_setupRequests.empty()) {
+        m_phase = m_settings.workload->readsAtEnd ? Phase::Settling : Phase::Probing;
         m_phaseEnd = now + m_settings.settle;
     }
-    if (m_phase == Phase::Resting && now >= m_phaseEnd
+    if (m_phase == Phase::Settling && now >= m_phaseEnd
         && (!m_prober || !m_prober->checker().isolatesNodes() || m_prober->advance())) {
         m_phase = Phase::Reading;
-        m_clients.readAll();
+        m_clients.startFinalReads();
     }
     if (m_phase == Phase::Reading && !m_clients.busy()) {
         m_phase = Phase::Probing;
@@ -364,7 +364,7 @@ void World::advance()
     }
 }
 
-void World::record(const Verdict& verdict)
+void ProgramRun::record(const Verdict& verdict)
 {
     const auto& rules = m_journal.trace()->about().card.invariants;
     const auto rule = std::ranges::find(rules, verdict.rule, &node::InvariantCard::name);
@@ -372,20 +372,20 @@ void World::record(const Verdict& verdict)
 }
 
 /// Asked after the run was judged. A line may also expect what is only a remark.
-bool World::Lines::isBroken(const scenario::parser::PlannedLine& line)
+bool ProgramRun::Script::isBroken(const scenario::parser::PlannedLine& line)
 {
     const auto& name = std::get<scenario::parser::Expect>(line.line.statement).query.text;
-    const auto& found = m_world.m_result.verdict;
+    const auto& found = m_run.m_result.verdict;
     return name.empty() ? !found.violations.empty()
                         : std::ranges::count(found.violations, name, &Verdict::rule)
                 + std::ranges::count(found.remarks, name, &Remark::rule)
             > 0;
 }
 
-void World::measure()
+void ProgramRun::computeMetrics()
 {
-    auto& figures = m_result.figures;
-    figures = m_clients.figures();
+    auto& figures = m_result.metrics;
+    figures = m_clients.metrics();
     figures.lateness = m_cluster.lateness();
     trace::forEach(*m_journal.trace(), EventId(1), last(), [&](EventId, const trace::Event& event) {
         const bool between = !isClient(event.node) && !isClient(event.peer);
@@ -396,12 +396,12 @@ void World::measure()
     m_result.messages = figures.serverMessages;
 }
 
-void World::runChecks()
+void ProgramRun::runChecks()
 {
     auto& verdict = m_result.verdict;
     verdict = m_clients.verdict();
-    m_result.figures.stable = verdict.stable;
-    if (const auto late = m_result.figures.lateness; late > 10ms) {
+    m_result.metrics.stable = verdict.stable;
+    if (const auto late = m_result.metrics.lateness; late > 10ms) {
         verdict.remarks.push_back({fmt::format("messages arrived {} late on average, because the "
                                                "machine was busy: the latencies are too high",
                                                trace::millisecondsText(late))});
@@ -409,7 +409,7 @@ void World::runChecks()
     for (const auto& remark : verdict.remarks) {
         m_journal.say(Kind::Note, {}, remark.event, remark.text);
     }
-    recordFigures(m_result.figures, m_journal);
+    recordMetrics(m_result.metrics, m_journal);
     explainViolations(*states()->trace(), verdict.violations);
     const analysis::checkers::CheckedHistory checked{
         .workload = {}, .rules = m_clients.rules(), .verdict = verdict};
@@ -425,19 +425,19 @@ void World::runChecks()
         }
     }
     m_script.finish();
-    m_result.unexpected = !std::ranges::all_of(verdict.violations, [this](const Verdict& each) {
+    m_result.hasUnexpectedViolation = !std::ranges::all_of(verdict.violations, [this](const Verdict& each) {
         return m_script.script().expectsBroken(each.rule);
     });
 }
 
 /// Ends the programs, judges the run, and records the verdict.
-void World::finish()
+void ProgramRun::finish()
 {
     m_phase = Phase::Over;
     m_cluster.close();
     m_result.problem = m_cluster.problem().value_or("");
     m_result.counts = m_clients.counts();
-    measure();
+    computeMetrics();
     recordChallenge(m_settings, m_journal);
     if (m_result.problem.empty()) {
         runChecks();

@@ -18,7 +18,7 @@
 namespace lightcone::real::programs {
 
 /// Something that happens to a World from outside.
-struct Input
+struct RunInput
 {
     enum class Kind : std::uint8_t {
         Start, ///< the programs are started
@@ -52,29 +52,29 @@ struct PerformedAct
 
 /// A run of programs from their start to the verdict. It writes to the programs, but reads neither
 /// them nor a clock: the same inputs give the same trace, and send the same lines again.
-class World final
+class ProgramRun final
 {
 public:
     enum class Phase : std::uint8_t {
         Starting, ///< until all nodes have answered init
-        Asking,
+        Requesting,
         Draining, ///< all faults have ended; the clients wait for their last answers
-        Resting, ///< the quiet wait
+        Settling, ///< the quiet wait
         Reading, ///< from all nodes, once
         Probing, ///< for a challenge's further targets
         Over,
     };
 
     /// Both must outlive it.
-    World(const Settings&, const support::process::Watchdog&);
-    World(const World&) = delete;
-    World& operator=(const World&) = delete;
-    ~World() = default;
+    ProgramRun(const ProgramSettings&, const support::process::Watchdog&);
+    ProgramRun(const ProgramRun&) = delete;
+    ProgramRun& operator=(const ProgramRun&) = delete;
+    ~ProgramRun() = default;
 
-    void listen(const Listener& listener) { m_cluster.listen(listener); }
+    void setListener(const LineListener& listener) { m_cluster.setListener(listener); }
 
     /// The error says why an act cannot be done; then nothing has changed.
-    Result<void> take(const Input&);
+    Result<void> applyInput(const RunInput&);
 
     /// Does a line of a person or of the scenario, while an input is being taken.
     Result<void> perform(const scenario::parser::Statement&);
@@ -85,8 +85,8 @@ public:
     [[nodiscard]] Phase phase() const { return m_phase; }
     [[nodiscard]] bool over() const { return m_phase == Phase::Over; }
     [[nodiscard]] EventId last() const { return m_journal.last(); }
-    [[nodiscard]] const Cluster& cluster() const { return m_cluster; }
-    [[nodiscard]] const Clients& clients() const { return m_clients; }
+    [[nodiscard]] const ProgramCluster& cluster() const { return m_cluster; }
+    [[nodiscard]] const WorkloadClients& clients() const { return m_clients; }
     [[nodiscard]] const support::hosting::RealTimeScript& script() const { return m_script; }
     [[nodiscard]] const std::vector<PerformedAct>& acts() const { return m_acts; }
 
@@ -98,38 +98,38 @@ public:
     void renewTrace() { m_states.reset(); }
 
     /// Complete when the run is over.
-    [[nodiscard]] const Finished& result() const { return m_result; }
+    [[nodiscard]] const ProgramRunResult& result() const { return m_result; }
 
 private:
-    class Lines final : public support::hosting::RealTimeScript
+    class Script final : public support::hosting::RealTimeScript
     {
     public:
-        explicit Lines(World& world)
+        explicit Script(ProgramRun& world)
             : RealTimeScript(scenario::interpreter::unboundLines(world.m_settings.scenario.lines),
                              world.m_journal)
-            , m_world(world)
+            , m_run(world)
         {
         }
 
-        [[nodiscard]] std::size_t openRequests() const override { return m_world.m_clients.open(); }
+        [[nodiscard]] std::size_t openRequests() const override { return m_run.m_clients.pendingCount(); }
         [[nodiscard]] const faults::network::Network* network() const override
         {
-            return &m_world.m_cluster.network();
+            return &m_run.m_cluster.network();
         }
         Result<void> perform(const scenario::parser::PlannedLine& line) override
         {
-            return m_world.perform(line.line.statement);
+            return m_run.perform(line.line.statement);
         }
-        void stop() override { std::ignore = m_world.perform(scenario::parser::Stop{}); }
+        void stop() override { std::ignore = m_run.perform(scenario::parser::Stop{}); }
         bool isBroken(const scenario::parser::PlannedLine&) override;
 
     private:
-        const trace::LoggedStates& states() override { return *m_world.states(); }
+        const trace::LoggedStates& states() override { return *m_run.states(); }
 
-        World& m_world;
+        ProgramRun& m_run;
     };
 
-    struct Greeting
+    struct SetupRequest
     {
         std::int64_t id = 0;
         std::string type{};
@@ -137,29 +137,29 @@ private:
         Instant deadline{};
     };
 
-    void greet(NodeId);
-    void tellNeighbours(NodeId);
+    void sendInit(NodeId);
+    void sendTopology(NodeId);
     void send(NodeId, boost::json::object body);
-    void hear(NodeId client, NodeId from, const Message&, EventId);
-    void checkGreetings();
-    [[nodiscard]] std::optional<std::string> whyNot(const Order&) const;
+    void handleClientMessage(NodeId client, NodeId from, const Message&, EventId);
+    void checkSetupTimeouts();
+    [[nodiscard]] std::optional<std::string> whyNot(const ScenarioCommand&) const;
     [[nodiscard]] NodeId receiverOf(const SendRequest&) const;
-    void cause(const sim::Action&, EventId act);
-    void causeOwn(const sim::Action&);
+    void injectFault(const sim::Action&, EventId act);
+    void injectNemesisFault(const sim::Action&);
     void advance();
-    void stopAsking();
+    void stopRequests();
     void record(const Verdict&);
-    void measure();
+    void computeMetrics();
     void runChecks();
     void finish();
 
-    const Settings& m_settings;
+    const ProgramSettings& m_settings;
     Dice m_dice;
     Journal m_journal;
-    Cluster m_cluster;
-    Clients m_clients;
+    ProgramCluster m_cluster;
+    WorkloadClients m_clients;
     Nemesis m_nemesis;
-    Lines m_script;
+    Script m_script;
     std::optional<Prober> m_prober;
     Phase m_phase = Phase::Starting;
     Instant m_begin{}; ///< of Asking
@@ -167,12 +167,12 @@ private:
     bool m_introduced = false; ///< all nodes have answered their first init
     std::int64_t m_sent = 0;
     std::int64_t m_fresh = 1'000'000; ///< the next value of a request by hand
-    std::map<NodeId, Greeting> m_greetings; ///< without an answer
+    std::map<NodeId, SetupRequest> m_setupRequests; ///< without an answer
     std::vector<PerformedAct> m_acts;
     std::shared_ptr<const trace::LoggedStates> m_states;
     std::uint64_t m_describedVersion = 0;
     std::uint32_t m_namedClients = 0;
-    Finished m_result;
+    ProgramRunResult m_result;
 };
 
 } // namespace lightcone::real::programs

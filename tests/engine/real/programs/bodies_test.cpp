@@ -24,7 +24,7 @@ boost::json::object bodyOf(const std::string& text)
 }
 
 /// The body as a view shows it.
-std::string shownBody(Bodies& bodies, const std::string& text)
+std::string shownBody(BodyRegistry& bodies, const std::string& text)
 {
     return describe::toText(bodies.add(bodyOf(text), Channel::Message).payload->describe());
 }
@@ -75,7 +75,7 @@ TEST(Messages, AreQuotedOnOneShortLine)
 
 TEST(Bodies, HaveTheFieldsThatTheMessageHas)
 {
-    Bodies bodies;
+    BodyRegistry bodies;
     EXPECT_EQ(shownBody(bodies, R"({"type":"tell","value":5,"who":"n 1","no":null,"ok":true})"),
               "tell{value 5, who \"n 1\", no none, ok}");
     EXPECT_EQ(shownBody(bodies, R"({"type":"log","entries":[{"term":1,"op":null},{"term":2}]})"),
@@ -90,7 +90,7 @@ TEST(Bodies, HaveTheFieldsThatTheMessageHas)
 
 TEST(Bodies, JoinTheFormsOfOneType)
 {
-    Bodies bodies;
+    BodyRegistry bodies;
     (void)bodies.add(bodyOf(R"({"type":"a","x":1})"), Channel::Message);
     (void)bodies.add(bodyOf(R"({"type":"a","x":1,"y":"b"})"), Channel::Message);
     const auto second = bodies.add(bodyOf(R"({"type":"b"})"), Channel::Message);
@@ -105,7 +105,7 @@ TEST(Bodies, JoinTheFormsOfOneType)
 // Whatever a program sends, a file can hold the types.
 TEST(Bodies, LimitTheirTypes)
 {
-    Bodies bodies;
+    BodyRegistry bodies;
     for (int i = 0; i < 2000; ++i) {
         boost::json::object body{{"type", "t" + std::to_string(i % 400)}};
         for (int field = 0; field < i % 80; ++field) {

@@ -21,14 +21,14 @@ std::string outcomesOfChallenge(const std::string& id, std::uint64_t messages, s
                                 std::int64_t maximum, std::uint64_t succeeded = 100)
 {
     const auto& challenge = *findChallenge(id).value();
-    Finished ended;
-    ended.figures = {100, succeeded, messages, 0, StableLatencies{0, median, 0, 0, maximum}};
+    ProgramRunResult ended;
+    ended.metrics = {100, succeeded, messages, 0, StableLatencies{0, median, 0, 0, maximum}};
     Journal journal({});
-    EXPECT_FALSE(allMet(targetsIn(challenge, *journal.trace(), journal.last())));
+    EXPECT_FALSE(allMet(targetOutcomesOf(challenge, *journal.trace(), journal.last())));
     recordTargets(challenge, {}, ended, journal);
     std::string letters;
-    for (const auto& each : targetsIn(challenge, *journal.trace(), journal.last())) {
-        letters += "?+-=."[static_cast<std::size_t>(each.is)];
+    for (const auto& each : targetOutcomesOf(challenge, *journal.trace(), journal.last())) {
+        letters += "?+-=."[static_cast<std::size_t>(each.status)];
     }
     return letters;
 }
@@ -41,7 +41,7 @@ TEST(Challenges, AllFourteenBringTheSettingsOfTheirCommands)
             scenario::parser::parseScenario("cluster program command=true challenge=" + each.id)
                 .value());
         ASSERT_TRUE(settings) << each.id << ": " << settings.error().text();
-        EXPECT_EQ(settings->terms.names.nameOf(NodeId(1)), "n0");
+        EXPECT_EQ(settings->workloadSettings.names.nameOf(NodeId(1)), "n0");
         EXPECT_EQ(settings->load.timeout, std::chrono::seconds(5));
         EXPECT_TRUE(settings->load.asMaelstrom);
         all += each.id + " " + std::string(settings->workload->name) + " "
@@ -73,10 +73,10 @@ TEST(Challenges, ARecordingOfRelease03HasItsOwnTargetsAndNamesItsBrokenRule)
     journal.say(trace::Kind::Expect, {}, {}, "keep every rule: broken: no aborted read (G1a)", 1,
                 0);
     journal.say(trace::Kind::Expect, {}, {}, "answer every request: 100%", 2, 1);
-    const auto targets = targetsIn(*findChallenge("6c").value(), *journal.trace(), journal.last());
+    const auto targets = targetOutcomesOf(*findChallenge("6c").value(), *journal.trace(), journal.last());
     ASSERT_EQ(targets.size(), 2U);
-    EXPECT_EQ(targets[0].brokenRule, "no aborted read (G1a)");
-    EXPECT_EQ(targets[1].is, TargetOutcome::Is::Met);
+    EXPECT_EQ(targets[0].violatedRule, "no aborted read (G1a)");
+    EXPECT_EQ(targets[1].status, TargetOutcome::Status::Met);
 }
 
 TEST(Challenges, AMissedFigureFailsTheRunWhichRecordsItsResult)
@@ -86,12 +86,12 @@ TEST(Challenges, AMissedFigureFailsTheRunWhichRecordsItsResult)
                        "challenge=3d nodes=2 rate=0 time=1ms settle=1ms latency=2s\n"
                        "request broadcast 7 to n0\nuntil replied\nat +650ms request read to n1\n"
                        "until replied\nuntil kind == deliver and node == n1"));
-    const auto result = resultIn(*ended.trace, EventId(ended.trace->size()));
+    const auto result = recordedResultOf(*ended.trace, EventId(ended.trace->size()));
     ASSERT_EQ(result.challenge, findChallenge("3d").value());
     EXPECT_TRUE(result.otherSettings);
     EXPECT_THAT(result.figures, testing::ElementsAre("availability: 100%"));
     EXPECT_TRUE(ended.verdict.violations.empty());
-    EXPECT_FALSE(ended.good());
+    EXPECT_FALSE(ended.passed());
 }
 
 TEST(Challenges, EveryRunOfProgramsRecordsItsFigures)
@@ -100,7 +100,7 @@ TEST(Challenges, EveryRunOfProgramsRecordsItsFigures)
         faultySettings("once",
                        "workload=broadcast nodes=2 rate=0 time=1ms settle=1ms\n"
                        "request broadcast 7 to n1\nuntil kind == deliver and node == n2"));
-    const auto result = resultIn(*ended.trace, EventId(ended.trace->size()));
+    const auto result = recordedResultOf(*ended.trace, EventId(ended.trace->size()));
     EXPECT_EQ(result.challenge, nullptr);
     EXPECT_THAT(result.figures,
                 testing::ElementsAre("messages per operation: 0.3",
@@ -117,7 +117,7 @@ TEST(Challenges, SpeakChinese)
     for (const auto& each : challenges()) {
         EXPECT_TRUE(chinese.find(each.title) && chinese.find(each.text)) << each.id;
         for (const auto& target : each.targets) {
-            EXPECT_TRUE(chinese.find(shownTarget(target.text)) && chinese.find(target.text + ": 1"))
+            EXPECT_TRUE(chinese.find(targetDisplayText(target.text)) && chinese.find(target.text + ": 1"))
                 << target.text;
         }
     }
@@ -131,11 +131,11 @@ TEST(WatchingAProgram, NoticesSourcesOnceTheyRestButNotWhatTheProgramWrites)
     const auto add = [&](const char* name) { std::ofstream(folder / name, std::ios::app) << "x"; };
     add("node.py");
     const ProgramPlan plan{"/bin/sh", {"node.py"}, folder.string(), 1, nullptr};
-    ProgramWatch watch(stampOf(plan));
+    ProgramChangeDetector watch(programFingerprint(plan));
     const auto looks = [&] {
         std::string seen;
         for (int i = 0; i < 3; ++i) {
-            seen += watch.changed(stampOf(plan)) ? '!' : '.';
+            seen += watch.changed(programFingerprint(plan)) ? '!' : '.';
         }
         return seen;
     };

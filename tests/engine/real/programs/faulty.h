@@ -7,7 +7,7 @@
 namespace lightcone::real::programs {
 
 /// The settings of faulty.py in one of its modes. The text goes on with its cluster line.
-inline Settings faultySettings(const std::string& mode, const std::string& text)
+inline ProgramSettings faultySettings(const std::string& mode, const std::string& text)
 {
     return settingsOf(scenario::parser::parseScenario(
                           "cluster program command=\"python3 '" LIGHTCONE_SOURCE_DIR
@@ -17,7 +17,7 @@ inline Settings faultySettings(const std::string& mode, const std::string& text)
         .value();
 }
 
-inline Finished runToTheEnd(const Settings& settings)
+inline ProgramRunResult runToTheEnd(const ProgramSettings& settings)
 {
     return run(settings, [] { return false; });
 }

@@ -24,7 +24,7 @@ protected:
             ASSERT_NE(line.is, scenario::interpreter::LineReport::Is::Failed)
                 << line.text << ": " << line.verdict.sentence();
         }
-        story = follow(*ended.trace, EventId(ended.trace->size())).value();
+        story = followValue(*ended.trace, EventId(ended.trace->size())).value();
         expectChinese();
     }
 
@@ -62,7 +62,7 @@ protected:
     [[nodiscard]] const ValueStep& cause() const { return story.steps.at(story.cause.value_or(0)); }
     [[nodiscard]] trace::Kind kindOf(EventId id) const { return (*ended.trace)[id].kind; }
 
-    Finished ended;
+    ProgramRunResult ended;
     ValueTree story;
 };
 
@@ -86,7 +86,7 @@ TEST_F(Following, ShowsWhoGotAValueFromWhomAndWhereItStopped)
                        }
                    });
     EXPECT_THAT(about, testing::IsSupersetOf({trace::Kind::Request, trace::Kind::Violation}));
-    EXPECT_THAT(follow(*ended.trace, EventId(ended.trace->size()), 5).error().message,
+    EXPECT_THAT(followValue(*ended.trace, EventId(ended.trace->size()), 5).error().message,
                 testing::StartsWith("no client has sent 5"));
 }
 

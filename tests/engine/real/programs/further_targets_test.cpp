@@ -24,18 +24,18 @@ std::string unmetTargetsOf(const std::string& challenge, const std::string& sett
     EXPECT_TRUE(result.verdict.violations.empty() && result.problem.empty()) << run.findings();
     std::string unmet;
     bool isMissed = false;
-    for (const auto& each : targetsIn(*findChallenge(challenge).value(), *result.trace,
+    for (const auto& each : targetOutcomesOf(*findChallenge(challenge).value(), *result.trace,
                                       EventId(result.trace->size()))) {
-        if (!each.isFurther) {
+        if (!each.isExtra) {
             continue;
         }
         EXPECT_TRUE(chinese.find(each.measured)) << each.measured;
-        isMissed = isMissed || each.is == TargetOutcome::Is::Missed;
-        if (each.is != TargetOutcome::Is::Met) {
-            unmet += each.target + (each.is == TargetOutcome::Is::Missed ? "; " : "?; ");
+        isMissed = isMissed || each.status == TargetOutcome::Status::Missed;
+        if (each.status != TargetOutcome::Status::Met) {
+            unmet += each.target + (each.status == TargetOutcome::Status::Missed ? "; " : "?; ");
         }
     }
-    EXPECT_EQ(result.good(), !isMissed) << unmet;
+    EXPECT_EQ(result.passed(), !isMissed) << unmet;
     return unmet;
 }
 
@@ -226,8 +226,8 @@ TEST(FurtherTargets, ProbesAreNoOperations)
     Rehearsal run("challenge=3b rate=0 time=1s\nrequest broadcast 7\n");
     const auto& result = run.run(PlayedBroadcast{true});
     EXPECT_EQ(run.all("read").size(), 10U);
-    EXPECT_EQ(result.figures.operations, 6U);
-    EXPECT_EQ(result.counts.asked, 6U);
+    EXPECT_EQ(result.metrics.operations, 6U);
+    EXPECT_EQ(result.counts.sent, 6U);
 }
 
 } // namespace

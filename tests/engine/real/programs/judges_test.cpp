@@ -143,9 +143,9 @@ TEST(Judges, FindAStaleRead)
 
 TEST(Services, KeepValues)
 {
-    Services services{Dice(1)};
+    MaelstromServices services{Dice(1)};
     const auto ask = [&](std::size_t service, const std::string& request) {
-        const auto answer = services.answer(service, "n1", boost::json::parse(request).as_object());
+        const auto answer = services.handleRequest(service, "n1", boost::json::parse(request).as_object());
         const auto* code = answer.if_contains("code");
         return code != nullptr ? std::to_string(code->as_int64())
                                : std::string(answer.at("type").as_string());

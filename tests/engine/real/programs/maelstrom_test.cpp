@@ -70,7 +70,7 @@ TEST(AsMaelstrom, NoTopologyComesBeforeAllNodesHaveAnsweredInit)
 {
     Rehearsal run("workload=broadcast time=1s");
     run.startsAfter["n3"] = 2s;
-    EXPECT_TRUE(run.run(Tellers()).good()) << run.findings();
+    EXPECT_TRUE(run.run(Tellers()).passed()) << run.findings();
     ASSERT_EQ(run.all("topology").size(), 3U);
     EXPECT_EQ(run.all("topology").front().at, 2s);
 }
@@ -92,7 +92,7 @@ TEST(AsMaelstrom, TheLastReadComesOnceAfterTheQuietWait)
 {
     Rehearsal run("workload=broadcast rate=0 time=2s settle=7s latency=1ms\n"
                   "partition {n1} {n2 n3}\nrequest broadcast 5 to n1\n");
-    EXPECT_FALSE(run.run(Tellers{.repairsOnRead = true}).good());
+    EXPECT_FALSE(run.run(Tellers{.repairsOnRead = true}).passed());
     EXPECT_THAT(run.findings(), HasSubstr("5 is missing in the last read of n2 and n3"));
     ASSERT_EQ(run.all("read").size(), 3U);
     EXPECT_EQ(run.all("read").front().at, 9s);
@@ -107,16 +107,16 @@ TEST(AsMaelstrom, NullIsAnEmptyListAndAValueMayComeTwice)
         played.answer(message, !read ? "" : has ? R"(,"messages":[5,5])" : R"(,"messages":null)");
         has = has || !read;
     });
-    EXPECT_TRUE(result.good());
+    EXPECT_TRUE(result.passed());
     EXPECT_EQ(run.findings(), "remark: n1 returned 5 twice in one read, which Maelstrom allows\n");
 }
 
 TEST(AsMaelstrom, RequestsHaveRandomGapsAndReachTheirRate)
 {
     Rehearsal run("workload=echo rate=100 time=20s");
-    const auto& figures = run.run(&echoesAtOnce).figures;
+    const auto& figures = run.run(&echoesAtOnce).metrics;
     EXPECT_EQ(run.findings(), "");
-    EXPECT_NEAR(figures.reachedRate, 100, 5);
+    EXPECT_NEAR(figures.achievedRate, 100, 5);
     const auto heard = run.all("echo");
     std::array<int, 4> gaps{}; // of 5 ms each
     for (std::size_t i = 1; i < heard.size(); ++i) {
@@ -130,8 +130,8 @@ TEST(AsMaelstrom, SaysWhenTheRateWasNotReached)
     Rehearsal run("workload=echo concurrency=2 rate=100 time=10s");
     const auto& result =
         run.run([](Rehearsal& played, const Message& message) { echoes(played, message, 500ms); });
-    EXPECT_TRUE(result.good());
-    EXPECT_NEAR(result.figures.reachedRate, 4, 0.25);
+    EXPECT_TRUE(result.passed());
+    EXPECT_NEAR(result.metrics.achievedRate, 4, 0.25);
     EXPECT_THAT(run.findings(), HasSubstr("/s instead of 100/s"));
 }
 
@@ -143,7 +143,7 @@ TEST(AsMaelstrom, ANodeThatNeverAnswersFails)
             played.answer(message, ",\"id\":" + std::to_string(++id));
         }
     });
-    EXPECT_FALSE(result.good());
+    EXPECT_FALSE(result.passed());
     EXPECT_THAT(run.findings(), HasSubstr("n2 has never answered a request within 1 s"));
 }
 
@@ -165,7 +165,7 @@ TEST(AsMaelstrom, TheFiguresFollowItsDefinitions)
                   "request broadcast 1 to n1\nat 100ms request read to n2\n"
                   "at 250ms request read to n3\nat 400ms request read to n3\n"
                   "at 1s request broadcast 2 to n2\n");
-    const auto& figures = run.run(Tellers()).figures;
+    const auto& figures = run.run(Tellers()).metrics;
     EXPECT_EQ(figures.operations, 8U) << "with the three last reads";
     EXPECT_DOUBLE_EQ(figures.messagesPerOperation(), 4.0 / 8);
     EXPECT_DOUBLE_EQ(figures.allMessagesPerOperation(), (4.0 + 2 * 8 + 2 * 6) / 8);
@@ -183,10 +183,10 @@ TEST(AsMaelstrom, AvailabilityIsTheShareOfOperationsThatSucceed)
                       + "\nrequest echo a to n2\nat 1s request echo b to n1\n"
                         "at 2s request echo c to n1\ncrash n2\nrequest echo d to n2\n");
         const auto& result = run.run(&echoesAtOnce);
-        EXPECT_DOUBLE_EQ(result.figures.availability(), 0.75);
-        EXPECT_EQ(result.good(), good) << expected << ": " << run.findings();
+        EXPECT_DOUBLE_EQ(result.metrics.availability(), 0.75);
+        EXPECT_EQ(result.passed(), good) << expected << ": " << run.findings();
     }
-    EXPECT_EQ(shareText(0.999999), "99.99%");
+    EXPECT_EQ(percentageText(0.999999), "99.99%");
 }
 
 TEST(AsMaelstrom, NodesCountFromN0OnlyWhenAsked)
@@ -194,7 +194,7 @@ TEST(AsMaelstrom, NodesCountFromN0OnlyWhenAsked)
     const Tellers fromZero{{"n0", "n1", "n2"}};
     Rehearsal asked("workload=broadcast firstNode=n0 time=1s\nrequest broadcast 900 to n0\n"
                     "expect eventually msg is tell and to == n0 within 1s\n");
-    EXPECT_TRUE(asked.run(fromZero).good()) << asked.findings();
+    EXPECT_TRUE(asked.run(fromZero).passed()) << asked.findings();
     EXPECT_EQ(jsonText(asked.all("init").front().message.body.at("node_ids")),
               R"(["n0","n1","n2"])");
     Rehearsal usual("workload=broadcast time=1s");
@@ -212,7 +212,7 @@ TEST(AsMaelstrom, NumbersStayExact)
     });
     EXPECT_EQ(run.findings(), "");
 
-    Services services{Dice(1)};
+    MaelstromServices services{Dice(1)};
     Dice dice(2);
     const auto bodyOf = [](const std::string& body) {
         return readMessage(R"({"src":"n1","dest":"lin-kv","body":)" + body + "}").value().body;
@@ -220,9 +220,9 @@ TEST(AsMaelstrom, NumbersStayExact)
     for (int i = 0; i < 1000; ++i) {
         const auto number = dice.unit();
         const auto value = "[" + jsonText(json::value(number)) + ",-18446744073709551617,1.0]";
-        services.answer(0, "n1", bodyOf(R"({"type":"write","key":1,"value":)" + value + "}"));
+        services.handleRequest(0, "n1", bodyOf(R"({"type":"write","key":1,"value":)" + value + "}"));
         const auto read =
-            services.answer(0, "n1", bodyOf(R"({"type":"read","key":1})")).at("value");
+            services.handleRequest(0, "n1", bodyOf(R"({"type":"read","key":1})")).at("value");
         ASSERT_EQ(read.at(0).as_double(), number);
         ASSERT_EQ(jsonText(read), value);
     }
@@ -302,7 +302,7 @@ TEST(AsMaelstrom, TheNemesisHasRandomTimesAndSparesClientsAndServices)
             echoes(played, message);
         }
     });
-    EXPECT_EQ(result.figures.availability(), 1);
+    EXPECT_EQ(result.metrics.availability(), 1);
     EXPECT_EQ(run.all("ts_ok").size(), run.all("echo").size());
     std::vector<Instant> times;
     trace::forEach(*result.trace, EventId(1), EventId(result.trace->size()),
@@ -347,7 +347,7 @@ TEST(AsMaelstrom, WhatItsSchemasRefuseBreaksARuleAndIsOtherwiseARemark)
             const auto& result = run.run([&](Rehearsal& played, const Message& message) {
                 played.answer(message, each.fields);
             });
-            EXPECT_EQ(result.good(), !strict || each.refusal == nullptr)
+            EXPECT_EQ(result.passed(), !strict || each.refusal == nullptr)
                 << each.fields << run.findings();
             EXPECT_EQ(run.findings().empty(), each.refusal == nullptr) << run.findings();
             EXPECT_THAT(run.findings(), HasSubstr(each.refusal != nullptr ? each.refusal : ""));
@@ -359,7 +359,7 @@ TEST(AsMaelstrom, TheAnswerToTopologyHasASchemaAndFiveSeconds)
 {
     Rehearsal wordy("workload=broadcast time=1s asMaelstrom=true");
     wordy.topologyFields = R"(,"topology":{})";
-    EXPECT_FALSE(wordy.run(Tellers()).good());
+    EXPECT_FALSE(wordy.run(Tellers()).passed());
     EXPECT_THAT(wordy.findings(), HasSubstr("answered topology_ok with the field"));
     Rehearsal slow("workload=broadcast time=1s asMaelstrom=true");
     slow.topologyTakes = 6s;
@@ -384,15 +384,15 @@ TEST(AsMaelstrom, NoPartitionExcusesAnEchoWithoutAnswer)
                 echoes(played, message);
             }
         });
-        EXPECT_EQ(result.good(), !strict) << run.findings();
+        EXPECT_EQ(result.passed(), !strict) << run.findings();
     }
 }
 
 TEST(AsMaelstrom, ItsServicesAreNoMoreHelpfulThanItsOwn)
 {
-    Services services(Dice(1), true);
+    MaelstromServices services(Dice(1), true);
     const auto ask = [&](std::size_t service, const char* request) {
-        return services.answer(service, "n1", json::parse(request).as_object());
+        return services.handleRequest(service, "n1", json::parse(request).as_object());
     };
     EXPECT_TRUE(ask(0, R"({"type":"delete","key":1})").empty());
     EXPECT_TRUE(ask(3, R"({"type":"read","key":1})").empty());
@@ -415,7 +415,7 @@ TEST(AsMaelstrom, TheNemesisKillsAndPausesNodesAndGreetsThemAgain)
                   "nemesis=\"kill, pause\" nemesisInterval=3s");
     run.startsAfter["n1"] = 1s; // so that some pauses meet a node that is starting
     const auto& result = run.run(&echoesAtOnce);
-    EXPECT_TRUE(result.good()) << run.findings();
+    EXPECT_TRUE(result.passed()) << run.findings();
     std::map<trace::Kind, std::size_t> counts;
     trace::forEach(*result.trace, EventId(1), EventId(result.trace->size()),
                    [&](EventId, const trace::Event& event) { ++counts[event.kind]; });
@@ -423,7 +423,7 @@ TEST(AsMaelstrom, TheNemesisKillsAndPausesNodesAndGreetsThemAgain)
     EXPECT_GT(counts[trace::Kind::Pause], 10U);
     EXPECT_EQ(counts[trace::Kind::Restart], counts[trace::Kind::Crash]);
     EXPECT_EQ(run.all("init").size(), 3 + counts[trace::Kind::Restart]);
-    EXPECT_LT(result.figures.availability(), 1);
+    EXPECT_LT(result.metrics.availability(), 1);
 }
 
 TEST(StderrTail, KeepTheReasonAboveALongStack)

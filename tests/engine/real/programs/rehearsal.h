@@ -29,10 +29,10 @@ public:
     {
     }
 
-    const Finished& run(const Part& part)
+    const ProgramRunResult& run(const Part& part)
     {
-        m_world.listen({{}, [&](std::string_view line) { receive(line, part); }, {}});
-        give({Input::Kind::Start});
+        m_world.setListener({{}, [&](std::string_view line) { receive(line, part); }, {}});
+        give({RunInput::Kind::Start});
         while (!m_world.over()) {
             const auto written = m_lines.empty() ? Instant::max() : m_lines.begin()->first;
             const auto arrives = m_world.cluster().due();
@@ -40,7 +40,7 @@ public:
             if (written <= m_now) {
                 give(m_lines.extract(m_lines.begin()).mapped());
             } else {
-                give({arrives <= m_now ? Input::Kind::Arrival : Input::Kind::Alarm});
+                give({arrives <= m_now ? RunInput::Kind::Arrival : RunInput::Kind::Alarm});
             }
         }
         return m_world.result();
@@ -50,8 +50,8 @@ public:
                Duration after = {})
     {
         const auto line = R"({"src":")" + from + R"(","dest":")" + to + R"(","body":)" + body + "}";
-        const auto node = m_settings.terms.names.find(from, m_settings.nodes);
-        m_lines.emplace(m_now + after, Input{Input::Kind::Line, node.value_or(NodeId(1)), line});
+        const auto node = m_settings.workloadSettings.names.find(from, m_settings.nodes);
+        m_lines.emplace(m_now + after, RunInput{RunInput::Kind::Line, node.value_or(NodeId(1)), line});
     }
 
     /// `fields` begins with a comma.
@@ -90,14 +90,14 @@ public:
     Duration topologyTakes{};
 
 private:
-    void give(Input input)
+    void give(RunInput input)
     {
-        if (input.kind == Input::Kind::Line && m_world.cluster().processOf(input.node) == nullptr) {
+        if (input.kind == RunInput::Kind::Line && m_world.cluster().processOf(input.node) == nullptr) {
             return; // it was killed before it wrote the line
         }
         input.at = m_now;
         input.played = m_now;
-        m_world.take(input).value();
+        m_world.applyInput(input).value();
     }
 
     void receive(std::string_view line, const Part& part)
@@ -117,11 +117,11 @@ private:
         }
     }
 
-    Settings m_settings;
+    ProgramSettings m_settings;
     support::process::Watchdog m_watchdog;
-    World m_world{m_settings, m_watchdog};
+    ProgramRun m_world{m_settings, m_watchdog};
     Instant m_now{};
-    std::multimap<Instant, Input> m_lines;
+    std::multimap<Instant, RunInput> m_lines;
     std::vector<Heard> m_heard;
 };
 

@@ -132,8 +132,8 @@ TEST_F(OwnNodes, AKeptRunOpensAsItEndedAndGoesOnFromItsPast)
                               probes + "\nrequest echo a to n1\nuntil replied\nat +1s stop\n")
                               .value())
                           .value();
-    const auto kept = real::programs::runAndKeep(plan.settings, [] { return false; });
-    session = real::programs::openKeptRun(plan, *kept);
+    const auto kept = real::programs::runReplayable(plan.settings, [] { return false; });
+    session = real::programs::openReplayableRun(plan, *kept);
     session->play({});
     ASSERT_TRUE(ends());
     EXPECT_EQ(now().status.kind, session::Status::Kind::Passed);

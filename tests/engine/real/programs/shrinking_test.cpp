@@ -34,10 +34,10 @@ TEST(ShrinkingPrograms, ALostBroadcastNeedsTwoNodesOneRequestAndOneFault)
     EXPECT_EQ(shrunk.before.nodes, 4U);
     EXPECT_EQ(shrunk.before.faults, 2U);
     EXPECT_EQ(shrunk.after.text(), "2 nodes, 1 request, 1 fault");
-    EXPECT_EQ(shrunk.howOften(), "It failed in 4 of 4 runs.");
+    EXPECT_EQ(shrunk.failureRateText(), "It failed in 4 of 4 runs.");
     const auto small = settingsOf(scenario::parser::parseScenario(shrunk.scenario).value()).value();
     EXPECT_EQ(small.settle, settings.settle) << "a mended program gets the whole wait";
-    EXPECT_TRUE(hasBrokenRule(*runToTheEnd(small).trace));
+    EXPECT_TRUE(hasViolation(*runToTheEnd(small).trace));
 }
 
 TEST(ShrinkingPrograms, SaysHowOftenAnUnsteadyProgramFails)
@@ -50,20 +50,20 @@ TEST(ShrinkingPrograms, SaysHowOftenAnUnsteadyProgramFails)
                                              + "\" workload=echo nodes=1 rate=0 time=1ms\n"
                                                "request echo a to n1\nrequest echo b to n1");
     const auto seeds = searchSeeds(settings, fewRuns(1), {}).value();
-    const auto shrunk = seeds.found.value_or(Shrunk{});
-    EXPECT_EQ(shrunk.howOften(), "It failed in 2 of 4 runs.");
+    const auto shrunk = seeds.found.value_or(ShrinkResult{});
+    EXPECT_EQ(shrunk.failureRateText(), "It failed in 2 of 4 runs.");
     ASSERT_TRUE(shrunk.failing);
-    EXPECT_TRUE(hasBrokenRule(*shrunk.failing->result.trace));
+    EXPECT_TRUE(hasViolation(*shrunk.failing->result.trace));
 
     // The next run passes, and the one after it fails.
-    const auto small = std::make_shared<const Settings>(
+    const auto small = std::make_shared<const ProgramSettings>(
         settingsOf(scenario::parser::parseScenario(shrunk.scenario).value()).value());
     std::filesystem::resize_file(folder / "runs", 1);
     const auto repeated = repeatRun(small, {});
     std::filesystem::remove_all(folder);
     EXPECT_EQ(repeated.passed, 1U);
     EXPECT_EQ(repeated.failed, 1U);
-    EXPECT_TRUE(hasBrokenRule(*repeated.worst->result.trace));
+    EXPECT_TRUE(hasViolation(*repeated.worst->result.trace));
 }
 
 TEST(RepeatingARun, CountsOnlyTheRunsThatWereMadeAndProveSomething)
@@ -72,7 +72,7 @@ TEST(RepeatingARun, CountsOnlyTheRunsThatWereMadeAndProveSomething)
         Progress progress;
         progress.cancelled = [cancelled] { return cancelled; };
         const auto repeated =
-            repeatRun(std::make_shared<const Settings>(faultySettings(
+            repeatRun(std::make_shared<const ProgramSettings>(faultySettings(
                           "once", "nodes=1 rate=0 time=1ms settle=1ms repeats=3 atOnce=2 " + text)),
                       progress);
         return std::vector{repeated.runs, repeated.passed, repeated.failed};
@@ -105,7 +105,7 @@ TEST(ShrinkingPrograms, StoppingGivesTheRunSoFarAndClaimsNothing)
     stopped.cancelled = [] { return true; };
     const auto shrunk = shrinkFailure(settings, *runToTheEnd(settings).trace, {}, stopped).value();
     EXPECT_FALSE(shrunk.smallest);
-    EXPECT_EQ(shrunk.howOften(), "The failure rate was not measured.");
+    EXPECT_EQ(shrunk.failureRateText(), "The failure rate was not measured.");
     EXPECT_THAT(shrunk.scenario, testing::HasSubstr("request broadcast 7 to n1"));
 }
 
@@ -113,7 +113,7 @@ TEST(ShrinkingPrograms, FewerNodesKeepThoseOfTheFailureUnderNewNames)
 {
     RunSchedule whole{5,
                  {{{}, "partition {n1 n2} {n3 n4 n5}"}, {{}, "crash n1"}, {{}, "read", NodeId(5)}}};
-    Symptom failure;
+    FailureSignature failure;
     failure.nodes = {NodeId(5), NodeId(2)};
     const auto two = withFewerNodes(whole, failure, {}).at(1);
     ASSERT_EQ(two.lines.size(), 2U);

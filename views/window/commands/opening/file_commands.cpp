@@ -161,7 +161,7 @@ void FileCommands::open(const QString& requested)
     if (system && !startSystem) {
         return;
     }
-    std::optional<real::programs::Repeated> repeated;
+    std::optional<real::programs::RepeatResult> repeated;
     SessionFile saved;
     const auto read = [&](const Progress& progress) -> Result<std::unique_ptr<session::Session>> {
         saved = savedSessionAt(path); // first, because an editor may save while the run opens
@@ -176,7 +176,7 @@ void FileCommands::open(const QString& requested)
             if ((*plan)->repeats > 1) { // one run of a race says little
                 repeated = module.repeatRun((*plan)->settings, progress);
             }
-            return repeated ? module.openKeptRun(**plan, *repeated->worst)
+            return repeated ? module.openReplayableRun(**plan, *repeated->worst)
                             : module.startPrograms(**plan);
         }
         return m_shared.services.open(path.toStdString(), progress);

@@ -127,7 +127,7 @@ void ProgramCommands::startAgain()
     }
 }
 
-bool ProgramCommands::startShrunk(const real::programs::Shrunk& shrunk)
+bool ProgramCommands::startShrunk(const real::programs::ShrinkResult& shrunk)
 {
     const auto read = scenario::parser::parseScenario(shrunk.scenario);
     const auto plan =
@@ -139,17 +139,17 @@ bool ProgramCommands::startShrunk(const real::programs::Shrunk& shrunk)
 }
 
 bool ProgramCommands::start(const real::programs::ProgramPlan& plan, bool watches,
-                            std::optional<real::programs::Shrunk> shrunk, bool repeats)
+                            std::optional<real::programs::ShrinkResult> shrunk, bool repeats)
 {
     const auto& module = modules::loaded<real::programs::Module>();
-    const auto stamp = module.stampOf(plan);
-    std::optional<real::programs::Repeated> repeated;
+    const auto stamp = module.programFingerprint(plan);
+    std::optional<real::programs::RepeatResult> repeated;
     const auto open = [&](const Progress& progress) {
         if (repeats) { // one run of a race says little
             repeated = module.repeatRun(plan.settings, progress);
         }
         const auto kept = repeats ? repeated->worst : shrunk ? shrunk->failing : nullptr;
-        return kept ? module.openKeptRun(plan, *kept) : module.startPrograms(plan);
+        return kept ? module.openReplayableRun(plan, *kept) : module.startPrograms(plan);
     };
     const auto doing = repeats ? tr("Repeating the shrunk run…") : tr("Starting the run…");
     if (!m_files.replaceRun({{}, doing, tr("The run cannot start"), open})) {

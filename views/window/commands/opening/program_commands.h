@@ -26,7 +26,7 @@ public:
     void askChallenge(const QString& id);
 
     /// Opens the small run of programs that the person has started before, as it has failed.
-    bool startShrunk(const real::programs::Shrunk& shrunk);
+    bool startShrunk(const real::programs::ShrinkResult& shrunk);
 
     void startAgain();
 
@@ -45,7 +45,7 @@ signals:
 private:
     void ask(const real::programs::Challenge* challenge);
     bool start(const real::programs::ProgramPlan& plan, bool watches,
-               std::optional<real::programs::Shrunk> shrunk = {}, bool repeats = false);
+               std::optional<real::programs::ShrinkResult> shrunk = {}, bool repeats = false);
     void showFirstNode();
     void refresh();
     [[nodiscard]] bool showsPrograms() const;

@@ -18,7 +18,7 @@ constexpr Duration longestGap = std::chrono::milliseconds(100);
 /// How much of it a repetition allows for the programs' timers.
 constexpr Duration longestSilence = std::chrono::seconds(10);
 
-std::string howItEnded(const support::process::Process::Ending& ending,
+std::string howItEnded(const support::process::Process::ExitStatus& ending,
                        const support::process::Program& program)
 {
     if (ending.signal != 0) {
@@ -112,24 +112,24 @@ std::optional<RunInput> ProgramHost::nextInputFrom(NodeId node) const
     if (process == nullptr) {
         return std::nullopt;
     }
-    if (auto note = process->nextNote()) {
+    if (auto note = process->nextStderrLine()) {
         return RunInput{Is::Note, node, std::move(*note)};
     }
     if (auto line = process->nextLine()) {
         return RunInput{Is::Line, node, std::move(*line)};
     }
-    if (process->writesTooLong()) {
+    if (process->hasOverlongLine()) {
         return RunInput{Is::Failure, node,
                      fmt::format("{} wrote a line of more than {} MB to stdout",
                                  m_programRun.cluster().nameOf(node),
                                  support::process::Process::longestLine >> 20)};
     }
-    if (process->unread() > maxUnread) {
+    if (process->unsentBytes() > maxUnread) {
         return RunInput{Is::Failure, node,
                      fmt::format("{} does not read its messages: more than {} MB wait for it",
                                  m_programRun.cluster().nameOf(node), maxUnread >> 20)};
     }
-    if (const auto& ending = process->ended()) {
+    if (const auto& ending = process->exitStatus()) {
         return RunInput{Is::Exit, node, howItEnded(*ending, m_programRun.cluster().program())};
     }
     return std::nullopt;

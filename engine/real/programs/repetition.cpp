@@ -56,7 +56,7 @@ Result<void> InputReplay::collectOutput()
             continue;
         }
         auto& output = outputOf(node);
-        while (auto note = process->nextNote()) {
+        while (auto note = process->nextStderrLine()) {
             ++output.newNotes;
             output.notes.push_back(std::move(*note));
             if (output.notes.size() > maxKeptNotes) {
@@ -68,7 +68,7 @@ Result<void> InputReplay::collectOutput()
             output.bytes += line->size() + sizeof(OutputLine);
             output.lines.push_back({*line, messageOrEmpty(*line)});
         }
-        if (output.bytes > maxUnmatched || process->writesTooLong()) {
+        if (output.bytes > maxUnmatched || process->hasOverlongLine()) {
             return fail(fmt::format("{} writes far more output than in the first run",
                                     cluster.nameOf(node)));
         }
@@ -114,7 +114,7 @@ bool InputReplay::compare(const RunInput& input)
         const auto timeout = output.missed ? Duration::zero()
             : output.spoke                  ? extraTime
                                             : m_startTimeout;
-        if (late < m_lag + timeout && !m_host->programRun().cluster().processOf(input.node)->ended()) {
+        if (late < m_lag + timeout && !m_host->programRun().cluster().processOf(input.node)->exitStatus()) {
             return false;
         }
         recordDifference(input.node, sent, fmt::format("it did not send {} to {}", bodyText(old), old.to));
@@ -200,7 +200,7 @@ void InputReplay::finish()
         auto& output = outputOf(node);
         auto left = std::ssize(output.notes);
         for (auto& note : output.notes) {
-            if (left-- <= output.newNotes || process->ended()) {
+            if (left-- <= output.newNotes || process->exitStatus()) {
                 news.push_back({RunInput::Kind::Note, node, std::move(note)});
             }
         }

@@ -27,12 +27,12 @@ struct NodeProcess
     bool pollOutput()
     {
         while (running->nextLine()) { }
-        while (auto line = running->nextNote()) {
+        while (auto line = running->nextStderrLine()) {
             if (!line->empty()) {
                 lastLine = std::move(*line);
             }
         }
-        return !running->ended();
+        return !running->exitStatus();
     }
 
     bool endsBefore(Instant deadline)
@@ -68,7 +68,7 @@ Result<void> initialize(const LocalClusterPlan& plan, const PortRange& ports)
     if (!init->endsBefore(steadyNow() + std::chrono::seconds(20))) {
         return fail("'lightcone-node init' did not end within 20 s");
     }
-    const auto [status, signal] = *init->running->ended();
+    const auto [status, signal] = *init->running->exitStatus();
     return status == 0 && signal == 0
         ? Result<void>()
         : fail(init->lastLine.empty() ? "'lightcone-node init' has failed" : init->lastLine);
@@ -134,7 +134,7 @@ private:
                     running.push_back(child.running.get());
                     ++each;
                 } else {
-                    notifyEnded(each->first, child.running->ended()->signal != 0, child.lastLine);
+                    notifyEnded(each->first, child.running->exitStatus()->signal != 0, child.lastLine);
                     each = nodes.erase(each);
                 }
             }

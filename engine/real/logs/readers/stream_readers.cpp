@@ -76,13 +76,13 @@ private:
             setState(State::Connected, {});
         }
         feed(bytes);
-        while (const auto line = m_process->nextNote()) {
+        while (const auto line = m_process->nextStderrLine()) {
             if (!line->empty()) {
                 m_stderr = describe::printableLine(line->substr(0, 300));
                 setState(state().value_or(State::Connecting), m_stderr);
             }
         }
-        const auto ending = m_process->ended();
+        const auto ending = m_process->exitStatus();
         if (!ending) {
             return bytes.empty() ? Activity::Idle : Activity::Busy;
         }

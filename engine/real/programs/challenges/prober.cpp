@@ -26,7 +26,7 @@ Prober::Prober(std::unique_ptr<TargetChecker> checker, Duration timeout, Workloa
 
 bool Prober::advance()
 {
-    const auto now = m_journal->played();
+    const auto now = m_journal->activeTime();
     if (m_over || m_clients->busy() || (m_due != Instant::max() && now < m_due)) {
         return m_over;
     }
@@ -45,7 +45,7 @@ bool Prober::advance()
     }
     if (m_rounds++ == 0) {
         m_end = now + m_timeout;
-        m_note = m_journal->say(trace::Kind::Note, {}, {},
+        m_note = m_journal->addTextEvent(trace::Kind::Note, {}, {},
                                 isolates ? "probes for the challenge's targets begin, while "
                                            "messages between nodes wait"
                                          : "probes for the challenge's targets begin");

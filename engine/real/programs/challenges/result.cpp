@@ -60,7 +60,7 @@ void recordChallenge(const ProgramSettings& settings, Journal& journal)
                 && each.key != "seed";
         });
     if (settings.challenge != nullptr) {
-        journal.say(trace::Kind::Note, {}, {}, noteOfChallenge(*settings.challenge, other));
+        journal.addTextEvent(trace::Kind::Note, {}, {}, noteOfChallenge(*settings.challenge, other));
     }
 }
 
@@ -70,7 +70,7 @@ void recordMetrics(const RunMetrics& figures, Journal& journal)
         return;
     }
     const auto note = [&](const MetricNote& figure, const std::string& value) {
-        journal.say(trace::Kind::Note, {}, {}, std::string(figure.head) + value);
+        journal.addTextEvent(trace::Kind::Note, {}, {}, std::string(figure.head) + value);
     };
     note(messagesNote, messagesText(figures));
     if (const auto& stable = figures.stable) {
@@ -83,7 +83,7 @@ EventId recordOutcome(const TargetOutcome& outcome, std::uint16_t number, Journa
 {
     using Is = TargetOutcome::Status;
     const bool checked = outcome.status == Is::Met || outcome.status == Is::Missed;
-    return journal.say(checked ? trace::Kind::Expect : trace::Kind::Note, {}, outcome.event,
+    return journal.addTextEvent(checked ? trace::Kind::Expect : trace::Kind::Note, {}, outcome.event,
                        outcome.target + ": "
                            + (outcome.violatedRule.empty()
                                   ? outcome.measured

@@ -36,7 +36,7 @@ struct ProgramView final : session::SourceView
 
     [[nodiscard]] Result<ScenarioCommand> orderOf(std::string_view line) const
     {
-        const auto statement = support::hosting::readOrder(line);
+        const auto statement = support::hosting::parseUserCommand(line);
         return statement ? programs::scenarioCommandOf(*statement, *settings, trace->about())
                          : statement.error();
     }
@@ -46,7 +46,7 @@ struct ProgramView final : session::SourceView
         if (const auto order = orderOf(line); !order) {
             return order.error();
         }
-        return {boost::system::in_place_value, toText(*support::hosting::readOrder(line))};
+        return {boost::system::in_place_value, toText(*support::hosting::parseUserCommand(line))};
     }
 
     [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override
@@ -61,7 +61,7 @@ struct ProgramView final : session::SourceView
         }
         bool known = true; // not if a query selects the node
         const auto nameOf = [this](NodeId node) { return settings->workloadSettings.names.nameOf(node); };
-        const auto why = support::hosting::whyNotInLife(*action, nameOf, [&](NodeId node) {
+        const auto why = support::hosting::whyInvalidInNodeState(*action, nameOf, [&](NodeId node) {
             known = node && node.value <= lives.size();
             return known ? lives[node.value - 1] : trace::Life::Up;
         });

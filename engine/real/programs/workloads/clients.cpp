@@ -125,7 +125,7 @@ void WorkloadClients::replaceIdentity(Client& client)
 
 void WorkloadClients::begin(double rate)
 {
-    const auto now = m_journal->played();
+    const auto now = m_journal->activeTime();
     if (m_load.rate > 0) {
         m_askingTime += now - m_since;
         m_expectedOperations += m_load.rate * secondsOf(now - m_since);
@@ -156,7 +156,7 @@ std::size_t WorkloadClients::pendingCount() const
 
 void WorkloadClients::processDue()
 {
-    const auto now = m_journal->played();
+    const auto now = m_journal->activeTime();
     for (auto& client : m_clients) {
         if (client.open && client.deadline <= now) {
             timeOut(client);
@@ -205,7 +205,7 @@ void WorkloadClients::timeOut(Client& client)
 
 void WorkloadClients::startFinalReads()
 {
-    m_lastReadsEnd = m_journal->played() + longestLastReads;
+    m_lastReadsEnd = m_journal->activeTime() + longestLastReads;
     for (const auto node : m_cluster->nodes()) {
         nextFinalRead(idleClientFor(node));
     }
@@ -213,7 +213,7 @@ void WorkloadClients::startFinalReads()
 
 void WorkloadClients::nextFinalRead(Client& client)
 {
-    if (m_journal->played() >= m_lastReadsEnd) {
+    if (m_journal->activeTime() >= m_lastReadsEnd) {
         return;
     }
     if (auto body =
@@ -254,7 +254,7 @@ void WorkloadClients::sendRequest(Client& client, json::object body, bool last, 
         m_asked.try_emplace(type, operation.request);
         m_checker->onInvoked(operation);
     }
-    client.deadline = m_journal->played() + m_load.timeout;
+    client.deadline = m_journal->activeTime() + m_load.timeout;
     client.faultVersion = m_cluster->faultFreeVersion();
     client.stray.reset();
     const auto request = operation.request;

@@ -337,7 +337,7 @@ void ProgramCluster::deliverToService(const InFlightMessage& flight)
     const auto& request = *flight.message;
     auto answer = m_services.handleRequest(place, request.from, request.body);
     if (answer.empty()) {
-        m_journal->say(
+        m_journal->addTextEvent(
             Kind::Note, flight.to, step,
             fmt::format("{} does not know the type {} and gives no answer, as in Maelstrom",
                         request.to, quoteLine(request.type())));
@@ -364,7 +364,7 @@ void ProgramCluster::handleStdout(NodeId writer, const std::string& line)
     const auto refuse = [&](const std::string& why) {
         auto text = fmt::format("{} wrote a line to stdout that is no message: {}: {}", name, why,
                                 quoteLine(line));
-        const auto noted = m_journal->say(Kind::Note, node.id, node.step, text);
+        const auto noted = m_journal->addTextEvent(Kind::Note, node.id, node.step, text);
         fail(std::move(text), noted);
     };
     auto message = readMessage(line);
@@ -419,7 +419,7 @@ void ProgramCluster::handleStderr(NodeId writer, const std::string& line)
     }
     node.stderrTail.add(line, m_journal->now());
     if (++node.notes <= maxNotes) {
-        m_journal->say(Kind::Note, node.id, node.step,
+        m_journal->addTextEvent(Kind::Note, node.id, node.step,
                        node.notes < maxNotes ? truncatedText(line, longestNote)
                                               : "more notes of this node are left out");
     }

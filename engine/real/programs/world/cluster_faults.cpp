@@ -128,7 +128,7 @@ std::optional<std::string> ProgramCluster::whyNot(const sim::Action& action) con
         remove != nullptr && !m_network.findRule(remove->rule)) {
         return fmt::format("there is no rule '{}'", remove->rule);
     }
-    return support::hosting::whyNotInLife(
+    return support::hosting::whyInvalidInNodeState(
         action, [this](NodeId id) { return m_names.nameOf(id); },
         [this](NodeId id) { return lifeOf(id); });
 }

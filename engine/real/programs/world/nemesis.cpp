@@ -43,10 +43,10 @@ Nemesis::Nemesis(const ProgramSettings& settings, const Dice& dice, const Progra
 
 void Nemesis::begin()
 {
-    m_askingEnd = m_journal->played() + m_settings->time;
+    m_askingEnd = m_journal->activeTime() + m_settings->time;
     const auto latest = std::min(m_settings->nemesisInterval, m_settings->time / 2);
     for (auto& each : m_schedules) {
-        each.due = m_journal->played()
+        each.due = m_journal->activeTime()
             + (!each.fault                                 ? m_settings->interval
                    : each.fault == NemesisFault::Partition ? Duration::zero()
                                                            : each.dice.between(latest / 2, latest));
@@ -64,7 +64,7 @@ Instant Nemesis::due() const
 
 void Nemesis::processDue()
 {
-    const auto now = m_journal->played();
+    const auto now = m_journal->activeTime();
     for (auto& each : m_schedules) {
         if (now < each.due || (!each.fault && now >= m_askingEnd)) {
             continue;

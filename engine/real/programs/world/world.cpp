@@ -64,7 +64,7 @@ const std::shared_ptr<const trace::LoggedStates>& ProgramRun::states()
     for (std::uint32_t client = 1; client <= m_namedClients; ++client) {
         about.clients.push_back(m_cluster.nameOf(clientId(client)));
     }
-    m_journal.describe(std::move(about));
+    m_journal.setAbout(std::move(about));
     m_describedVersion = m_cluster.version();
     m_states = std::make_shared<const trace::LoggedStates>(m_journal.trace(), m_cluster.log());
     return m_states;
@@ -101,14 +101,14 @@ Result<void> ProgramRun::applyInput(const RunInput& input)
         m_cluster.handleExit(input.node, input.text);
         break;
     case RunInput::Kind::Act: {
-        const auto statement = support::hosting::readOrder(input.text);
+        const auto statement = support::hosting::parseUserCommand(input.text);
         if (const auto done = statement ? perform(*statement) : statement.error(); !done) {
             return done.error();
         }
         break;
     }
     case RunInput::Kind::Remark:
-        m_journal.say(Kind::Note, input.node, input.about, input.text);
+        m_journal.addTextEvent(Kind::Note, input.node, input.about, input.text);
         break;
     case RunInput::Kind::Failure:
         m_cluster.fail(input.text, input.node ? m_cluster.stepOf(input.node) : EventId{});
@@ -135,7 +135,7 @@ Instant ProgramRun::due() const
     for (const auto& each : m_setupRequests) {
         due = std::min(due, each.second.deadline);
     }
-    const bool ends = (m_phase == Phase::Settling && m_journal.played() < m_phaseEnd)
+    const bool ends = (m_phase == Phase::Settling && m_journal.activeTime() < m_phaseEnd)
         || (m_phase == Phase::Requesting && m_script.done());
     return ends ? std::min(due, m_phaseEnd) : due;
 }
@@ -171,7 +171,7 @@ void ProgramRun::send(NodeId node, json::object body)
     const std::string type(body["type"].as_string());
     const auto timeout =
         m_settings.load.asMaelstrom && type == "topology" ? maelstromTimeout : m_settings.startTimeout;
-    m_setupRequests[node] = {m_sent, type, timeout, m_journal.played() + timeout};
+    m_setupRequests[node] = {m_sent, type, timeout, m_journal.activeTime() + timeout};
     m_cluster.sendFromClient(setupClient, node, std::move(body), {}, {});
 }
 
@@ -217,11 +217,11 @@ void ProgramRun::handleClientMessage(NodeId client, NodeId from, const Message& 
 void ProgramRun::checkSetupTimeouts()
 {
     for (auto& [node, greeting] : m_setupRequests) {
-        if (greeting.deadline > m_journal.played()) {
+        if (greeting.deadline > m_journal.activeTime()) {
             continue;
         }
         if (m_cluster.lifeOf(node) != trace::Life::Up) {
-            greeting.deadline = m_journal.played() + greeting.timeout;
+            greeting.deadline = m_journal.activeTime() + greeting.timeout;
             continue;
         }
         m_cluster.fail(fmt::format("{} did not answer {} within {}: expected a line with "
@@ -268,9 +268,9 @@ Result<void> ProgramRun::perform(const scenario::parser::Statement& statement)
     if (const auto why = whyNot(*order)) {
         return fail(*why);
     }
-    const auto act = m_journal.say(Kind::Act, {}, {}, toText(statement));
+    const auto act = m_journal.addTextEvent(Kind::Act, {}, {}, toText(statement));
     m_acts.push_back(
-        {act, m_result.began ? m_journal.played() - m_begin : Duration::zero(), statement});
+        {act, m_result.began ? m_journal.activeTime() - m_begin : Duration::zero(), statement});
     if (const auto* action = std::get_if<sim::Action>(&*order)) {
         injectFault(*action, act);
     } else if (const auto* request = std::get_if<SendRequest>(&*order)) {
@@ -294,7 +294,7 @@ void ProgramRun::injectFault(const sim::Action& action, EventId act)
     if (const auto* resume = std::get_if<sim::Resume>(&action);
         resume != nullptr && m_setupRequests.contains(resume->node)) {
         auto& greeting = m_setupRequests.at(resume->node);
-        greeting.deadline = m_journal.played() + greeting.timeout;
+        greeting.deadline = m_journal.activeTime() + greeting.timeout;
     }
 }
 
@@ -303,14 +303,14 @@ void ProgramRun::injectNemesisFault(const sim::Action& action)
 {
     const describe::NodeNames names{[this](NodeId id) { return m_cluster.nameOf(id); }, {}};
     injectFault(action,
-          m_journal.say(Kind::Act, {}, {}, sim::toLine(action, names, {}), 0, trace::actOfNemesis));
+          m_journal.addTextEvent(Kind::Act, {}, {}, sim::toLine(action, names, {}), 0, trace::actOfNemesis));
 }
 
 /// Ends the requests and all faults, so that the nodes can agree.
 void ProgramRun::stopRequests()
 {
     m_phase = Phase::Draining;
-    m_script.skip();
+    m_script.skipRemainingLines();
     m_clients.stop();
     m_nemesis.end();
     const auto repair = [this](bool needed, const sim::Action& action) {
@@ -333,7 +333,7 @@ void ProgramRun::stopRequests()
 /// Enters each phase whose time has come.
 void ProgramRun::advance()
 {
-    const auto now = m_journal.played();
+    const auto now = m_journal.activeTime();
     if (m_phase == Phase::Starting && m_setupRequests.empty()) {
         m_phase = Phase::Requesting;
         m_result.began = true;
@@ -343,7 +343,7 @@ void ProgramRun::advance()
         m_nemesis.begin();
         m_script.begin();
     }
-    m_script.serve();
+    m_script.runDueLines();
     if (m_phase == Phase::Requesting && now >= m_phaseEnd && m_script.done()) {
         stopRequests();
     }
@@ -368,7 +368,7 @@ void ProgramRun::record(const Verdict& verdict)
 {
     const auto& rules = m_journal.trace()->about().card.invariants;
     const auto rule = std::ranges::find(rules, verdict.rule, &node::InvariantCard::name);
-    m_journal.record(verdict, static_cast<std::size_t>(rule - rules.begin()));
+    m_journal.recordVerdict(verdict, static_cast<std::size_t>(rule - rules.begin()));
 }
 
 /// Asked after the run was judged. A line may also expect what is only a remark.
@@ -407,7 +407,7 @@ void ProgramRun::runChecks()
                                                trace::millisecondsText(late))});
     }
     for (const auto& remark : verdict.remarks) {
-        m_journal.say(Kind::Note, {}, remark.event, remark.text);
+        m_journal.addTextEvent(Kind::Note, {}, remark.event, remark.text);
     }
     recordMetrics(m_result.metrics, m_journal);
     explainViolations(*states()->trace(), verdict.violations);
@@ -448,7 +448,7 @@ void ProgramRun::finish()
         const auto& rules = m_journal.trace()->about().card.invariants;
         for (std::size_t i = 0; i < rules.size(); ++i) {
             if (rules[i].name != programRule) {
-                m_journal.record(Verdict::notChecked("the run ended before it could be judged"), i);
+                m_journal.recordVerdict(Verdict::notChecked("the run ended before it could be judged"), i);
             }
         }
     }

@@ -8,7 +8,7 @@ namespace lightcone::real::support::hosting {
 
 using trace::Life;
 
-Result<scenario::parser::Statement> readOrder(std::string_view line)
+Result<scenario::parser::Statement> parseUserCommand(std::string_view line)
 {
     auto read = scenario::parser::parseLine(line);
     if (!read) {
@@ -34,7 +34,7 @@ std::vector<std::string> ruleLinesOf(const faults::network::Network& network,
     return rules;
 }
 
-std::optional<std::string> whyNotInLife(const sim::Action& action,
+std::optional<std::string> whyInvalidInNodeState(const sim::Action& action,
                                         const std::function<std::string(NodeId)>& nameOf,
                                         const std::function<Life(NodeId)>& lifeOf)
 {

@@ -16,11 +16,11 @@ namespace lightcone::real::support::hosting {
 constexpr Duration longestTime = std::chrono::hours(24);
 
 /// Reads a line that a person gives while the programs run.
-Result<scenario::parser::Statement> readOrder(std::string_view line);
+Result<scenario::parser::Statement> parseUserCommand(std::string_view line);
 
 /// Why a node with this life cannot be crashed, restarted, paused or resumed; nothing if it can,
 /// and for other actions.
-std::optional<std::string> whyNotInLife(const sim::Action&,
+std::optional<std::string> whyInvalidInNodeState(const sim::Action&,
                                         const std::function<std::string(NodeId)>& nameOf,
                                         const std::function<trace::Life(NodeId)>& lifeOf);
 

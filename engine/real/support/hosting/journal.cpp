@@ -15,7 +15,7 @@ Journal::Journal(trace::About about)
 {
 }
 
-void Journal::describe(trace::About about)
+void Journal::setAbout(trace::About about)
 {
     m_trace = m_trace->fork(last(), std::move(about));
     m_lanes = trace::LaneRecorder(m_trace->lanes(), nullptr);
@@ -32,14 +32,14 @@ EventId Journal::add(trace::Event event)
     return id;
 }
 
-EventId Journal::record(const analysis::checkers::Verdict& verdict, std::size_t rule)
+EventId Journal::recordVerdict(const analysis::checkers::Verdict& verdict, std::size_t rule)
 {
     auto event = analysis::checkers::verdictEvent(verdict, static_cast<std::uint16_t>(rule));
     event.node = verdict.isViolated() && verdict.event ? (*m_trace)[verdict.event].node : NodeId{};
     return add(std::move(event));
 }
 
-EventId Journal::say(trace::Kind kind, NodeId node, EventId cause, std::string text,
+EventId Journal::addTextEvent(trace::Kind kind, NodeId node, EventId cause, std::string text,
                      std::uint16_t tag, std::uint8_t detail)
 {
     trace::Event event{cause, {}, node, {}, kind};

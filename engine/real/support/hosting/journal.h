@@ -23,31 +23,31 @@ public:
 
     /// The same without the time in which the run waited for a person. Time-outs and schedules use
     /// it.
-    [[nodiscard]] Instant played() const { return m_played; }
+    [[nodiscard]] Instant activeTime() const { return m_activeTime; }
 
     void setTime(Instant now, Instant played)
     {
         m_now = now;
-        m_played = played;
+        m_activeTime = played;
     }
 
     /// Continues in a new trace with the same events and this description.
-    void describe(trace::About);
+    void setAbout(trace::About);
 
     /// Records the event now.
     EventId add(trace::Event);
 
     /// Colours the node's lane by this role and epoch from the newest event on.
-    void stepped(NodeId node, const describe::Value& role, const describe::Value& epoch)
+    void recordRole(NodeId node, const describe::Value& role, const describe::Value& epoch)
     {
         m_lanes.stepped(last(), node, role, epoch);
     }
 
     /// Records a verdict that does not hold. rule: its place on the card.
-    EventId record(const analysis::checkers::Verdict&, std::size_t rule);
+    EventId recordVerdict(const analysis::checkers::Verdict&, std::size_t rule);
 
     /// An event whose payload is a text.
-    EventId say(trace::Kind, NodeId, EventId cause, std::string text, std::uint16_t tag = 0,
+    EventId addTextEvent(trace::Kind, NodeId, EventId cause, std::string text, std::uint16_t tag = 0,
                 std::uint8_t detail = 0);
 
     [[nodiscard]] EventId last() const { return EventId(m_trace->size()); }
@@ -56,7 +56,7 @@ public:
 
 private:
     Instant m_now{};
-    Instant m_played{};
+    Instant m_activeTime{};
     std::shared_ptr<trace::Trace> m_trace;
     trace::LaneRecorder m_lanes;
 };

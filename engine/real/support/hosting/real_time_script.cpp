@@ -9,7 +9,7 @@ RealTimeScript::RealTimeScript(std::vector<scenario::parser::PlannedLine> lines,
 {
 }
 
-void RealTimeScript::serve()
+void RealTimeScript::runDueLines()
 {
     m_nodes.reset(); // a state can change without an event
     if (m_begin && !m_finished) {
@@ -25,7 +25,7 @@ Instant RealTimeScript::due() const
         : *m_begin + std::min(due.time_since_epoch(), Instant::max() - *m_begin);
 }
 
-void RealTimeScript::skip()
+void RealTimeScript::skipRemainingLines()
 {
     m_script.leave(last());
     m_script.setStopped(true);
@@ -55,7 +55,7 @@ const analysis::query::ClusterView& RealTimeScript::nodes()
 EventId RealTimeScript::record(trace::Kind kind, std::string text, std::uint8_t detail,
                                EventId cause)
 {
-    return m_journal->say(kind, {}, cause, std::move(text), 0, detail);
+    return m_journal->addTextEvent(kind, {}, cause, std::move(text), 0, detail);
 }
 
 } // namespace lightcone::real::support::hosting

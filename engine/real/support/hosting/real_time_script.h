@@ -18,17 +18,17 @@ public:
     RealTimeScript(std::vector<scenario::parser::PlannedLine>, Journal&);
 
     /// The nodes are ready: times count from now.
-    void begin() { m_begin = m_journal->played(); }
+    void begin() { m_begin = m_journal->activeTime(); }
 
     /// Judges the open queries, and runs the lines whose time has come.
-    void serve();
+    void runDueLines();
 
     /// The played time at which serve() is due without a new event.
     [[nodiscard]] Instant due() const;
     [[nodiscard]] bool done() const { return m_script.isDone(); }
 
     /// Leaves out the lines that have not begun.
-    void skip();
+    void skipRemainingLines();
 
     /// Judges what is still open.
     void finish();
@@ -43,7 +43,7 @@ public:
 
     [[nodiscard]] Instant now() const final
     {
-        return Instant(m_journal->played() - m_begin.value_or(m_journal->played()));
+        return Instant(m_journal->activeTime() - m_begin.value_or(m_journal->activeTime()));
     }
     [[nodiscard]] EventId last() const final { return m_journal->last(); }
     trace::TracePtr trace() final { return states().trace(); }

@@ -131,12 +131,12 @@ void signalMembers(int leader, const ProcessIds& members, int signal)
 
 } // namespace
 
-void signalFamily(int leader, int signal)
+void signalProcessTree(int leader, int signal)
 {
     signalMembers(leader, findFamily(leader, signal == SIGKILL || signal == SIGSTOP), signal);
 }
 
-void killFamily(int leader, std::time_t since)
+void killProcessTree(int leader, std::time_t since)
 {
     const auto members = findFamily(leader, true);
     signalMembers(leader, members, SIGKILL);
@@ -152,14 +152,14 @@ void killFamily(int leader, std::time_t since)
     }
 }
 
-std::vector<int> stopFamily(int leader)
+std::vector<int> stopProcessTree(int leader)
 {
     const auto members = findFamily(leader, true);
     signalMembers(leader, members, SIGSTOP);
     return {members.all().begin(), members.all().end()};
 }
 
-std::vector<int> familyOf(int leader)
+std::vector<int> processTreeOf(int leader)
 {
     const auto members = findFamily(leader, false);
     return {members.all().begin(), members.all().end()};

@@ -8,16 +8,16 @@
 namespace lightcone::real::support::process {
 
 /// It allocates no memory, so a forked process may call it.
-void signalFamily(int leader, int signal);
+void signalProcessTree(int leader, int signal);
 
 /// Also removes the System V shared memory that these processes have made since that time, which
 /// the system would keep. It allocates no memory either.
-void killFamily(int leader, std::time_t since);
+void killProcessTree(int leader, std::time_t since);
 
 /// With the leader.
-std::vector<int> familyOf(int leader);
+std::vector<int> processTreeOf(int leader);
 
 /// Sends SIGSTOP to every thread, and returns the processes.
-std::vector<int> stopFamily(int leader);
+std::vector<int> stopProcessTree(int leader);
 
 } // namespace lightcone::real::support::process

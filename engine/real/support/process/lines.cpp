@@ -4,7 +4,7 @@
 
 namespace lightcone::real::support::process {
 
-std::optional<std::string> Lines::next()
+std::optional<std::string> LineSplitter::next()
 {
     const auto end = m_text.find('\n', m_searched);
     if (end == std::string::npos) {
@@ -22,7 +22,7 @@ std::optional<std::string> Lines::next()
     return line;
 }
 
-std::string Lines::takeRest()
+std::string LineSplitter::takeRest()
 {
     auto rest = m_text.substr(m_begin);
     m_text.clear();

@@ -8,10 +8,10 @@
 namespace lightcone::real::support::process {
 
 /// Splits what a program writes into lines.
-class Lines
+class LineSplitter
 {
 public:
-    explicit Lines(std::size_t longest)
+    explicit LineSplitter(std::size_t longest)
         : m_longest(longest)
     {
     }

@@ -147,7 +147,7 @@ void removeKeptFolder(const char* folder)
         }
     }
     for (std::size_t i = 0; i < count; ++i) {
-        killFamily(groups[i].leader, groups[i].since);
+        killProcessTree(groups[i].leader, groups[i].since);
     }
     removeKeptFolder(folder);
     ::_exit(0);
@@ -155,7 +155,7 @@ void removeKeptFolder(const char* folder)
 
 /// Reads the available bytes, at most a few blocks, so that a busy program does not delay the
 /// others.
-void readSome(Descriptor& end, Lines& lines)
+void readSome(Descriptor& end, LineSplitter& lines)
 {
     static constexpr std::size_t block = std::size_t{64} << 10;
     std::array<char, block> bytes; // NOLINT: filled by read()
@@ -200,21 +200,21 @@ Watchdog::Watchdog(const std::string& folder)
         ::closefrom(1);
         keepGroups(STDIN_FILENO, folder.c_str());
     }
-    m_orders = std::move(pipe->writes);
+    m_commandPipe = std::move(pipe->writes);
 }
 
 Watchdog::~Watchdog()
 {
-    m_orders.close();
+    m_commandPipe.close();
     if (m_id > 0) {
         ::waitpid(m_id, nullptr, 0);
     }
 }
 
-void Watchdog::tell(int group) const
+void Watchdog::sendCommand(int group) const
 {
-    if (m_orders.isOpen()) {
-        while (::write(m_orders.number(), &group, sizeof group) < 0 && errno == EINTR) { }
+    if (m_commandPipe.isOpen()) {
+        while (::write(m_commandPipe.number(), &group, sizeof group) < 0 && errno == EINTR) { }
     }
 }
 
@@ -287,8 +287,8 @@ Result<std::unique_ptr<Process>> Process::start(const Program& program, const Wa
 
 Process::~Process()
 {
-    if (!m_ending) {
-        killFamily(m_id, m_started);
+    if (!m_exitStatus) {
+        killProcessTree(m_id, m_started);
         ::waitpid(m_id, nullptr, 0);
         forget();
     }
@@ -341,11 +341,11 @@ std::optional<std::string> Process::nextLine()
     return m_lines.next();
 }
 
-std::optional<std::string> Process::nextNote()
+std::optional<std::string> Process::nextStderrLine()
 {
-    auto note = m_notes.next();
-    if (!note && (m_notes.tooLong() || m_ending)) {
-        if (auto rest = m_notes.takeRest(); !rest.empty()) {
+    auto note = m_stderrLines.next();
+    if (!note && (m_stderrLines.tooLong() || m_exitStatus)) {
+        if (auto rest = m_stderrLines.takeRest(); !rest.empty()) {
             note = std::move(rest);
         }
     }
@@ -356,10 +356,10 @@ std::optional<std::string> Process::nextNote()
 /// is stopped would stay for ever, so the watchdog gets to know them.
 void Process::pause() const
 {
-    if (m_ending) {
+    if (m_exitStatus) {
         return;
     }
-    for (const auto member : stopFamily(m_id)) {
+    for (const auto member : stopProcessTree(m_id)) {
         const auto session = m_watchdog != nullptr ? ::getsid(member) : 0;
         if (session > 0 && session != m_id && std::ranges::count(m_paused, session) == 0) {
             m_paused.push_back(session);
@@ -370,15 +370,15 @@ void Process::pause() const
 
 void Process::terminate() const
 {
-    if (!m_ending) {
-        signalFamily(m_id, SIGTERM);
+    if (!m_exitStatus) {
+        signalProcessTree(m_id, SIGTERM);
     }
 }
 
 void Process::resume() const
 {
-    if (!m_ending) {
-        signalFamily(m_id, SIGCONT);
+    if (!m_exitStatus) {
+        signalProcessTree(m_id, SIGCONT);
     }
     forgetPaused();
 }
@@ -387,19 +387,19 @@ void Process::resume() const
 void Process::reap()
 {
     siginfo_t info{};
-    if (m_ending
+    if (m_exitStatus
         || ::waitid(P_PID, static_cast<id_t>(m_id), &info, WEXITED | WNOHANG | WNOWAIT) != 0
         || info.si_pid == 0) {
         return;
     }
     // The system does not reuse the process id before waitpid().
-    killFamily(m_id, m_started);
+    killProcessTree(m_id, m_started);
     int status = 0;
     ::waitpid(m_id, &status, 0);
     forget();
     readSome(m_output, m_lines);
-    readSome(m_errors, m_notes);
-    m_ending = WIFSIGNALED(status) ? Ending{0, WTERMSIG(status)} : Ending{WEXITSTATUS(status), 0};
+    readSome(m_errors, m_stderrLines);
+    m_exitStatus = WIFSIGNALED(status) ? ExitStatus{0, WTERMSIG(status)} : ExitStatus{WEXITSTATUS(status), 0};
 }
 
 void Process::wait(std::span<Process* const> processes, Duration maximum)
@@ -427,7 +427,7 @@ void Process::wait(std::span<Process* const> processes, Duration maximum)
             readSome(process.m_output, process.m_lines);
         }
         if (ends[3 * i + 1].revents != 0) {
-            readSome(process.m_errors, process.m_notes);
+            readSome(process.m_errors, process.m_stderrLines);
         }
         if (ends[3 * i + 2].revents != 0) {
             process.flush();

@@ -62,13 +62,13 @@ public:
     Watchdog& operator=(const Watchdog&) = delete;
     ~Watchdog();
 
-    void watch(int group) const { tell(group); }
-    void forget(int group) const { tell(-group); }
+    void watch(int group) const { sendCommand(group); }
+    void forget(int group) const { sendCommand(-group); }
 
 private:
-    void tell(int group) const;
+    void sendCommand(int group) const;
 
-    Descriptor m_orders;
+    Descriptor m_commandPipe;
     int m_id = -1;
 };
 
@@ -90,35 +90,35 @@ public:
     void send(std::string_view text);
 
     /// The bytes that the program has not read yet, without those in the pipe.
-    [[nodiscard]] std::size_t unread() const { return m_unsent.size(); }
+    [[nodiscard]] std::size_t unsentBytes() const { return m_unsent.size(); }
 
     std::optional<std::string> nextLine(); ///< of its stdout
-    std::optional<std::string> nextNote(); ///< of its stderr; long lines come in parts
+    std::optional<std::string> nextStderrLine(); ///< of its stderr; long lines come in parts
 
     /// All of its stdout that has arrived, also a part of a line.
     std::string takeOutput() { return m_lines.takeRest(); }
 
     /// After nextLine() has returned nothing: its line is longer than allowed.
-    [[nodiscard]] bool writesTooLong() const { return m_lines.tooLong(); }
+    [[nodiscard]] bool hasOverlongLine() const { return m_lines.tooLong(); }
 
     void pause() const; ///< SIGSTOP
     void resume() const; ///< SIGCONT
     void terminate() const; ///< SIGTERM
 
-    struct Ending
+    struct ExitStatus
     {
         int status = 0;
         int signal = 0; ///< 0 if it ended by itself
     };
 
     /// How the program exited. Available only when all its output can be read.
-    [[nodiscard]] const std::optional<Ending>& ended() const { return m_ending; }
+    [[nodiscard]] const std::optional<ExitStatus>& exitStatus() const { return m_exitStatus; }
 
     /// Waits until a program writes output or exits, at most for the given time.
     static void wait(std::span<Process* const>, Duration maximum);
 
     static constexpr std::size_t longestLine = std::size_t{16} << 20;
-    static constexpr std::size_t longestNote = std::size_t{1} << 20; ///< a state is one line
+    static constexpr std::size_t longestStderrLine = std::size_t{1} << 20; ///< a state is one line
 
 private:
     Process(int id, const Watchdog*, Descriptor input, Descriptor output, Descriptor errors);
@@ -135,9 +135,9 @@ private:
     Descriptor m_output;
     Descriptor m_errors;
     std::string m_unsent;
-    Lines m_lines{longestLine};
-    Lines m_notes{longestNote};
-    std::optional<Ending> m_ending;
+    LineSplitter m_lines{longestLine};
+    LineSplitter m_stderrLines{longestStderrLine};
+    std::optional<ExitStatus> m_exitStatus;
 };
 
 } // namespace lightcone::real::support::process

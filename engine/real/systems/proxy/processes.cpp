@@ -315,7 +315,7 @@ void Processes::readOutput(NodeId id, Instant now, session::ProgramOutput& outpu
     }
     support::process::Process::wait({&process, 1}, {});
     for (const auto next :
-         {&support::process::Process::nextLine, &support::process::Process::nextNote}) {
+         {&support::process::Process::nextLine, &support::process::Process::nextStderrLine}) {
         while (const auto line = (process->*next)()) {
             member.stderrTail.add(*line, now);
             output.add(id, now, *line);
@@ -332,7 +332,7 @@ std::vector<Processes::Exit> Processes::tend(Instant now, session::ProgramOutput
             continue;
         }
         readOutput(NodeId(i + 1), now, output);
-        if (const auto& ending = member.process->ended()) {
+        if (const auto& ending = member.process->exitStatus()) {
             const auto lines = member.stderrTail.lines(now);
             exits.push_back(
                 {NodeId(i + 1),

@@ -153,7 +153,7 @@ void Recorder::live(const trace::Event& event)
 EventId Recorder::say(Kind kind, NodeId node, EventId cause, std::string text, std::uint16_t tag,
                       std::uint8_t detail)
 {
-    return journal().say(kind, node, cause, std::move(text), tag, detail);
+    return journal().addTextEvent(kind, node, cause, std::move(text), tag, detail);
 }
 
 /// Adds a Send or a Write with the cause that the observer knows, or else one that is guessed.
@@ -228,12 +228,12 @@ void Recorder::paint(NodeId id)
 {
     const auto& state = m_members[id.value - 1].state;
     if (!state.exists()) {
-        m_journal.stepped(id, modestRoleOf(*m_system->card().state), {});
+        m_journal.recordRole(id, modestRoleOf(*m_system->card().state), {});
         return;
     }
     const auto* role = state.findFacet(Facet::Role);
     const auto* epoch = state.findFacet(Facet::Epoch);
-    m_journal.stepped(id, role != nullptr ? *role : describe::Value(),
+    m_journal.recordRole(id, role != nullptr ? *role : describe::Value(),
                       epoch != nullptr ? *epoch : describe::Value());
 }
 

@@ -240,7 +240,7 @@ void Run::serveScript()
         return;
     }
     m_served = m_recorder.journal().last();
-    m_script.serve();
+    m_script.runDueLines();
     if (m_script.done()) {
         endScript();
     }
@@ -297,7 +297,7 @@ void Run::stepProcedure()
         return;
     }
     for (const auto& line : *lines) {
-        (void)perform(support::hosting::readOrder(line).value()); // a person may have been faster
+        (void)perform(support::hosting::parseUserCommand(line).value()); // a person may have been faster
     }
 }
 
@@ -361,7 +361,7 @@ void Run::recordVerdicts()
         }
         m_recorded[i] = verdict.status();
         if (verdict.isViolated()) {
-            m_recorder.journal().record(verdict, i);
+            m_recorder.journal().recordVerdict(verdict, i);
             m_report.unexpected = m_report.unexpected
                 || !m_script.script().expectsBroken(about().card.invariants[i].name);
         } else {
@@ -397,7 +397,7 @@ void Run::stop(std::string problem)
     for (std::size_t i = 0; i < m_recorded.size(); ++i) {
         const auto& verdict = m_report.verdicts[i];
         if (verdict.status() != VerdictStatus::Holds && !verdict.isViolated()) {
-            m_recorder.journal().record(verdict, i);
+            m_recorder.journal().recordVerdict(verdict, i);
         }
     }
     m_report = report();
@@ -437,7 +437,7 @@ Result<void> Run::perform(const scenario::parser::Statement& statement)
         return fail("the cluster has ended");
     }
     if (std::holds_alternative<scenario::parser::Stop>(statement)) {
-        m_script.skip();
+        m_script.skipRemainingLines();
         m_stops = true;
         return {};
     }
@@ -460,7 +460,7 @@ Result<void> Run::cause(const sim::Action& action, std::string line)
     if (isOver()) {
         return fail("the cluster has ended");
     }
-    if (auto why = support::hosting::whyNotInLife(
+    if (auto why = support::hosting::whyInvalidInNodeState(
             action, [this](NodeId id) { return about().nameOf(id); },
             [this](NodeId id) { return m_recorder.lifeOf(id); })) {
         return fail(std::move(*why));

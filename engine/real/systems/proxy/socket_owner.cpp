@@ -113,7 +113,7 @@ int ownerOfSocket(std::uint64_t inode, std::span<const int> leaders)
         }
     }
     const auto found = std::ranges::find_if(leaders, [&](int leader) {
-        return std::ranges::any_of(support::process::familyOf(leader),
+        return std::ranges::any_of(support::process::processTreeOf(leader),
                                    [&](int id) { return processHasSocket(id, target); });
     });
     return found != leaders.end() ? *found : 0;

@@ -180,7 +180,7 @@ void SystemSource::act(const session::UserAct& act, session::Playback&)
         return;
     }
     m_run.loop().post([this, name = act.name] {
-        const auto statement = support::hosting::readOrder(name);
+        const auto statement = support::hosting::parseUserCommand(name);
         const auto done = statement ? m_run.perform(*statement) : statement.error();
         publish();
         const std::lock_guard lock(m_mutex);

@@ -17,7 +17,7 @@ struct SystemView final : session::SourceView
 
     [[nodiscard]] Result<std::string> read(std::string_view line) const override
     {
-        const auto statement = support::hosting::readOrder(line);
+        const auto statement = support::hosting::parseUserCommand(line);
         if (!statement) {
             return statement.error();
         }
@@ -37,7 +37,7 @@ struct SystemView final : session::SourceView
         if (const auto name = read(line); !name || report->over) {
             return name ? "the cluster has ended" : name.error().message;
         }
-        const auto statement = support::hosting::readOrder(line);
+        const auto statement = support::hosting::parseUserCommand(line);
         const auto* act = std::get_if<scenario::parser::Act>(&*statement);
         if (act == nullptr) {
             return std::nullopt;
@@ -46,7 +46,7 @@ struct SystemView final : session::SourceView
             return "the cluster is not ready yet";
         }
         bool known = true; // not if a role or a query selects the node
-        const auto why = support::hosting::whyNotInLife(
+        const auto why = support::hosting::whyInvalidInNodeState(
             *actionOf(*act, *real), [this](NodeId node) { return trace->about().nameOf(node); },
             [&](NodeId node) {
                 known = static_cast<bool>(node);

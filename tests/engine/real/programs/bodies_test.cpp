@@ -31,7 +31,7 @@ std::string shownBody(BodyRegistry& bodies, const std::string& text)
 
 TEST(Lines, ComeWholeWhateverThePieces)
 {
-    support::process::Lines lines(10);
+    support::process::LineSplitter lines(10);
     lines.add("one\ntw");
     EXPECT_EQ(lines.next(), "one");
     EXPECT_EQ(lines.next(), std::nullopt);

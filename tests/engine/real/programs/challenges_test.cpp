@@ -70,9 +70,9 @@ TEST(Challenges, ATargetIsMetBelowItsLimitAndMissedAtIt)
 TEST(Challenges, ARecordingOfRelease03HasItsOwnTargetsAndNamesItsBrokenRule)
 {
     Journal journal({});
-    journal.say(trace::Kind::Expect, {}, {}, "keep every rule: broken: no aborted read (G1a)", 1,
+    journal.addTextEvent(trace::Kind::Expect, {}, {}, "keep every rule: broken: no aborted read (G1a)", 1,
                 0);
-    journal.say(trace::Kind::Expect, {}, {}, "answer every request: 100%", 2, 1);
+    journal.addTextEvent(trace::Kind::Expect, {}, {}, "answer every request: 100%", 2, 1);
     const auto targets = targetOutcomesOf(*findChallenge("6c").value(), *journal.trace(), journal.last());
     ASSERT_EQ(targets.size(), 2U);
     EXPECT_EQ(targets[0].violatedRule, "no aborted read (G1a)");

@@ -32,7 +32,7 @@ Program shellProgram(const std::string& script)
 void waitForEnd(Process& process)
 {
     Process* const one = &process;
-    for (int i = 0; i < 400 && !process.ended(); ++i) {
+    for (int i = 0; i < 400 && !process.exitStatus(); ++i) {
         Process::wait({&one, 1}, 50ms);
     }
 }
@@ -58,13 +58,13 @@ TEST(Processes, ReadAndWriteLines)
     ASSERT_TRUE(process);
     (*process)->send("tea\n");
     waitForEnd(**process);
-    ASSERT_TRUE((*process)->ended());
-    EXPECT_EQ((*process)->ended()->status, 3);
+    ASSERT_TRUE((*process)->exitStatus());
+    EXPECT_EQ((*process)->exitStatus()->status, 3);
     EXPECT_EQ((*process)->nextLine(), "got tea");
     EXPECT_EQ((*process)->nextLine(), std::nullopt);
-    EXPECT_EQ((*process)->nextNote(), "note");
-    EXPECT_EQ((*process)->nextNote(), "rest");
-    EXPECT_EQ((*process)->nextNote(), std::nullopt);
+    EXPECT_EQ((*process)->nextStderrLine(), "note");
+    EXPECT_EQ((*process)->nextStderrLine(), "rest");
+    EXPECT_EQ((*process)->nextStderrLine(), std::nullopt);
     (*process)->send("it has ended\n"); // and that is no error
 }
 
@@ -73,10 +73,10 @@ TEST(Processes, KeepWhatFollowsAnEmptyLineWhenTheyHaveEnded)
 {
     const auto process = Process::start(shellProgram("printf '\\nwhy\\n' >&2")).value();
     waitForEnd(*process);
-    ASSERT_TRUE(process->ended());
-    EXPECT_EQ(process->nextNote(), "");
-    EXPECT_EQ(process->nextNote(), "why");
-    EXPECT_EQ(process->nextNote(), std::nullopt);
+    ASSERT_TRUE(process->exitStatus());
+    EXPECT_EQ(process->nextStderrLine(), "");
+    EXPECT_EQ(process->nextStderrLine(), "why");
+    EXPECT_EQ(process->nextStderrLine(), std::nullopt);
 }
 
 TEST(Processes, SayWhyAProgramDoesNotStart)
@@ -147,7 +147,7 @@ TEST(Processes, AnswerOnNoThreadWhileTheyArePaused)
         return !line.empty();
     };
     ASSERT_TRUE(test::comesTrue(answers));
-    ASSERT_TRUE(test::comesTrue([&] { return familyOf(std::stoi(line)).size() == 2; }));
+    ASSERT_TRUE(test::comesTrue([&] { return processTreeOf(std::stoi(line)).size() == 2; }));
     process->pause();
     process->send("tea\n");
     for (int i = 0; i < 4; ++i) {
@@ -208,7 +208,7 @@ TEST(Processes, LeaveNothingWhenWeAreKilledDuringTheirPause)
         const auto process = Process::start(program, &watchdog).value();
         Process* const one = process.get();
         std::optional<std::string> line;
-        while (!(line = one->nextLine()) && !one->ended()) {
+        while (!(line = one->nextLine()) && !one->exitStatus()) {
             Process::wait({&one, 1}, 50ms);
         }
         one->pause();

@@ -90,7 +90,7 @@ protected:
         while (!poll().has_value()) {
             support::process::Process::wait(std::array{member.get()},
                                             std::chrono::milliseconds(20));
-            ASSERT_FALSE(member->ended()) << member->nextNote().value_or("");
+            ASSERT_FALSE(member->exitStatus()) << member->nextStderrLine().value_or("");
             ASSERT_LT(loop.now(), Instant(etcdTimeout));
         }
     }

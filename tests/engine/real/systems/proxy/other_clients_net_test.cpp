@@ -53,7 +53,7 @@ protected:
 
     void request(const std::string& words)
     {
-        ASSERT_TRUE(run->perform(support::hosting::readOrder("request " + words).value()));
+        ASSERT_TRUE(run->perform(support::hosting::parseUserCommand("request " + words).value()));
         await([&] { return !run->hasOpenRequests(); });
     }
 

@@ -44,7 +44,7 @@ protected:
                                               support::process::findProgram(words, folder).value())
                                               .value())
                             .get();
-        while (!program->ended()) {
+        while (!program->exitStatus()) {
             support::process::Process::wait({&program, 1}, 1s);
             while (const auto line = program->nextLine()) {
                 if (line->find(text) != std::string::npos) {
@@ -52,7 +52,7 @@ protected:
                 }
             }
         }
-        ASSERT_EQ(program->ended()->status, 0) << words.front();
+        ASSERT_EQ(program->exitStatus()->status, 0) << words.front();
     }
 
     /// "{}" in the lines stands for its port.

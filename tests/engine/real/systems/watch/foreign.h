@@ -56,7 +56,7 @@ public:
         const auto program = launch(command);
         std::string output;
         for (bool over = false; !over;) {
-            over = program->ended().has_value();
+            over = program->exitStatus().has_value();
             while (const auto line = program->nextLine()) {
                 output += *line + "\n";
             }

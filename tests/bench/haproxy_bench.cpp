@@ -37,29 +37,29 @@ scenario::parser::Scenario scenarioOf(Duration time)
 class BareHost final : public real::systems::ServiceHost
 {
 public:
-    BareHost(real::systems::Loop& loop, const real::systems::Layout& layout, NodeId id)
+    BareHost(real::systems::IoLoop& loop, const real::systems::ClusterLayout& layout, NodeId id)
         : m_loop(loop)
         , m_layout(layout)
         , m_id(id)
-        , m_backend(real::systems::haproxy::backendOf(*this).value())
+        , m_backend(real::systems::haproxy::makeBackend(*this).value())
     {
     }
 
-    real::systems::Loop& loop() override { return m_loop; }
-    [[nodiscard]] const real::systems::Layout& layout() const override { return m_layout; }
-    [[nodiscard]] const real::systems::Site& site() const override { return m_layout.of(m_id); }
+    real::systems::IoLoop& loop() override { return m_loop; }
+    [[nodiscard]] const real::systems::ClusterLayout& layout() const override { return m_layout; }
+    [[nodiscard]] const real::systems::MemberSite& site() const override { return m_layout.siteOf(m_id); }
     std::any& shared() override { return m_database; }
     std::uint16_t portTo(NodeId) override { return 0; }
-    void after(Duration, std::function<void()> step) override { m_loop.post(std::move(step)); }
-    void changed() override { }
+    void scheduleStep(Duration, std::function<void()> step) override { m_loop.post(std::move(step)); }
+    void recordState() override { }
     void wrote(node::PayloadPtr, node::Sync) override { }
     [[nodiscard]] RequestId request() const override { return {}; }
     void missed(RequestId, NodeId) override { }
     void log(std::string_view) override { }
 
 private:
-    real::systems::Loop& m_loop;
-    const real::systems::Layout& m_layout;
+    real::systems::IoLoop& m_loop;
+    const real::systems::ClusterLayout& m_layout;
     NodeId m_id;
     std::any m_database;
     std::unique_ptr<real::systems::Service> m_backend;
@@ -71,7 +71,7 @@ double directly(Duration time)
     const auto plan = real::systems::planOf(scenarioOf(time)).value();
     const auto places = real::systems::Processes::prepare(*plan, {0, 0, 0, 0}).value();
     auto layout = places->layout();
-    real::systems::Loop loop;
+    real::systems::IoLoop loop;
     std::list<BareHost> backends;
     for (auto& site : layout.sites) {
         site.proxyPort = site.peerPort;
@@ -80,8 +80,8 @@ double directly(Duration time)
         }
     }
     const auto balancer = real::systems::haproxy::balancerId;
-    for (const auto& [name, content] : plan->system->launch(layout, balancer).files) {
-        writeFile(layout.of(balancer).folder / name, content).value();
+    for (const auto& [name, content] : plan->system->launchSpec(layout, balancer).files) {
+        writeFile(layout.siteOf(balancer).folder / name, content).value();
     }
     places->start(balancer).value();
 
@@ -91,7 +91,7 @@ double directly(Duration time)
     std::uint64_t done = 0;
     auto begin = Instant(1min);
     std::function<void(std::size_t)> ask = [&](std::size_t i) {
-        callers[i]->ask(*request, 5s, [&, i](node::Answer answer, const node::PayloadPtr&) {
+        callers[i]->sendRequest(*request, 5s, [&, i](node::Answer answer, const node::PayloadPtr&) {
             if (answer == node::Answer::Done) {
                 begin = std::min(begin, loop.now() + warmUp);
                 done += loop.now() >= begin ? 1U : 0U;
@@ -101,15 +101,15 @@ double directly(Duration time)
     };
     for (std::uint32_t i = 0; i < clients; ++i) {
         callers.push_back(plan->system->clientAt(loop, layout, balancer));
-        callers.back()->identify({clientId(i + 1), 1});
+        callers.back()->setNextRequestId({clientId(i + 1), 1});
         ask(i);
     }
     session::ProgramOutput output;
     for (Instant read{}; loop.now() < begin + time;) {
-        loop.turn(10ms);
+        loop.runOnce(10ms);
         if (loop.now() > read + 100ms) {
             read = loop.now();
-            places->tend(read, output);
+            places->collectExits(read, output);
         }
     }
     return static_cast<double>(done) / std::chrono::duration<double>(time).count();

@@ -53,7 +53,7 @@ double directly(Duration time)
     auto begin = loop.now() + 1min;
     std::function<void(std::size_t)> ask = [&](std::size_t i) {
         requests[i] = workload->body(number++);
-        callers[i]->ask(*requests[i], 5s, [&, i](node::Answer answer, const node::PayloadPtr&) {
+        callers[i]->sendRequest(*requests[i], 5s, [&, i](node::Answer answer, const node::PayloadPtr&) {
             if (answer == node::Answer::Done) {
                 begin = std::min(begin, loop.now() + warmUp);
                 done += loop.now() >= begin ? 1U : 0U;

@@ -40,7 +40,7 @@ Passed pass(Decoder& decoder, StreamDirection direction, BytesView bytes, std::s
     return passed;
 }
 
-void conclude(const Layout& layout, const std::vector<node::PayloadPtr>& messages)
+void conclude(const ClusterLayout& layout, const std::vector<node::PayloadPtr>& messages)
 {
     const auto& system = etcd::etcdSystem();
     const auto checker = system.checker(layout);
@@ -53,9 +53,9 @@ void conclude(const Layout& layout, const std::vector<node::PayloadPtr>& message
                                      .kind =
                                          step % 2 == 0 ? trace::Kind::Send : trace::Kind::Deliver,
                                      .payload = message};
-            checker->see(EventId(++events), event);
-            if (const auto changed = observer->see(event)) {
-                observer->polled(changed, observer->stateOf(changed), Instant::max());
+            checker->onEvent(EventId(++events), event);
+            if (const auto changed = observer->onEvent(event)) {
+                observer->onPoll(changed, observer->stateOf(changed), Instant::max());
             }
         }
         (void)system.mayCause(*messages.front(), *message, true);
@@ -72,17 +72,17 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (headEnd == BytesView::npos) {
         return 0;
     }
-    const Layout layout{{{{NodeId(1), "n1", ""}}, {{NodeId(2), "n2", ""}}}, {}};
+    const ClusterLayout layout{{{{NodeId(1), "n1", ""}}, {{NodeId(2), "n2", ""}}}, {}};
     const auto decoder = [&] { return etcd::etcdSystem().decoder(layout, NodeId(1), NodeId(2)); };
     const std::size_t piece = data[0] + 1U;
-    const auto requests = pass(*decoder(), StreamDirection::Forth, all.substr(2), piece, 0);
+    const auto requests = pass(*decoder(), StreamDirection::FromDialler, all.substr(2), piece, 0);
     check(all.substr(2).starts_with(requests.out), "requests that pass unchanged");
     conclude(layout, requests.messages);
 
     const auto answer = [&](BytesView bytes, unsigned losses) {
         const auto own = decoder();
-        pass(*own, StreamDirection::Forth, all.substr(2, headEnd + 2), piece, 0);
-        return pass(*own, StreamDirection::Back, bytes, piece, losses);
+        pass(*own, StreamDirection::FromDialler, all.substr(2, headEnd + 2), piece, 0);
+        return pass(*own, StreamDirection::ToDialler, bytes, piece, losses);
     };
     const auto sent = answer(all.substr(headEnd + 4), data[1]);
     const auto same = [](const node::PayloadPtr& one, const node::PayloadPtr& other) {

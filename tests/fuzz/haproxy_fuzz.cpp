@@ -20,12 +20,12 @@ namespace {
 
 void decode(BytesView bytes)
 {
-    const auto decoder = haproxy::decoderOf();
+    const auto decoder = haproxy::makeDecoder();
     std::array<Bytes, 2> held;
-    auto way = StreamDirection::Forth;
+    auto way = StreamDirection::FromDialler;
     while (!bytes.empty()) {
         const auto piece = bytes.substr(0, bytes.find_first_of("<>|"));
-        auto& waiting = held.at(way == StreamDirection::Forth ? 0 : 1);
+        auto& waiting = held.at(way == StreamDirection::FromDialler ? 0 : 1);
         waiting += piece;
         std::vector<Frame> frames;
         decoder->read(way, piece, frames);
@@ -37,7 +37,7 @@ void decode(BytesView bytes)
             check(!frame.message || waiting.size() < piece.size(), "no message that is held back");
         }
         bytes.remove_prefix(piece.size());
-        way = bytes.starts_with('<') ? StreamDirection::Back : bytes.starts_with('>') ? StreamDirection::Forth : way;
+        way = bytes.starts_with('<') ? StreamDirection::ToDialler : bytes.starts_with('>') ? StreamDirection::FromDialler : way;
         bytes.remove_prefix(bytes.empty() ? 0 : 1);
     }
 }
@@ -55,10 +55,10 @@ void poll(BytesView bytes)
             continue;
         }
         (void)failures.find(read->responses, now += std::chrono::seconds(3));
-        shares.fillIn(read->servers);
+        shares.updateShares(read->servers);
         for (const auto& server : read->servers) {
-            check(server.figures.share >= 0 && server.figures.share <= 1, "a share");
-            (void)describe::toValue(haproxy::serverState(server.identity(), {&server.figures, 1}));
+            check(server.metrics.share >= 0 && server.metrics.share <= 1, "a share");
+            (void)describe::toValue(haproxy::serverState(server.identity(), {&server.metrics, 1}));
         }
     }
 }
@@ -71,7 +71,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     decode(bytes);
     (void)haproxy::routingIn(bytes);
     poll(bytes);
-    for (const auto* system : all()) {
+    for (const auto* system : allSystems()) {
         (void)readEndpoints(system->card().id, bytes);
     }
     return 0;

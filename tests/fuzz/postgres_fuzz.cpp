@@ -18,7 +18,7 @@ namespace {
 void decode(BytesView bytes)
 {
     const auto decoder = postgres::wireDecoder();
-    auto way = StreamDirection::Forth;
+    auto way = StreamDirection::FromDialler;
     while (!bytes.empty()) {
         const auto piece =
             bytes.substr(0, std::min({bytes.find("<<"), bytes.find(">>"), bytes.find("||")}));
@@ -32,7 +32,7 @@ void decode(BytesView bytes)
         }
         check(passed == piece, "the same bytes");
         bytes.remove_prefix(piece.size());
-        way = bytes.starts_with('<') ? StreamDirection::Back : bytes.starts_with('>') ? StreamDirection::Forth : way;
+        way = bytes.starts_with('<') ? StreamDirection::ToDialler : bytes.starts_with('>') ? StreamDirection::FromDialler : way;
         bytes.remove_prefix(bytes.empty() ? 0 : 2);
     }
 }

@@ -13,10 +13,10 @@ using namespace lightcone::real::systems;
 
 namespace {
 
-void decode(BytesView bytes, const Layout& layout, NodeId listener)
+void decode(BytesView bytes, const ClusterLayout& layout, NodeId listener)
 {
     const auto decoder = redis::redisSystem().decoder(layout, NodeId(4), listener);
-    auto way = StreamDirection::Forth;
+    auto way = StreamDirection::FromDialler;
     while (!bytes.empty()) {
         const auto piece = bytes.substr(0, bytes.find_first_of("<>|"));
         std::vector<Frame> frames;
@@ -29,22 +29,22 @@ void decode(BytesView bytes, const Layout& layout, NodeId listener)
         }
         check(passed == piece, "the same bytes");
         bytes.remove_prefix(piece.size());
-        way = bytes.starts_with('<') ? StreamDirection::Back : bytes.starts_with('>') ? StreamDirection::Forth : way;
+        way = bytes.starts_with('<') ? StreamDirection::ToDialler : bytes.starts_with('>') ? StreamDirection::FromDialler : way;
         bytes.remove_prefix(bytes.empty() ? 0 : 1);
     }
 }
 
 void probe(BytesView bytes)
 {
-    const Resolve resolve = [](std::string_view identity) {
+    const MemberResolver resolve = [](std::string_view identity) {
         return NodeId(static_cast<std::uint32_t>(identity.size() % 4));
     };
     std::vector<std::optional<redis::State>> states;
-    std::vector<redis::Resp> answers;
+    std::vector<redis::RespValue> answers;
     redis::RespReader reader;
     while (auto answer = reader.read(bytes)) {
         auto state = redis::serverStatus(answer->text, NodeId(1), resolve).state;
-        redis::complete(state, NodeId(1), states);
+        redis::completeFromPeers(state, NodeId(1), states);
         states.emplace_back(std::move(state));
         answers.push_back(std::move(*answer));
         if (answers.size() == 5) {

@@ -31,7 +31,7 @@ using WatchedSession = Result<std::unique_ptr<session::Session>>;
 template <class Plan>
 void takeTlsFiles(const Options& given, Plan& plan)
 {
-    plan.authority = given.find("authority").value_or(plan.authority);
+    plan.caCertificate = given.find("authority").value_or(plan.caCertificate);
     plan.certificate = given.find("certificate").value_or(plan.certificate);
     plan.key = given.find("key").value_or(plan.key);
 }

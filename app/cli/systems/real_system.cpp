@@ -16,7 +16,7 @@ namespace lightcone::cli {
 
 namespace {
 
-std::string_view verdictStatusOfHistory(const real::systems::Report& report)
+std::string_view verdictStatusOfHistory(const real::systems::RunReport& report)
 {
     const auto status = report.history ? report.history->verdict.status()
                                          : analysis::checkers::VerdictStatus::NotChecked;
@@ -25,7 +25,7 @@ std::string_view verdictStatusOfHistory(const real::systems::Report& report)
                                                            : nameOf(status);
 }
 
-void printRealRun(const scenario::parser::Plan& plan, const real::systems::Report& report)
+void printRealRun(const scenario::parser::Plan& plan, const real::systems::RunReport& report)
 {
     const auto& trace = *report.states->trace();
     std::cout << (plan.scenario.title.empty() ? plan.scenario.file : plan.scenario.title) << '\n';
@@ -39,13 +39,13 @@ void printRealRun(const scenario::parser::Plan& plan, const real::systems::Repor
                                  eventLocationText(trace, verdict.event));
     }
     const auto& counts = report.requests;
-    if (counts.asked > 0) {
+    if (counts.sent > 0) {
         const auto history =
             report.history ? report.history->verdict : analysis::checkers::Verdict();
         const bool isUnchecked = history.status() == analysis::checkers::VerdictStatus::NotChecked;
         std::cout << fmt::format(
             "  {}: {} completed, {} refused, {} with unknown outcome\n  the history is {}{}{}{}\n",
-            language::counted(counts.asked, "request"), counts.answered, counts.refused,
+            language::counted(counts.sent, "request"), counts.succeeded, counts.refused,
             counts.unknown, isUnchecked ? "not checked" : verdictStatusOfHistory(report),
             history.text.empty() ? "" : ": ", history.text, eventLocationText(trace, history.event));
     }
@@ -57,13 +57,13 @@ void printRealRun(const scenario::parser::Plan& plan, const real::systems::Repor
     if (!report.problem.empty()) {
         std::cout << "  failed: " << report.problem << '\n';
     }
-    std::cout << fmt::format("  {}: {}, {}, on real {}\n\n", report.good() ? "passed" : "FAILED",
+    std::cout << fmt::format("  {}: {}, {}, on real {}\n\n", report.passed() ? "passed" : "FAILED",
                              language::counted(trace.size(), "event"),
                              toText(trace[EventId(trace.size())].at), plan.about.card.title);
 }
 
 boost::json::object jsonOfRealRun(const scenario::parser::Plan& plan,
-                                  const real::systems::Report& report)
+                                  const real::systems::RunReport& report)
 {
     boost::json::array invariants;
     for (std::size_t i = 0; i < report.verdicts.size(); ++i) {
@@ -82,7 +82,7 @@ boost::json::object jsonOfRealRun(const scenario::parser::Plan& plan,
             {"title", plan.scenario.title},
             {"protocol", plan.scenario.cluster.protocol},
             {"seed", plan.settings.seed},
-            {"passed", report.good()},
+            {"passed", report.passed()},
             {"problem", report.problem},
             {"events", report.states->trace()->size()},
             {"lines", jsonOfLines(report.lines)},
@@ -94,8 +94,8 @@ boost::json::object jsonOfRealRun(const scenario::parser::Plan& plan,
               {"event", history.event.value},
               {"how", describe::asUtf8(history.text)}}},
             {"requests",
-             {{"asked", counts.asked},
-              {"answered", counts.answered},
+             {{"asked", counts.sent},
+              {"answered", counts.succeeded},
               {"refused", counts.refused},
               {"unknown", counts.unknown}}},
             {"messages",
@@ -129,7 +129,7 @@ int runRealSystem(scenario::parser::Scenario scenario,
         printRealRun(*plan->bound, report);
     }
     required(saved);
-    return report.good() ? exitSuccess : exitFailed;
+    return report.passed() ? exitSuccess : exitFailed;
 }
 
 } // namespace lightcone::cli

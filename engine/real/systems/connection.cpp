@@ -24,21 +24,21 @@ namespace asio = boost::asio;
 using AsioError = boost::system::error_code;
 using TcpSocket = asio::ip::tcp::socket;
 
-struct Loop::Inner
+struct IoLoop::Inner
 {
     asio::io_context context{1};
     asio::executor_work_guard<asio::io_context::executor_type> work{context.get_executor()};
     std::chrono::steady_clock::time_point begin = std::chrono::steady_clock::now();
 };
 
-Loop::Loop()
+IoLoop::IoLoop()
     : m_inner(std::make_unique<Inner>())
 {
 }
 
-Loop::~Loop() = default;
+IoLoop::~IoLoop() = default;
 
-void Loop::turn(Duration maximum)
+void IoLoop::runOnce(Duration maximum)
 {
     // Under load something is always ready, and the caller has work too.
     constexpr int maxHandlers = 64;
@@ -49,18 +49,18 @@ void Loop::turn(Duration maximum)
     for (int i = 0; i < maxHandlers && context.poll_one() > 0; ++i) { }
 }
 
-void Loop::post(std::function<void()> function)
+void IoLoop::post(std::function<void()> function)
 {
     asio::post(m_inner->context, std::move(function));
 }
 
-Instant Loop::now() const
+Instant IoLoop::now() const
 {
     return Instant(std::chrono::steady_clock::now() - m_inner->begin);
 }
 
 /// Time-outs are set for each request and hardly ever reached, so a later time only moves `due`.
-struct Alarm::Inner : std::enable_shared_from_this<Inner>
+struct OneShotTimer::Inner : std::enable_shared_from_this<Inner>
 {
     explicit Inner(asio::io_context& context)
         : timer(context)
@@ -98,18 +98,18 @@ struct Alarm::Inner : std::enable_shared_from_this<Inner>
     bool waits = false;
 };
 
-Alarm::Alarm(Loop& loop)
+OneShotTimer::OneShotTimer(IoLoop& loop)
     : m_inner(std::make_shared<Inner>(loop.inner().context))
 {
 }
 
-Alarm::~Alarm()
+OneShotTimer::~OneShotTimer()
 {
     cancel();
     m_inner->timer.cancel();
 }
 
-void Alarm::set(Duration after, std::function<void()> function)
+void OneShotTimer::set(Duration after, std::function<void()> function)
 {
     constexpr Duration longest = std::chrono::hours(24 * 365);
     m_inner->function = std::move(function);
@@ -119,12 +119,12 @@ void Alarm::set(Duration after, std::function<void()> function)
     }
 }
 
-void Alarm::cancel()
+void OneShotTimer::cancel()
 {
     m_inner->function = {};
 }
 
-struct Readiness::Inner
+struct DescriptorWatcher::Inner
 {
     explicit Inner(asio::io_context& context)
         : descriptor(context)
@@ -144,24 +144,24 @@ struct Readiness::Inner
     std::uint64_t round = 0;
 };
 
-Readiness::Readiness(Loop& loop)
+DescriptorWatcher::DescriptorWatcher(IoLoop& loop)
     : m_inner(std::make_shared<Inner>(loop.inner().context))
 {
 }
 
-Readiness::~Readiness()
+DescriptorWatcher::~DescriptorWatcher()
 {
     cancel();
 }
 
-void Readiness::await(int descriptor, For what, std::function<void()> function)
+void DescriptorWatcher::await(int descriptor, Operation what, std::function<void()> function)
 {
     using Descriptor = asio::posix::stream_descriptor;
     m_inner->release();
     m_inner->function = std::move(function);
     AsioError ignored; // the wait then ends at once
     m_inner->descriptor.assign(descriptor, ignored);
-    m_inner->descriptor.async_wait(what == For::Reading ? Descriptor::wait_read
+    m_inner->descriptor.async_wait(what == Operation::Reading ? Descriptor::wait_read
                                                         : Descriptor::wait_write,
                                    [self = m_inner, mine = m_inner->round](const AsioError&) {
                                        if (mine == self->round) {
@@ -171,7 +171,7 @@ void Readiness::await(int descriptor, For what, std::function<void()> function)
                                    });
 }
 
-void Readiness::cancel()
+void DescriptorWatcher::cancel()
 {
     m_inner->release();
     m_inner->function = {};
@@ -212,20 +212,20 @@ Result<Address> readAddress(std::string_view text, std::uint16_t usualPort)
     return address;
 }
 
-struct Tls
+struct TlsContext
 {
     asio::ssl::context context{asio::ssl::context::tls_client};
     TlsFiles files{};
 };
 
-const TlsFiles& filesOf(const Tls& tls)
+const TlsFiles& filesOf(const TlsContext& tls)
 {
     return tls.files;
 }
 
 Result<TlsPtr> loadTls(const TlsFiles& files)
 {
-    auto tls = std::make_shared<Tls>();
+    auto tls = std::make_shared<TlsContext>();
     auto& context = tls->context;
     tls->files = files;
     SSL_CTX_set_min_proto_version(context.native_handle(), TLS1_2_VERSION);
@@ -235,10 +235,10 @@ Result<TlsPtr> loadTls(const TlsFiles& files)
         return fail(::access(file.c_str(), R_OK) != 0 ? "'" + file + "' cannot be read"
                                                       : "'" + file + "': expected " + expected);
     };
-    if (files.authority.empty()) {
+    if (files.caCertificate.empty()) {
         context.set_default_verify_paths(error);
-    } else if (context.load_verify_file(files.authority, error)) {
-        return unusable(files.authority, "a CA certificate in PEM");
+    } else if (context.load_verify_file(files.caCertificate, error)) {
+        return unusable(files.caCertificate, "a CA certificate in PEM");
     }
     if (files.certificate.empty() != files.key.empty()) {
         return fail("a certificate and its key belong together: expected both or neither");
@@ -261,7 +261,7 @@ Result<TlsPtr> loadTls(const TlsFiles& files)
 
 struct Connection::Inner : std::enable_shared_from_this<Inner>
 {
-    Inner(Loop& loop, TcpSocket opened)
+    Inner(IoLoop& loop, TcpSocket opened)
         : socket(std::move(opened))
         , deadline(loop)
     {
@@ -442,7 +442,7 @@ struct Connection::Inner : std::enable_shared_from_this<Inner>
     }
 
     TcpSocket socket;
-    Alarm deadline;
+    OneShotTimer deadline;
     Address address{};
     TlsPtr tls{};
     std::optional<asio::ssl::stream<TcpSocket&>> secure{};
@@ -458,7 +458,7 @@ struct Connection::Inner : std::enable_shared_from_this<Inner>
     bool mayRead = true;
 };
 
-Connection::Connection(Loop& loop, const Contact& contact, Handlers handlers)
+Connection::Connection(IoLoop& loop, const ConnectionConfig& contact, Handlers handlers)
     : m_inner(std::make_shared<Inner>(loop, TcpSocket(loop.inner().context)))
 {
     m_inner->address = contact.address;
@@ -485,7 +485,7 @@ void Connection::send(BytesView bytes)
     }
 }
 
-void Connection::expect(Duration within)
+void Connection::setDeadline(Duration within)
 {
     if (m_inner->over) {
         return;
@@ -496,7 +496,7 @@ void Connection::expect(Duration within)
     });
 }
 
-void Connection::relax()
+void Connection::clearDeadline()
 {
     m_inner->deadline.cancel();
 }
@@ -548,7 +548,7 @@ std::uint16_t Connection::remotePort() const
 
 struct Acceptor::Inner : std::enable_shared_from_this<Inner>
 {
-    Inner(Loop& own, Accepted handler)
+    Inner(IoLoop& own, Accepted handler)
         : loop(own)
         , reservation(own.inner().context)
         , acceptor(own.inner().context)
@@ -611,11 +611,11 @@ struct Acceptor::Inner : std::enable_shared_from_this<Inner>
             });
     }
 
-    Loop& loop;
+    IoLoop& loop;
     asio::ip::tcp::acceptor reservation; ///< bound while the other one is closed; never listens
     asio::ip::tcp::acceptor acceptor;
     std::uint64_t round = 0;
-    Alarm retry;
+    OneShotTimer retry;
     Accepted accepted;
     std::uint16_t port = 0;
 };
@@ -625,7 +625,7 @@ Acceptor::Acceptor(std::shared_ptr<Inner> inner)
 {
 }
 
-Result<std::unique_ptr<Acceptor>> Acceptor::open(Loop& loop, std::uint16_t port, Accepted accepted)
+Result<std::unique_ptr<Acceptor>> Acceptor::open(IoLoop& loop, std::uint16_t port, Accepted accepted)
 {
     auto inner = std::make_shared<Inner>(loop, std::move(accepted));
     inner->port = port;

@@ -19,16 +19,16 @@
 namespace lightcone::real::systems {
 
 /// One Asio io_context. It must outlive all that uses it. One thread runs it.
-class Loop
+class IoLoop
 {
 public:
-    Loop();
-    Loop(const Loop&) = delete;
-    Loop& operator=(const Loop&) = delete;
-    ~Loop();
+    IoLoop();
+    IoLoop(const IoLoop&) = delete;
+    IoLoop& operator=(const IoLoop&) = delete;
+    ~IoLoop();
 
     /// Waits at most that long for something to do, and does all that is ready.
-    void turn(Duration maximum);
+    void runOnce(Duration maximum);
 
     /// Runs the function in a turn, and ends that turn's wait. Safe on any thread.
     void post(std::function<void()>);
@@ -44,13 +44,13 @@ private:
 };
 
 /// Calls a function later, once.
-class Alarm
+class OneShotTimer
 {
 public:
-    explicit Alarm(Loop&);
-    Alarm(const Alarm&) = delete;
-    Alarm& operator=(const Alarm&) = delete;
-    ~Alarm();
+    explicit OneShotTimer(IoLoop&);
+    OneShotTimer(const OneShotTimer&) = delete;
+    OneShotTimer& operator=(const OneShotTimer&) = delete;
+    ~OneShotTimer();
 
     /// Replaces what was set before.
     void set(Duration after, std::function<void()>);
@@ -62,19 +62,19 @@ private:
 };
 
 /// Waits for a descriptor that another library owns. It never closes it.
-class Readiness
+class DescriptorWatcher
 {
 public:
-    enum class For : std::uint8_t { Reading, Writing };
+    enum class Operation : std::uint8_t { Reading, Writing };
 
-    explicit Readiness(Loop&);
-    Readiness(const Readiness&) = delete;
-    Readiness& operator=(const Readiness&) = delete;
-    ~Readiness();
+    explicit DescriptorWatcher(IoLoop&);
+    DescriptorWatcher(const DescriptorWatcher&) = delete;
+    DescriptorWatcher& operator=(const DescriptorWatcher&) = delete;
+    ~DescriptorWatcher();
 
     /// Calls the function once, also after an error of the descriptor. Replaces what was awaited
     /// before. The descriptor is not watched while the function runs, so it may be closed there.
-    void await(int descriptor, For, std::function<void()>);
+    void await(int descriptor, Operation, std::function<void()>);
 
     /// Call it before the descriptor is closed.
     void cancel();
@@ -100,24 +100,24 @@ Result<Address> readAddress(std::string_view, std::uint16_t usualPort = 0);
 /// Files in PEM, as etcdctl and redis-cli take them.
 struct TlsFiles
 {
-    std::string authority{}; ///< empty: the authorities of this machine
+    std::string caCertificate{}; ///< empty: the authorities of this machine
     std::string certificate{}; ///< empty: the client shows none
     std::string key{};
     std::string passphrase{}; ///< of the key
     std::string serverName{}; ///< that the server's certificate must have; empty: the host
 };
 
-struct Tls;
-using TlsPtr = std::shared_ptr<Tls>;
+struct TlsContext;
+using TlsPtr = std::shared_ptr<TlsContext>;
 
 /// The error names the file that cannot be used.
 Result<TlsPtr> loadTls(const TlsFiles&);
 
 /// What was loaded, for a library that has a TLS of its own.
-const TlsFiles& filesOf(const Tls&);
+const TlsFiles& filesOf(const TlsContext&);
 
 /// How to reach a server. Never put the password into an error, a state or a message.
-struct Contact
+struct ConnectionConfig
 {
     Address address;
     TlsPtr tls{}; ///< nullptr: plain TCP
@@ -148,7 +148,7 @@ public:
     };
 
     /// Begins to connect. It has no time-out before expect().
-    Connection(Loop&, const Contact&, Handlers);
+    Connection(IoLoop&, const ConnectionConfig&, Handlers);
     Connection(const Connection&) = delete;
     Connection& operator=(const Connection&) = delete;
     ~Connection();
@@ -157,8 +157,8 @@ public:
     void send(BytesView);
 
     /// Ends the connection unless relax() or the next expect() comes within that time.
-    void expect(Duration within);
-    void relax();
+    void setDeadline(Duration within);
+    void clearDeadline();
 
     /// If not, none of our bytes has reached the server, so a request has failed for certain.
     [[nodiscard]] bool wasOpen() const;
@@ -185,7 +185,7 @@ public:
     using Accepted = std::function<void(std::unique_ptr<Connection>)>;
 
     /// Port 0 lets the system choose.
-    static Result<std::unique_ptr<Acceptor>> open(Loop&, std::uint16_t port, Accepted);
+    static Result<std::unique_ptr<Acceptor>> open(IoLoop&, std::uint16_t port, Accepted);
 
     Acceptor(const Acceptor&) = delete;
     Acceptor& operator=(const Acceptor&) = delete;

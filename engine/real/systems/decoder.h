@@ -14,8 +14,8 @@ namespace lightcone::real::systems {
 /// A direction of a connection. A message's sender is the member that wrote its bytes, whoever
 /// has dialled.
 enum class StreamDirection : std::uint8_t {
-    Forth, ///< from the member that dialled
-    Back, ///< to it
+    FromDialler, ///< from the member that dialled
+    ToDialler, ///< to it
 };
 
 /// A piece of a connection's bytes.

@@ -10,7 +10,7 @@ struct Module
 {
     static constexpr const char* name = "systems";
 
-    decltype(&systems::offeredSystems) offeredSystems;
+    decltype(&systems::supportedSystems) supportedSystems;
     decltype(&systems::planSystem) planSystem;
     decltype(&systems::startSystem) startSystem;
     decltype(&systems::recordSystem) recordSystem;

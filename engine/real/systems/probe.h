@@ -18,10 +18,10 @@ namespace lightcone::real::systems {
 
 /// The member that a system's own name stands for: etcd's id in hex, Redis' "host:port". None if it
 /// is unknown.
-using Resolve = std::function<NodeId(std::string_view identity)>;
+using MemberResolver = std::function<NodeId(std::string_view identity)>;
 
 /// A member that a polled one knows of. Watching finds a cluster's members by it.
-struct KnownMember
+struct ReportedMember
 {
     std::string identity; ///< as the probe passes it to Resolve
     std::string name{}; ///< empty if the system has no names
@@ -42,15 +42,15 @@ struct ChangeCount
 };
 
 /// What a member has said of itself.
-struct Reading
+struct MemberStatus
 {
     describe::Value state; ///< of the shape of the system's State
     bool ready = false; ///< it has found its cluster; a scenario's lines begin when all have
-    KnownMember self{};
-    std::vector<KnownMember> others{};
+    ReportedMember self{};
+    std::vector<ReportedMember> others{};
     std::string instance{}; ///< of its process, if that can have several identities
     std::optional<ChangeCount> changes{}; ///< of our own member, if no other one passes it writes
-    bool tellsMembers = true; ///< otherwise one that is missing in `others` need not have left
+    bool listsMembers = true; ///< otherwise one that is missing in `others` need not have left
     std::any evidence{}; ///< for the system's checker; it is not recorded
 
     /// For a watch. They have no node, and a peer may be the identity of one of `others`.
@@ -69,7 +69,7 @@ public:
 
     /// Calls `done` once, in a later turn of the loop and within `patience`, unless the probe is
     /// destroyed. One poll at a time; `done` may begin the next.
-    virtual void poll(Duration timeout, std::function<void(Result<Reading>)> done) = 0;
+    virtual void poll(Duration timeout, std::function<void(Result<MemberStatus>)> done) = 0;
 };
 
 } // namespace lightcone::real::systems

@@ -10,8 +10,8 @@
 
 namespace lightcone::real::systems {
 
-struct Layout;
-struct Site;
+struct ClusterLayout;
+struct MemberSite;
 
 /// What the run gives to a Service. It outlives the service.
 class ServiceHost
@@ -22,9 +22,9 @@ public:
     ServiceHost& operator=(const ServiceHost&) = delete;
     virtual ~ServiceHost() = default;
 
-    [[nodiscard]] virtual Loop& loop() = 0;
-    [[nodiscard]] virtual const Layout& layout() const = 0;
-    [[nodiscard]] virtual const Site& site() const = 0;
+    [[nodiscard]] virtual IoLoop& loop() = 0;
+    [[nodiscard]] virtual const ClusterLayout& layout() const = 0;
+    [[nodiscard]] virtual const MemberSite& site() const = 0;
 
     /// One for all services of the run. It survives their crashes.
     [[nodiscard]] virtual std::any& shared() = 0;
@@ -34,10 +34,10 @@ public:
 
     /// Runs a step later: never after a crash, not during a pause, and only when the scenario's
     /// lines have seen all events so far. So `until` and `crash` meet it between two steps.
-    virtual void after(Duration, std::function<void()> step) = 0;
+    virtual void scheduleStep(Duration, std::function<void()> step) = 0;
 
     /// Records Service::state() now, and not only at the next poll.
-    virtual void changed() = 0;
+    virtual void recordState() = 0;
 
     /// Records that it has appended a record to its durable log. Of the card's write shape.
     virtual void wrote(node::PayloadPtr record, node::Sync) = 0;
@@ -71,7 +71,7 @@ public:
 
     /// A client's request, in a step of its own. The payload lives until the run ends. `done` may
     /// be called at any time, or never: the run answers for a member that is late or has crashed.
-    virtual void ask(const node::Payload& request, Done done) = 0;
+    virtual void handleRequest(const node::Payload& request, Done done) = 0;
 };
 
 } // namespace lightcone::real::systems

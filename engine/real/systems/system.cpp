@@ -12,7 +12,7 @@ namespace lightcone::real::systems {
 
 namespace {
 
-std::vector<node::RequestCard> requestCardsOf(const Types& types, const describe::Shape& shape)
+std::vector<node::RequestCard> requestCardsOf(const SystemTypes& types, const describe::Shape& shape)
 {
     const auto blank = types.blankRequest();
     std::vector<node::RequestCard> cards;
@@ -30,7 +30,7 @@ std::vector<node::RequestCard> requestCardsOf(const Types& types, const describe
     return cards;
 }
 
-Contact contactOf(const Site& site)
+ConnectionConfig contactOf(const MemberSite& site)
 {
     return {.address = {"127.0.0.1", site.clientPort}, .isOurs = true, .folder = site.folder};
 }
@@ -42,7 +42,7 @@ Error notSimulated(const node::Card& card)
 
 } // namespace
 
-System::System(node::Card card, const Types& types, Traits traits)
+System::System(node::Card card, const SystemTypes& types, SystemTraits traits)
     : m_card(std::move(card))
     , m_traits(std::move(traits))
     , m_blankRequest(types.blankRequest)
@@ -69,7 +69,7 @@ System::System(node::Card card, const Types& types, Traits traits)
     facts.push_back({"age", "!age", "polled just now", node::Voice::Routine});
 }
 
-describe::Value System::aged(const describe::Value& state, Duration age) const
+describe::Value System::withAge(const describe::Value& state, Duration age) const
 {
     auto fields = state.children();
     fields.push_back(describe::toValue(age));
@@ -82,15 +82,15 @@ Result<std::unique_ptr<Service>> System::service(ServiceHost&) const
     return fail(m_card.title + " has no member without a program");
 }
 
-std::unique_ptr<Client> System::clientAt(Loop& loop, const Layout& layout, NodeId id) const
+std::unique_ptr<Client> System::clientAt(IoLoop& loop, const ClusterLayout& layout, NodeId id) const
 {
-    return client(loop, contactOf(layout.of(id)));
+    return client(loop, contactOf(layout.siteOf(id)));
 }
 
-std::unique_ptr<Probe> System::probeAt(Loop& loop, const Layout& layout, NodeId id,
-                                       Resolve resolve) const
+std::unique_ptr<Probe> System::probeAt(IoLoop& loop, const ClusterLayout& layout, NodeId id,
+                                       MemberResolver resolve) const
 {
-    return probe(loop, contactOf(layout.of(id)), std::move(resolve));
+    return probe(loop, contactOf(layout.siteOf(id)), std::move(resolve));
 }
 
 Result<node::SetupPtr> System::setup(const describe::Value& parameters) const
@@ -155,9 +155,9 @@ Result<std::unique_ptr<node::Disk>> System::disk(BytesView) const
     return notSimulated(m_card);
 }
 
-const System* named(std::string_view id)
+const System* findSystem(std::string_view id)
 {
-    const auto rows = all();
+    const auto rows = allSystems();
     const auto found =
         std::ranges::find_if(rows, [id](const System* each) { return each->card().id == id; });
     return found == rows.end() ? nullptr : *found;

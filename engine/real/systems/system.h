@@ -24,7 +24,7 @@
 namespace lightcone::real::systems {
 
 /// Where a member lives. All ports are on 127.0.0.1, and stay the same when it restarts.
-struct Site
+struct MemberSite
 {
     node::Member member;
     std::uint16_t peerPort = 0; ///< where its process listens for other members
@@ -35,17 +35,17 @@ struct Site
 };
 
 /// A cluster that we start.
-struct Layout
+struct ClusterLayout
 {
-    std::vector<Site> sites; ///< of the members 1, 2, …
+    std::vector<MemberSite> sites; ///< of the members 1, 2, …
     describe::Value parameters; ///< for describe::fromValue<Parameters>()
     std::string secret{}; ///< random letters, for passwords. No event may contain it
 
-    [[nodiscard]] const Site& of(NodeId id) const { return sites[id.value - 1]; }
+    [[nodiscard]] const MemberSite& siteOf(NodeId id) const { return sites[id.value - 1]; }
 };
 
 /// How a member is started, and restarted.
-struct Launch
+struct LaunchSpec
 {
     /// A name from Traits::programs, then its arguments. Empty: the member is a Service.
     std::vector<std::string> command;
@@ -55,11 +55,11 @@ struct Launch
 
     /// Commands of /bin/sh that run before the program, in the member's folder and as part of the
     /// member. They find Traits::programs by name. The first that fails ends the member.
-    std::string before{};
+    std::string setupScript{};
 };
 
 /// A program that must be installed.
-struct Need
+struct RequiredProgram
 {
     std::string program; ///< "etcd"
     std::string package; ///< of Debian: "etcd-server"
@@ -72,7 +72,7 @@ struct Need
     bool besideFirst = false;
 };
 
-enum class Cuts : std::uint8_t {
+enum class CutBehaviour : std::uint8_t {
     Lose, ///< whole messages; rules and `loss` work too
     HoldBack, ///< all bytes, until the link heals or a member closes the connection
 };
@@ -89,7 +89,7 @@ struct ClientConventions
 
     // The names of environment variables; empty if it has none.
     std::string addresses{};
-    std::string authority{};
+    std::string caCertificate{};
     std::string certificate{};
     std::string key{};
     std::string user{}; ///< "name" or "name:password"
@@ -111,12 +111,12 @@ struct ClientConventions
     Result<void> (*complete)(WatchPlan&, std::vector<Endpoint>&) = nullptr;
 };
 
-struct Traits
+struct SystemTraits
 {
-    std::vector<Need> programs;
-    Cuts cuts = Cuts::HoldBack;
+    std::vector<RequiredProgram> programs;
+    CutBehaviour cuts = CutBehaviour::HoldBack;
     bool onePort = false; ///< Site::peerPort and Site::clientPort are the same
-    std::uint16_t usualPort = 0; ///< for clients of a foreign cluster
+    std::uint16_t defaultPort = 0; ///< for clients of a foreign cluster
     ClientConventions conventions{};
     std::vector<ClientConventions> forks{}; ///< their schemes and variables count too, after these
     bool refusesRoot = false; ///< if we are root, its programs run as the user `nobody`
@@ -139,17 +139,17 @@ public:
     /// request: for node::payloadAs<Request>(); it lives until the answer. Sends it at most once.
     /// Calls `done` once, in a later turn of the loop and within `patience`, unless the client is
     /// destroyed. One request at a time; `done` may begin the next.
-    virtual void ask(const node::Payload& request, Duration timeout, Done done) = 0;
+    virtual void sendRequest(const node::Payload& request, Duration timeout, Done done) = 0;
 
     /// Names the request of the next ask().
-    virtual void identify(RequestId) { }
+    virtual void setNextRequestId(RequestId) { }
 
     /// What it knows of its last request besides the reply, for Checker::answered().
     [[nodiscard]] virtual std::any receipt() const { return {}; }
 };
 
 /// A random fault that only one system has, and that takes several acts, such as a failover.
-class Procedure
+class FaultProcedure
 {
 public:
     struct Member
@@ -158,10 +158,10 @@ public:
         describe::Value state{}; ///< without its age; exists only while it answers its polls
     };
 
-    Procedure() = default;
-    Procedure(const Procedure&) = delete;
-    Procedure& operator=(const Procedure&) = delete;
-    virtual ~Procedure() = default;
+    FaultProcedure() = default;
+    FaultProcedure(const FaultProcedure&) = delete;
+    FaultProcedure& operator=(const FaultProcedure&) = delete;
+    virtual ~FaultProcedure() = default;
 
     /// Called after each round of polls, with the members at id - 1. Returns the acts to perform
     /// now, as lines of a scenario; nothing when it has ended and has left no fault behind.
@@ -179,14 +179,14 @@ public:
     Checker& operator=(const Checker&) = delete;
     virtual ~Checker() = default;
 
-    virtual void see(EventId, const trace::Event&) = 0;
+    virtual void onEvent(EventId, const trace::Event&) = 0;
 
     /// The client pool calls it after see() of each Reply, with that client's Client::receipt().
-    virtual void answered(EventId /*reply*/, const std::any& /*receipt*/) { }
+    virtual void onResponse(EventId /*reply*/, const std::any& /*receipt*/) { }
 
     /// The answer to a poll. The member has read its state after the event `asked`, and before any
     /// event after `answered`.
-    virtual void polled(NodeId, const Reading&, EventId /*asked*/, EventId /*answered*/) { }
+    virtual void onPoll(NodeId, const MemberStatus&, EventId /*asked*/, EventId /*answered*/) { }
 
     /// One for each invariant of the card, in its order. Asked a few times a second, and at the
     /// end. Broken is final.
@@ -202,7 +202,7 @@ struct LoggedWrite
 };
 
 /// The types of a system, for System's constructor.
-struct Types
+struct SystemTypes
 {
     describe::Value parameters;
     const describe::Layout* state;
@@ -215,7 +215,7 @@ struct Types
 
 /// Parameters and State are described structs, the others variants of such.
 template <class Parameters, class State, class Message, class Request, class Reply>
-Types typesOf()
+SystemTypes typesOf()
 {
     return {describe::toValue(Parameters{}), &describe::layoutOf<State>(),
             &describe::layoutOf<Message>(),  &describe::layoutOf<Request>(),
@@ -228,23 +228,23 @@ class System : public node::Protocol
 {
 public:
     /// Completes the card from the types, as for a protocol, and adds the field `age` to its state.
-    System(node::Card, const Types&, Traits);
+    System(node::Card, const SystemTypes&, SystemTraits);
 
-    [[nodiscard]] const Traits& traits() const { return m_traits; }
+    [[nodiscard]] const SystemTraits& traits() const { return m_traits; }
 
     /// A probe's state with its age, which is a value of the card's state shape.
-    [[nodiscard]] describe::Value aged(const describe::Value& state, Duration age) const;
+    [[nodiscard]] describe::Value withAge(const describe::Value& state, Duration age) const;
 
     /// With the ids 1, 2, …. The parameters are inside their ranges.
     [[nodiscard]] virtual Result<std::vector<node::Member>>
     members(const describe::Value& parameters) const = 0;
 
-    [[nodiscard]] virtual Launch launch(const Layout&, NodeId) const = 0;
+    [[nodiscard]] virtual LaunchSpec launchSpec(const ClusterLayout&, NodeId) const = 0;
 
     /// For a restart. `newest` has the states of the members that answer, at id - 1. Nothing: as
     /// before.
-    [[nodiscard]] virtual std::optional<Launch>
-    relaunch(const Layout&, NodeId, std::span<const describe::Value> /*newest*/) const
+    [[nodiscard]] virtual std::optional<LaunchSpec>
+    restartSpec(const ClusterLayout&, NodeId, std::span<const describe::Value> /*newest*/) const
     {
         return std::nullopt;
     }
@@ -260,7 +260,7 @@ public:
     {
         return {};
     }
-    [[nodiscard]] virtual std::unique_ptr<Procedure> procedure(const Layout&,
+    [[nodiscard]] virtual std::unique_ptr<FaultProcedure> procedure(const ClusterLayout&,
                                                                std::string_view /*name*/) const
     {
         return nullptr;
@@ -271,23 +271,23 @@ public:
 
     /// For a connection that one member has dialled to the proxy of another. The layout outlives
     /// it.
-    [[nodiscard]] virtual std::unique_ptr<Decoder> decoder(const Layout&, NodeId dialler,
+    [[nodiscard]] virtual std::unique_ptr<Decoder> decoder(const ClusterLayout&, NodeId dialler,
                                                            NodeId listener) const = 0;
 
-    [[nodiscard]] virtual std::unique_ptr<Client> client(Loop&, const Contact&) const = 0;
-    [[nodiscard]] virtual std::unique_ptr<Probe> probe(Loop&, const Contact&, Resolve) const = 0;
+    [[nodiscard]] virtual std::unique_ptr<Client> client(IoLoop&, const ConnectionConfig&) const = 0;
+    [[nodiscard]] virtual std::unique_ptr<Probe> probe(IoLoop&, const ConnectionConfig&, MemberResolver) const = 0;
 
     // For a member that we have started: by default, client() and probe() at its clientPort. The
     // layout outlives them.
-    [[nodiscard]] virtual std::unique_ptr<Client> clientAt(Loop&, const Layout&, NodeId) const;
-    [[nodiscard]] virtual std::unique_ptr<Probe> probeAt(Loop&, const Layout&, NodeId,
-                                                         Resolve) const;
+    [[nodiscard]] virtual std::unique_ptr<Client> clientAt(IoLoop&, const ClusterLayout&, NodeId) const;
+    [[nodiscard]] virtual std::unique_ptr<Probe> probeAt(IoLoop&, const ClusterLayout&, NodeId,
+                                                         MemberResolver) const;
 
     /// nullptr if the card has no invariants. The layout outlives it.
-    [[nodiscard]] virtual std::unique_ptr<Checker> checker(const Layout&) const { return nullptr; }
+    [[nodiscard]] virtual std::unique_ptr<Checker> checker(const ClusterLayout&) const { return nullptr; }
 
     /// nullptr if the polls tell the whole state. The layout outlives it.
-    [[nodiscard]] virtual std::unique_ptr<Observer> observer(const Layout&) const
+    [[nodiscard]] virtual std::unique_ptr<MessageObserver> observer(const ClusterLayout&) const
     {
         return nullptr;
     }
@@ -295,14 +295,14 @@ public:
     /// Completes a fresh reading with what only the others know, such as its lag. `newest` has each
     /// member's newest completed state, without its age, at id - 1; one that is unknown does not
     /// exist.
-    [[nodiscard]] virtual describe::Value among(const describe::Value& state, NodeId /*self*/,
+    [[nodiscard]] virtual describe::Value completeState(const describe::Value& state, NodeId /*self*/,
                                                 std::span<const describe::Value> /*newest*/) const
     {
         return state;
     }
 
     /// What a watch does not see of that member's peers; empty if nothing. `newest`: as above.
-    [[nodiscard]] virtual std::string unwatched(NodeId,
+    [[nodiscard]] virtual std::string unwatchedPeers(NodeId,
                                                 std::span<const describe::Value> /*newest*/) const
     {
         return {};
@@ -316,7 +316,7 @@ public:
     }
 
     /// Whether a client that may choose should ask a member with this polled state.
-    [[nodiscard]] virtual bool serves(const describe::Value& /*state*/) const { return true; }
+    [[nodiscard]] virtual bool acceptsRequests(const describe::Value& /*state*/) const { return true; }
 
     /// The writes in a request, or in the entries of a message. An entry without a request is
     /// another client's. A system whose messages do not show each write has Reading::changes.
@@ -355,15 +355,15 @@ private:
     [[nodiscard]] Result<std::unique_ptr<node::Disk>> disk(BytesView) const final;
 
     node::Card m_card;
-    Traits m_traits;
+    SystemTraits m_traits;
     node::BlankPayload (*m_blankRequest)();
 };
 
 /// The systems of this build: one for each folder NAME whose system.cpp defines
 /// `const System& NAME::NAMESystem()`. CMake writes the list.
-std::span<const System* const> all();
+std::span<const System* const> allSystems();
 
 /// nullptr if there is none with that id.
-const System* named(std::string_view id);
+const System* findSystem(std::string_view id);
 
 } // namespace lightcone::real::systems

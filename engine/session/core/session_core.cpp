@@ -91,7 +91,7 @@ SessionViewPtr SessionCore::takeView(std::optional<Status> instead)
     snapshot.revision = ++m_revision;
     snapshot.variants = m_variantsDone;
     snapshot.commands = m_commands - (m_running && m_commands > 0 ? 1 : 0);
-    source().describe(snapshot);
+    source().fillSnapshot(snapshot);
     if (!m_followsScript) {
         snapshot.question.reset();
     }

@@ -188,7 +188,7 @@ public:
 
     /// Adds what a snapshot says about the current branch: checks, lessons and the like. Corrects
     /// what the playback cannot know.
-    virtual void describe(Snapshot&) const = 0;
+    virtual void fillSnapshot(Snapshot&) const = 0;
 
     /// The last view is out of date.
     void invalidate() { m_outdated = true; }

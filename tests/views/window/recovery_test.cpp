@@ -392,7 +392,7 @@ public:
     [[nodiscard]] EventId last() const override { return m_view->last; }
     [[nodiscard]] Instant now() const override { return m_view->now; }
     [[nodiscard]] session::SourceViewPtr view(const session::Playback*) override { return m_view; }
-    void describe(session::Snapshot&) const override { }
+    void fillSnapshot(session::Snapshot&) const override { }
 
 private:
     std::shared_ptr<View> m_view;

@@ -20,11 +20,11 @@ QString SystemFormatter::cut(const trace::About& about)
     if (!trace::capabilitiesOf(about).proxiesLinks || !modules::load<real::systems::Module>()) {
         return {};
     }
-    static const auto offers = modules::loaded<real::systems::Module>().offeredSystems();
-    const auto offer = std::ranges::find_if(offers, [&](const real::systems::SystemOffer& each) {
+    static const auto offers = modules::loaded<real::systems::Module>().supportedSystems();
+    const auto offer = std::ranges::find_if(offers, [&](const real::systems::SupportedSystem& each) {
         return each.card->id == about.card.id;
     });
-    return offer != offers.end() ? cut(offer->cutsLose) : QString();
+    return offer != offers.end() ? cut(offer->cutsDropMessages) : QString();
 }
 
 std::optional<Duration> SystemFormatter::ageOf(const trace::NodeState& node)

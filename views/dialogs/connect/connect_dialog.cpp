@@ -104,7 +104,7 @@ void ConnectDialog::makeWatchForms(const Remembered& last)
         return qEnvironmentVariable(name.c_str()).toStdString();
     };
     for (auto& system : module ? (*module)->watchableSystems(environment)
-                               : std::vector<real::systems::Watchable>()) {
+                               : std::vector<real::systems::WatchableSystem>()) {
         const auto id = q(system.id);
         m_system->addItem(common::run::Glossary::text(system.id, system.title), id);
         const auto before = last.watches.find(id);
@@ -203,7 +203,7 @@ real::cluster::ConnectPlan ConnectDialog::plan() const
     for (const auto& address : addressesIn(m_addresses->text())) {
         plan.addresses.push_back(address.toStdString());
     }
-    plan.authority = m_authority->text().trimmed().toStdString();
+    plan.caCertificate = m_authority->text().trimmed().toStdString();
     plan.certificate = m_certificate->text().trimmed().toStdString();
     plan.key = m_key->text().trimmed().toStdString();
     plan.token = m_token->text().toStdString();

@@ -72,7 +72,7 @@ QString directoryFor(const QString& home, const StartPlan& requested)
 
 StartDialog::StartDialog(const common::theme::Theme& /*theme*/, std::vector<Offer> offers,
                          const StartPlan& last, QWidget* parent,
-                         const std::vector<real::systems::SystemOffer>& systems)
+                         const std::vector<real::systems::SupportedSystem>& systems)
     : QDialog(parent)
     , m_offers(std::move(offers))
     , m_protocol(new QComboBox(this))
@@ -151,7 +151,7 @@ void StartDialog::makeOwnForm(const StartPlan& last)
     });
 }
 
-void StartDialog::makeSystemForms(const std::vector<real::systems::SystemOffer>& systems,
+void StartDialog::makeSystemForms(const std::vector<real::systems::SupportedSystem>& systems,
                                   const QString& last)
 {
     if (!systems.empty() && !m_offers.empty()) {
@@ -159,7 +159,7 @@ void StartDialog::makeSystemForms(const std::vector<real::systems::SystemOffer>&
     }
     for (const auto& offer : systems) {
         const auto title = common::run::Glossary::text(offer.card->id, offer.card->title);
-        m_protocol->addItem(offer.missing.empty() ? tr("%1 (real system)").arg(title)
+        m_protocol->addItem(offer.missingPackages.empty() ? tr("%1 (real system)").arg(title)
                                                   : tr("%1 (not installed)").arg(title),
                             q(offer.card->id));
         auto* form = m_systems.emplace_back(new SystemForm(offer, last, this));

@@ -41,7 +41,7 @@ class StartDialog final : public QDialog
 public:
     StartDialog(const common::theme::Theme& theme, std::vector<Offer> offers, const StartPlan& last,
                 QWidget* parent = nullptr,
-                const std::vector<real::systems::SystemOffer>& systems = {});
+                const std::vector<real::systems::SupportedSystem>& systems = {});
 
     [[nodiscard]] StartPlan plan() const;
 
@@ -51,7 +51,7 @@ signals:
 
 private:
     void makeOwnForm(const StartPlan& last);
-    void makeSystemForms(const std::vector<real::systems::SystemOffer>&, const QString& last);
+    void makeSystemForms(const std::vector<real::systems::SupportedSystem>&, const QString& last);
     void start();
 
     /// nullptr while a protocol is chosen.

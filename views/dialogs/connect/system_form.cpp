@@ -33,7 +33,7 @@ int endOr(const node::RangeEnd& end, int otherwise)
 
 } // namespace
 
-SystemForm::SystemForm(real::systems::SystemOffer offer, const QString& last, QWidget* parent)
+SystemForm::SystemForm(real::systems::SupportedSystem offer, const QString& last, QWidget* parent)
     : QWidget(parent)
     , m_offer(std::move(offer))
 {
@@ -64,7 +64,7 @@ SystemForm::SystemForm(real::systems::SystemOffer offer, const QString& last, QW
         connect(box, &QSpinBox::valueChanged, this, &SystemForm::check);
     }
     connect(m_more, &QLineEdit::textChanged, this, &SystemForm::check);
-    setEnabled(m_offer.missing.empty());
+    setEnabled(m_offer.missingPackages.empty());
     check();
 }
 
@@ -105,11 +105,11 @@ void SystemForm::check()
     m_plan = plan ? std::optional(*plan) : std::nullopt;
     if (plan) {
         m_note = tr("This starts %1.").arg(joinedNames(plan->files, QStringLiteral(", "))) + u'\n'
-            + common::run::SystemFormatter::cut(m_offer.cutsLose);
-    } else if (!m_offer.missing.empty()) {
+            + common::run::SystemFormatter::cut(m_offer.cutsDropMessages);
+    } else if (!m_offer.missingPackages.empty()) {
         m_note = tr("%1 is not installed. On Debian or Ubuntu: sudo apt install %2")
                      .arg(common::run::Glossary::text(card.id, card.title),
-                          joinedNames(m_offer.missing, QStringLiteral(" ")));
+                          joinedNames(m_offer.missingPackages, QStringLiteral(" ")));
     } else {
         m_note = common::run::errorMessage(plan.error(), card.id);
     }

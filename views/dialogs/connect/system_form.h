@@ -18,7 +18,7 @@ class SystemForm final : public QWidget
 
 public:
     /// last: a cluster line; it is ignored if it is another system's.
-    SystemForm(real::systems::SystemOffer offer, const QString& last, QWidget* parent);
+    SystemForm(real::systems::SupportedSystem offer, const QString& last, QWidget* parent);
 
     /// The choices as the first line of a scenario.
     [[nodiscard]] QString line() const;
@@ -36,7 +36,7 @@ private:
     void fillIn(const QString& line);
     void check();
 
-    real::systems::SystemOffer m_offer;
+    real::systems::SupportedSystem m_offer;
     std::vector<QSpinBox*> m_counts; ///< each has the name of its parameter
     QLineEdit* m_more = nullptr;
     std::optional<real::systems::SystemPlan> m_plan;

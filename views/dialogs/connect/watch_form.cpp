@@ -19,7 +19,7 @@ auto endpointsIn(const std::string& system, const QString& addresses)
 
 } // namespace
 
-WatchForm::WatchForm(real::systems::Watchable system, const RememberedWatch& last, QWidget* parent)
+WatchForm::WatchForm(real::systems::WatchableSystem system, const RememberedWatch& last, QWidget* parent)
     : QWidget(parent)
     , m_system(std::move(system))
 {
@@ -37,7 +37,7 @@ WatchForm::WatchForm(real::systems::Watchable system, const RememberedWatch& las
     m_user = FormFields::text(form, tr("Us&er"), {}, "user");
     m_password = FormFields::text(form, tr("&Password"), tr("not saved"), "password");
     auto mnemonics = QStringLiteral("AEPICKRMN"); // of the other fields, and Connect
-    const auto ownField = [&](const real::systems::Watchable::Field& field, const char* name) {
+    const auto ownField = [&](const real::systems::WatchableSystem::Field& field, const char* name) {
         const auto title = FormFields::titleOf(m_system.id, field.title, mnemonics);
         auto* edit = FormFields::text(form, title,
                                       common::run::Glossary::text(m_system.id, field.hint), name);
@@ -83,7 +83,7 @@ void WatchForm::fillIn(const RememberedWatch& last)
     fill(m_addresses, given.addresses, last.addresses);
     fill(m_user, given.credentials.user, last.user);
     fill(m_password, given.credentials.password, {});
-    fill(m_authority, given.authority, last.authority);
+    fill(m_authority, given.caCertificate, last.authority);
     fill(m_certificate, given.certificate, last.certificate);
     fill(m_key, given.key, last.key);
     fill(m_serverName, given.serverName, last.serverName);
@@ -123,13 +123,13 @@ RememberedWatch WatchForm::remembered() const
     QStringList addresses;
     if (const auto endpoints = endpointsIn(m_system.id, m_addresses->text())) {
         for (const auto& each : *endpoints) {
-            addresses << q(each.shown);
+            addresses << q(each.displayText);
             user = user.empty() ? each.credentials.user : user;
         }
     }
     return {addresses.join(QStringLiteral(", ")),
             q(user),
-            q(now.authority),
+            q(now.caCertificate),
             q(now.certificate),
             q(now.key),
             q(now.serverName),
@@ -149,7 +149,7 @@ QString WatchForm::wrong() const
     if (now.certificate.empty() != now.key.empty()) {
         return tr("Enter both the certificate and its key.");
     }
-    return FormFields::whyNoFiles({q(now.authority), q(now.certificate), q(now.key)});
+    return FormFields::whyNoFiles({q(now.caCertificate), q(now.certificate), q(now.key)});
 }
 
 bool WatchForm::takeOver(const QString& addresses)

@@ -28,7 +28,7 @@ class WatchForm final : public QWidget
     Q_OBJECT
 
 public:
-    WatchForm(real::systems::Watchable system, const RememberedWatch& last, QWidget* parent);
+    WatchForm(real::systems::WatchableSystem system, const RememberedWatch& last, QWidget* parent);
 
     [[nodiscard]] QString system() const;
     [[nodiscard]] real::systems::WatchPlan plan() const;
@@ -46,7 +46,7 @@ signals:
 private:
     void fillIn(const RememberedWatch& last);
 
-    real::systems::Watchable m_system;
+    real::systems::WatchableSystem m_system;
     QLineEdit* m_addresses = nullptr;
     QLineEdit* m_user = nullptr;
     QLineEdit* m_password = nullptr;

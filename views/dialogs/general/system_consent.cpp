@@ -44,10 +44,10 @@ public:
     {
         const auto module = modules::load<real::systems::Module>();
         const auto offers =
-            module ? (*module)->offeredSystems() : std::vector<real::systems::SystemOffer>();
+            module ? (*module)->supportedSystems() : std::vector<real::systems::SupportedSystem>();
         for (const auto& offer : offers) {
             QStringList packages;
-            for (const auto& each : offer.missing) {
+            for (const auto& each : offer.missingPackages) {
                 packages << q(each);
             }
             if (offer.card->id == scenario.cluster.protocol && !packages.isEmpty()) {

@@ -65,9 +65,9 @@ class ThreadedMonitor final : public ClusterMonitor
 {
 public:
     explicit ThreadedMonitor(const ConnectPlan& plan)
-        : m_tls(plan.authority.empty()
+        : m_tls(plan.caCertificate.empty()
                     ? TlsPtr()
-                    : openTls({plan.authority, plan.certificate, plan.key, plan.passphrase}))
+                    : openTls({plan.caCertificate, plan.certificate, plan.key, plan.passphrase}))
         , m_plan(adminPlanOf(plan, m_tls ? *m_tls : nullptr))
         , m_admin(m_plan)
         , m_thread([this] { work(); })

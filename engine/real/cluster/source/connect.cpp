@@ -206,7 +206,7 @@ Result<ConnectPlan> readConnectPlan(const std::string& path)
     }
     plan.cluster = file->cluster;
     plan.clusterId = file->clusterId;
-    plan.authority = file->tls.authority;
+    plan.caCertificate = file->tls.authority;
     plan.certificate = file->tls.certificate;
     plan.key = file->tls.key;
     plan.token = file->token;
@@ -222,8 +222,8 @@ std::string addressError(std::string_view address)
 Result<std::unique_ptr<session::Session>> connect(const ConnectPlan& plan, const Progress& progress)
 {
     WatchedCluster cluster{.connectPlan = plan};
-    if (!plan.authority.empty()) {
-        auto tls = openTls({plan.authority, plan.certificate, plan.key, plan.passphrase});
+    if (!plan.caCertificate.empty()) {
+        auto tls = openTls({plan.caCertificate, plan.certificate, plan.key, plan.passphrase});
         if (!tls) {
             return tls.error();
         }

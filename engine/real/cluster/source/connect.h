@@ -38,7 +38,7 @@ struct ConnectPlan
     std::vector<std::string> addresses{}; ///< control ports; the other members are found through
                                           ///< them
     std::string cluster{}; ///< the expected cluster; empty: any
-    std::string authority{}; ///< PEM files; empty: no TLS, on loopback only
+    std::string caCertificate{}; ///< PEM files; empty: no TLS, on loopback only
     std::string certificate{};
     std::string key{};
     std::string token{}; ///< without TLS, where the nodes require one

@@ -362,7 +362,7 @@ std::vector<session::LiveNode> LiveSource::nodes() const
     return nodes;
 }
 
-void LiveSource::describe(session::Snapshot& snapshot) const
+void LiveSource::fillSnapshot(session::Snapshot& snapshot) const
 {
     using Kind = session::Status::Kind;
     snapshot.symptoms = m_symptoms.present();

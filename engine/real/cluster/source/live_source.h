@@ -98,7 +98,7 @@ public:
                                     const std::string& parent) const override;
 
     [[nodiscard]] session::SourceViewPtr view(const session::Playback*) override;
-    void describe(session::Snapshot&) const override;
+    void fillSnapshot(session::Snapshot&) const override;
 
     session::CaptureManager& captures() override
     {

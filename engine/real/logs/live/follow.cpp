@@ -130,7 +130,7 @@ public:
         return view;
     }
 
-    void describe(session::Snapshot& snapshot) const override
+    void fillSnapshot(session::Snapshot& snapshot) const override
     {
         using Is = session::Status::Kind;
         snapshot.checks = m_shown->checks;

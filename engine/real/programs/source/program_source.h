@@ -69,7 +69,7 @@ public:
 
     // program_view.cpp
     [[nodiscard]] session::SourceViewPtr view(const session::Playback*) override;
-    void describe(session::Snapshot&) const override;
+    void fillSnapshot(session::Snapshot&) const override;
 
 private:
     using Clock = std::chrono::steady_clock;

@@ -158,7 +158,7 @@ session::Status ProgramSource::status(const session::Snapshot& snapshot) const
                                          : Kind::WaitingForAgreement};
 }
 
-void ProgramSource::describe(session::Snapshot& snapshot) const
+void ProgramSource::fillSnapshot(session::Snapshot& snapshot) const
 {
     snapshot.status = status(snapshot);
     snapshot.running = snapshot.running || m_programs->replay;

@@ -73,12 +73,12 @@ struct SenderFacts
 class RaftChecker final : public Checker
 {
 public:
-    explicit RaftChecker(const Layout& layout)
-        : m_checker({}, [&layout](NodeId id) { return layout.of(id).member.name; })
+    explicit RaftChecker(const ClusterLayout& layout)
+        : m_checker({}, [&layout](NodeId id) { return layout.siteOf(id).member.name; })
     {
     }
 
-    void see(EventId id, const trace::Event& event) override
+    void onEvent(EventId id, const trace::Event& event) override
     {
         const auto* wire = wireMessageIn(event.payload.get());
         if (event.kind == trace::Kind::Restart) {
@@ -189,7 +189,7 @@ private:
 
 } // namespace
 
-std::unique_ptr<Checker> makeChecker(const Layout& layout)
+std::unique_ptr<Checker> makeChecker(const ClusterLayout& layout)
 {
     return std::make_unique<RaftChecker>(layout);
 }

@@ -92,7 +92,7 @@ bool isCertainRefusal(std::string_view complaint)
     return std::ranges::count(certain, complaint) > 0;
 }
 
-void answerWith(const Client::Done& done, const Request& request, const HttpClient::Answer& answer)
+void answerWith(const Client::Done& done, const Request& request, const HttpClient::Response& answer)
 {
     const auto failWith = [&done](bool certain, std::string why) {
         done(certain ? node::Answer::Refused : node::Answer::Unknown,
@@ -101,10 +101,10 @@ void answerWith(const Client::Done& done, const Request& request, const HttpClie
     if (answer.status == 0) {
         failWith(!answer.wasSent, answer.failure.message);
     } else if (answer.status != 200) {
-        auto complaint = complaintIn(answer.status, answer.body);
+        auto complaint = gatewayErrorText(answer.status, answer.body);
         const bool certain = onlyReads(request) || isCertainRefusal(complaint);
         failWith(certain, std::move(complaint));
-    } else if (auto result = resultOf(request, jsonIn(answer.body))) {
+    } else if (auto result = resultOf(request, parseJsonOrNull(answer.body))) {
         done(node::Answer::Done, node::makePayloadOf<Reply>(std::move(*result)));
     } else {
         failWith(false, "the answer of etcd cannot be read");
@@ -114,16 +114,16 @@ void answerWith(const Client::Done& done, const Request& request, const HttpClie
 class GatewayClient final : public Client
 {
 public:
-    GatewayClient(Loop& loop, const Contact& contact)
+    GatewayClient(IoLoop& loop, const ConnectionConfig& contact)
         : m_http(loop, contact, "a client address of etcd")
     {
     }
 
-    void ask(const node::Payload& payload, Duration timeout, Done done) override
+    void sendRequest(const node::Payload& payload, Duration timeout, Done done) override
     {
         const auto& request = node::payloadAs<Request>(payload);
         m_http.send(std::visit(GatewayCall{}, request), timeout,
-                    [&request, done = std::move(done)](const HttpClient::Answer& answer) {
+                    [&request, done = std::move(done)](const HttpClient::Response& answer) {
                         answerWith(done, request, answer);
                     });
     }
@@ -134,7 +134,7 @@ private:
 
 } // namespace
 
-std::unique_ptr<Client> makeClient(Loop& loop, const Contact& contact)
+std::unique_ptr<Client> makeClient(IoLoop& loop, const ConnectionConfig& contact)
 {
     return std::make_unique<GatewayClient>(loop, contact);
 }

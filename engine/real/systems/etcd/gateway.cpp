@@ -15,7 +15,7 @@ constexpr std::string_view base64Digits =
 
 } // namespace
 
-boost::json::value jsonIn(std::string_view text)
+boost::json::value parseJsonOrNull(std::string_view text)
 {
     boost::system::error_code error;
     auto value = boost::json::parse(text, error);
@@ -56,10 +56,10 @@ bool jsonFlag(const boost::json::value& value)
     return value.is_bool() && value.get_bool();
 }
 
-std::string complaintIn(unsigned status, std::string_view body)
+std::string gatewayErrorText(unsigned status, std::string_view body)
 {
     constexpr std::size_t longest = 200;
-    const auto json = jsonIn(body);
+    const auto json = parseJsonOrNull(body);
     auto words = json.is_object() ? jsonString(jsonAt(json, "message")) : body;
     words = words.empty() ? jsonString(jsonAt(json, "error")) : words;
     auto line = describe::asUtf8(describe::utf8Prefix(words.substr(0, words.find('\n')), longest));

@@ -14,7 +14,7 @@
 namespace lightcone::real::systems::etcd {
 
 /// null if the text is no JSON.
-boost::json::value jsonIn(std::string_view);
+boost::json::value parseJsonOrNull(std::string_view);
 
 /// An object's member; null if there is none.
 const boost::json::value& jsonAt(const boost::json::value&, std::string_view name);
@@ -26,7 +26,7 @@ std::uint64_t jsonNumber(const boost::json::value&);
 bool jsonFlag(const boost::json::value&);
 
 /// What an answer that is not 200 says, as one short line.
-std::string complaintIn(unsigned status, std::string_view body);
+std::string gatewayErrorText(unsigned status, std::string_view body);
 
 std::string toBase64(BytesView);
 std::optional<Bytes> fromBase64(std::string_view);

@@ -22,7 +22,7 @@ bool isUnseen(const Entry& entry)
 }
 
 /// The end of a member's log, as far as messages have shown it.
-class SeenLog
+class ObservedLog
 {
 public:
     [[nodiscard]] Index first() const { return m_first; }
@@ -94,10 +94,10 @@ bool hasAbsurdIndex(const Message& message)
 
 /// Believes what a member sends, and a poll unless a message is newer. What a member receives says
 /// nothing about it, except for votes.
-class WireObserver final : public Observer
+class WireObserver final : public MessageObserver
 {
 public:
-    explicit WireObserver(const Layout& layout)
+    explicit WireObserver(const ClusterLayout& layout)
         : m_members(layout.sites.size())
     {
         // Each founder writes these itself, so no message has them.
@@ -110,7 +110,7 @@ public:
         }
     }
 
-    NodeId see(const trace::Event& event) override
+    NodeId onEvent(const trace::Event& event) override
     {
         const auto* wire = wireMessageIn(event.payload.get());
         if (!isMember(event.node) || (wire != nullptr && hasAbsurdIndex(wire->message()))) {
@@ -132,7 +132,7 @@ public:
             : NodeId();
     }
 
-    void polled(NodeId id, const describe::Value& value, Instant asked) override
+    void onPoll(NodeId id, const describe::Value& value, Instant asked) override
     {
         auto& member = of(id);
         auto& state = member.state;
@@ -181,10 +181,10 @@ public:
 private:
     enum class Change : std::uint8_t { None, Growth, Role };
 
-    struct Seen
+    struct ObservedMember
     {
         State state{};
-        SeenLog log{};
+        ObservedLog log{};
         Index settled = 0; ///< up to here, no message can change its log
         Term led = 0; ///< its newest term as a leader
         Instant changedAt{}; ///< when a message last changed its role, term or leader
@@ -194,7 +194,7 @@ private:
     };
 
     [[nodiscard]] bool isMember(NodeId id) const { return id && id.value <= m_members.size(); }
-    Seen& of(NodeId id) { return m_members[id.value - 1]; }
+    ObservedMember& of(NodeId id) { return m_members[id.value - 1]; }
 
     bool mayRecordGrowth()
     {
@@ -206,13 +206,13 @@ private:
 
     void grew(bool did) { m_change = std::max(m_change, did ? Change::Growth : Change::None); }
 
-    void raiseCommit(Seen& member, Index commit)
+    void raiseCommit(ObservedMember& member, Index commit)
     {
         grew(commit > member.state.commitIndex);
         member.state.commitIndex = std::max(member.state.commitIndex, commit);
     }
 
-    void become(Seen& member, Role role, Term term, NodeId leader)
+    void become(ObservedMember& member, Role role, Term term, NodeId leader)
     {
         auto& state = member.state;
         if (term < state.term
@@ -313,7 +313,7 @@ private:
     {
     }
 
-    void received(Seen& member, NodeId sender, const Message& message)
+    void received(ObservedMember& member, NodeId sender, const Message& message)
     {
         auto& state = member.state;
         const auto* vote = std::get_if<Vote>(&message);
@@ -335,13 +335,13 @@ private:
     }
 
     /// The member has that entry. Logs that share an entry are equal up to it.
-    void learnLog(Seen& member, Index index, Term term)
+    void learnLog(ObservedMember& member, Index index, Term term)
     {
         if (index < member.log.first() || member.log.has(index, term)) {
             return;
         }
         const auto same = std::ranges::find_if(
-            m_members, [&](const Seen& other) { return other.log.has(index, term); });
+            m_members, [&](const ObservedMember& other) { return other.log.has(index, term); });
         if (same == m_members.end()) {
             member.log.endAt(std::min(member.log.last(), index - 1));
             member.log.reach(index, term);
@@ -351,7 +351,7 @@ private:
     }
 
     /// Those after one index, and up to another.
-    void copyEntries(Seen& member, const SeenLog& from, Index after, Index end)
+    void copyEntries(ObservedMember& member, const ObservedLog& from, Index after, Index end)
     {
         for (auto index = std::max(after, from.first() - 1); index < std::min(end, from.last());) {
             ++index;
@@ -360,7 +360,7 @@ private:
     }
 
     /// The member's log is the leader's up to that index.
-    void copyLog(Seen& member, const Seen& leader, Index end)
+    void copyLog(ObservedMember& member, const ObservedMember& leader, Index end)
     {
         if (member.matchedIn != leader.state.term) {
             member.matchedIn = leader.state.term;
@@ -386,7 +386,7 @@ private:
     }
 
     /// An entry that it has applied is final, once a message has shown it.
-    static void settle(Seen& member)
+    static void settle(ObservedMember& member)
     {
         const auto& log = member.log;
         member.settled = std::max(member.settled, log.first() - 1);
@@ -396,7 +396,7 @@ private:
         }
     }
 
-    std::vector<Seen> m_members;
+    std::vector<ObservedMember> m_members;
     Change m_change = Change::None; ///< by the event that is being seen
     Instant m_now{};
     Instant m_growthsFrom = Instant() - growthsInARow * growthTime;
@@ -404,7 +404,7 @@ private:
 
 } // namespace
 
-std::unique_ptr<Observer> makeObserver(const Layout& layout)
+std::unique_ptr<MessageObserver> makeObserver(const ClusterLayout& layout)
 {
     return std::make_unique<WireObserver>(layout);
 }

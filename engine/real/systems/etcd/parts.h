@@ -13,9 +13,9 @@ constexpr std::size_t maxShownEntries = 32;
 constexpr std::size_t maxShownKeys = 16;
 
 node::Card makeCard();
-std::unique_ptr<Client> makeClient(Loop&, const Contact&);
-std::unique_ptr<Probe> makeProbe(Loop&, const Contact&, Resolve);
-std::unique_ptr<Checker> makeChecker(const Layout&);
-std::unique_ptr<Observer> makeObserver(const Layout&);
+std::unique_ptr<Client> makeClient(IoLoop&, const ConnectionConfig&);
+std::unique_ptr<Probe> makeProbe(IoLoop&, const ConnectionConfig&, MemberResolver);
+std::unique_ptr<Checker> makeChecker(const ClusterLayout&);
+std::unique_ptr<MessageObserver> makeObserver(const ClusterLayout&);
 
 } // namespace lightcone::real::systems::etcd

@@ -34,9 +34,9 @@ std::string hexId(const json::value& value)
     return fmt::format("{:x}", jsonNumber(value));
 }
 
-KnownMember knownMemberOf(const json::value& member)
+ReportedMember knownMemberOf(const json::value& member)
 {
-    KnownMember known{hexId(jsonAt(member, "ID")), shortString(jsonAt(member, "name"))};
+    ReportedMember known{hexId(jsonAt(member, "ID")), shortString(jsonAt(member, "name"))};
     for (const auto& each : jsonList(jsonAt(member, "clientURLs"))) {
         const auto url = jsonString(each);
         const bool tls = url.starts_with("https://");
@@ -67,9 +67,9 @@ std::vector<std::string> alarmsIn(const json::value& status)
     return alarms;
 }
 
-bool errorContainsAny(const HttpClient::Answer& answer, std::initializer_list<std::string_view> words)
+bool errorContainsAny(const HttpClient::Response& answer, std::initializer_list<std::string_view> words)
 {
-    const auto complaint = complaintIn(answer.status, answer.body);
+    const auto complaint = gatewayErrorText(answer.status, answer.body);
     return std::ranges::any_of(
         words, [&complaint](auto each) { return complaint.find(each) != std::string::npos; });
 }
@@ -80,24 +80,24 @@ bool errorContainsAny(const HttpClient::Answer& answer, std::initializer_list<st
 class StatusProbe final : public Probe
 {
 public:
-    StatusProbe(Loop& loop, const Contact& contact, Resolve resolve)
+    StatusProbe(IoLoop& loop, const ConnectionConfig& contact, MemberResolver resolve)
         : m_loop(&loop)
         , m_http(loop, contact, "a client address of etcd")
         , m_resolve(std::move(resolve))
     {
     }
 
-    void poll(Duration timeout, std::function<void(Result<Reading>)> done) override
+    void poll(Duration timeout, std::function<void(Result<MemberStatus>)> done) override
     {
         m_done = std::move(done);
         m_deadline = m_loop->now() + timeout;
         m_triedPassword = false;
-        m_http.send({"/debug/vars"}, timeout, [this](const HttpClient::Answer& answer) {
+        m_http.send({"/debug/vars"}, timeout, [this](const HttpClient::Response& answer) {
             if (answer.status == 0) {
                 finish(answer.failure);
                 return;
             }
-            m_raft = jsonAt(jsonIn(answer.body), "raft.status");
+            m_raft = jsonAt(parseJsonOrNull(answer.body), "raft.status");
             if (knowsRaft() && m_slowPollAt && m_loop->now() < *m_slowPollAt + slowPollInterval) {
                 conclude();
             } else {
@@ -119,17 +119,17 @@ private:
     }
 
     /// A server could repeat our password. So with one, only etcd's own words are passed on.
-    [[nodiscard]] Error refusal(std::string_view what, const HttpClient::Answer& answer) const
+    [[nodiscard]] Error refusal(std::string_view what, const HttpClient::Response& answer) const
     {
         constexpr std::array<std::string_view, 5> harmless{
             "etcdserver: authentication failed, invalid user ID or password",
             "etcdserver: permission denied", "etcdserver: request timed out",
             "etcdserver: no leader", "etcdserver: invalid auth token"};
-        const auto words = complaintIn(answer.status, answer.body);
+        const auto words = gatewayErrorText(answer.status, answer.body);
         const bool tells =
             m_http.contact().password.empty() || std::ranges::count(harmless, words) > 0;
         return fail(fmt::format("{} {}: {}", m_http.contact().address.text(), what,
-                                tells ? words : complaintIn(answer.status, "")));
+                                tells ? words : gatewayErrorText(answer.status, "")));
     }
 
     void call(Call which)
@@ -137,16 +137,16 @@ private:
         const auto* target =
             which == Call::Status ? "/v3/maintenance/status" : "/v3/cluster/member/list";
         m_http.send({target, "{}", m_token}, timeLeft(),
-                    [this, which](const HttpClient::Answer& answer) { take(which, answer); });
+                    [this, which](const HttpClient::Response& answer) { take(which, answer); });
     }
 
-    void take(Call which, const HttpClient::Answer& answer)
+    void take(Call which, const HttpClient::Response& answer)
     {
         if (answer.status == 0) {
             finish(answer.failure);
             return;
         }
-        auto text = jsonIn(answer.body);
+        auto text = parseJsonOrNull(answer.body);
         if (answer.status == 200 && jsonAt(text, "header").is_object()) {
             keep(which, std::move(text));
         } else if (errorContainsAny(answer,
@@ -187,7 +187,7 @@ private:
     }
 
     /// Only when etcd demands it: it needs a leader for that, and notes it in its log.
-    void logIn(Call which, const HttpClient::Answer& demand)
+    void logIn(Call which, const HttpClient::Response& demand)
     {
         const auto& contact = m_http.contact();
         m_token.clear();
@@ -203,12 +203,12 @@ private:
         }
         const json::object login{{"name", contact.user}, {"password", contact.password}};
         m_http.send({"/v3/auth/authenticate", json::serialize(login)}, timeLeft(),
-                    [this, which](const HttpClient::Answer& answer) { takeToken(which, answer); });
+                    [this, which](const HttpClient::Response& answer) { takeToken(which, answer); });
     }
 
-    void takeToken(Call which, const HttpClient::Answer& answer)
+    void takeToken(Call which, const HttpClient::Response& answer)
     {
-        const auto text = jsonIn(answer.body);
+        const auto text = parseJsonOrNull(answer.body);
         const auto token = jsonString(jsonAt(text, "token"));
         const bool fitsAHeader = !token.empty()
             && std::ranges::all_of(token, [](char c) { return c > ' ' && c <= '~'; });
@@ -236,14 +236,14 @@ private:
             finish(reading());
             return;
         }
-        m_http.send({"/v3/kv/txn", m_store.question()}, timeLeft(),
-                    [this](const HttpClient::Answer& answer) {
+        m_http.send({"/v3/kv/txn", m_store.requestBody()}, timeLeft(),
+                    [this](const HttpClient::Response& answer) {
                         // An answer that is too long leaves only the store unknown.
                         if (answer.status == 0 && timeLeft() <= std::chrono::milliseconds(1)) {
                             finish(answer.failure);
                             return;
                         }
-                        m_store.take(jsonIn(answer.body));
+                        m_store.handleResponse(parseJsonOrNull(answer.body));
                         finish(reading());
                     });
     }
@@ -287,9 +287,9 @@ private:
         return leader;
     }
 
-    [[nodiscard]] Reading reading() const
+    [[nodiscard]] MemberStatus reading() const
     {
-        Reading read;
+        MemberStatus read;
         State state;
         read.self.identity = knowsRaft() ? shortString(jsonAt(m_raft, "id"))
                                          : hexId(jsonAt(jsonAt(m_status, "header"), "member_id"));
@@ -323,7 +323,7 @@ private:
         }
         std::ranges::sort(state.members);
         state.quorum = voters == 0 ? 0 : voters / 2 + 1;
-        read.tellsMembers = m_knowsMembers;
+        read.listsMembers = m_knowsMembers;
         read.ready = !leader.empty() && leader != "0";
         for (const auto& alarm : m_alarms) {
             read.symptoms.push_back({"alarm", "", alarm, alarm});
@@ -338,7 +338,7 @@ private:
         return read;
     }
 
-    void finish(Result<Reading> result)
+    void finish(Result<MemberStatus> result)
     {
         if (!result) {
             m_slowPollAt.reset();
@@ -346,10 +346,10 @@ private:
         std::exchange(m_done, {})(std::move(result));
     }
 
-    Loop* m_loop;
+    IoLoop* m_loop;
     HttpClient m_http;
-    Resolve m_resolve;
-    std::function<void(Result<Reading>)> m_done;
+    MemberResolver m_resolve;
+    std::function<void(Result<MemberStatus>)> m_done;
     Instant m_deadline{};
     bool m_triedPassword = false; ///< in this poll
     std::string m_token;
@@ -365,7 +365,7 @@ private:
 
 } // namespace
 
-std::unique_ptr<Probe> makeProbe(Loop& loop, const Contact& contact, Resolve resolve)
+std::unique_ptr<Probe> makeProbe(IoLoop& loop, const ConnectionConfig& contact, MemberResolver resolve)
 {
     return std::make_unique<StatusProbe>(loop, contact, std::move(resolve));
 }

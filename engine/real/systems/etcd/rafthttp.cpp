@@ -170,7 +170,7 @@ private:
         if (!m_ofAppends) {
             message = readRaftPb(bytes.substr(lengthSize));
         } else if (bytes.front() == 0) {
-            message = RaftPb{RaftPb::Pulse};
+            message = RaftPb{RaftPb::Beat};
         } else if (bytes.front() == 1) {
             message = readShort(bytes, m_position);
             memo.needs = m_position;
@@ -198,12 +198,12 @@ private:
     bool m_lost = false; ///< nothing more is understood
 };
 
-class Rafthttp final : public Decoder
+class RafthttpDecoder final : public Decoder
 {
 public:
     void read(StreamDirection direction, BytesView bytes, Frames& frames) override
     {
-        if (direction == StreamDirection::Forth) {
+        if (direction == StreamDirection::FromDialler) {
             m_requests.read(bytes, [&](Part part, BytesView it) { readRequest(part, it, frames); });
         } else {
             m_answers.read(bytes, [&](Part part, BytesView it) { readAnswer(part, it, frames); });
@@ -299,7 +299,7 @@ private:
 
 std::unique_ptr<Decoder> rafthttpDecoder()
 {
-    return std::make_unique<Rafthttp>();
+    return std::make_unique<RafthttpDecoder>();
 }
 
 } // namespace lightcone::real::systems::etcd

@@ -24,7 +24,7 @@ ProtoField protoField(BytesView message, std::uint64_t tag)
 
 std::string textField(BytesView message, std::uint64_t tag)
 {
-    return shownText(protoField(message, tag).bytes);
+    return truncatedText(protoField(message, tag).bytes);
 }
 
 /// A TxnRequest is a compare-and-swap if it compares one key with a value or with its absence, and
@@ -130,7 +130,7 @@ InstallSnapshot snapshotOf(const RaftPb& message)
 
 } // namespace
 
-std::string shownText(BytesView bytes)
+std::string truncatedText(BytesView bytes)
 {
     if (bytes.size() <= longestShownText) {
         return std::string(bytes);
@@ -242,24 +242,24 @@ Message messageOf(const RaftPb& message)
     }
     case RaftPb::AppResp:
         return Appended{term, !message.reject, message.index, message.rejectHint};
-    case RaftPb::VoteAsked:
+    case RaftPb::VoteReq:
         return RequestVote{term, message.index, message.logTerm,
                            message.context == "CampaignTransfer"};
     case RaftPb::VoteResp:
         return Vote{term, !message.reject};
     case RaftPb::Snap:
         return snapshotOf(message);
-    case RaftPb::Pulse:
+    case RaftPb::Beat:
         return Heartbeat{term, message.commit, !message.context.empty()};
-    case RaftPb::PulseResp:
+    case RaftPb::BeatResp:
         return HeartbeatReply{term, !message.context.empty()};
     case RaftPb::TakeOver:
         return TimeoutNow{term};
-    case RaftPb::ReadAsked:
+    case RaftPb::ReadReq:
         return ReadIndex{};
     case RaftPb::ReadResp:
         return ReadIndexReply{term, message.index};
-    case RaftPb::PreVoteAsked:
+    case RaftPb::PreVoteReq:
         return RequestPreVote{term, message.index, message.logTerm};
     case RaftPb::PreVoteResp:
         return PreVote{term, !message.reject};

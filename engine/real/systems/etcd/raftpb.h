@@ -22,15 +22,15 @@ struct RaftPb
         Prop = 2,
         App = 3,
         AppResp = 4,
-        VoteAsked = 5,
+        VoteReq = 5,
         VoteResp = 6,
         Snap = 7,
-        Pulse = 8,
-        PulseResp = 9,
+        Beat = 8,
+        BeatResp = 9,
         TakeOver = 14,
-        ReadAsked = 15,
+        ReadReq = 15,
         ReadResp = 16,
-        PreVoteAsked = 17,
+        PreVoteReq = 17,
         PreVoteResp = 18,
     };
 
@@ -48,7 +48,7 @@ struct RaftPb
     BytesView context{};
 
     /// It only keeps a stream open, and is no message of Raft.
-    [[nodiscard]] bool isKeepAlive() const { return type == Pulse && from == 0 && to == 0; }
+    [[nodiscard]] bool isKeepAlive() const { return type == Beat && from == 0 && to == 0; }
 
     /// The index of its last entry, or else `index`.
     [[nodiscard]] Index lastIndex() const;
@@ -67,6 +67,6 @@ Entry entryOf(BytesView);
 bool mayChangeKeys(const Chore&);
 
 /// The bytes, shortened if they are too long to show.
-std::string shownText(BytesView);
+std::string truncatedText(BytesView);
 
 } // namespace lightcone::real::systems::etcd

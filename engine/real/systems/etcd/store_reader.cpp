@@ -11,7 +11,7 @@ namespace lightcone::real::systems::etcd {
 
 /// For the oldest keys, etcd reads and sorts all. So once there are enough, they are asked for by
 /// name, until one of them is gone.
-std::string StoreReader::question() const
+std::string StoreReader::requestBody() const
 {
     const auto rangeOf = [](const std::string& fields) {
         return R"({"request_range":{"serializable":true,)" + fields + "}}";
@@ -30,7 +30,7 @@ std::string StoreReader::question() const
     return fmt::format(R"({{"success":[{}]}})", fmt::join(ranges, ","));
 }
 
-void StoreReader::take(const boost::json::value& answer)
+void StoreReader::handleResponse(const boost::json::value& answer)
 {
     const auto& ranges = jsonList(jsonAt(answer, "responses"));
     m_revision = jsonNumber(jsonAt(jsonAt(answer, "header"), "revision"));
@@ -42,7 +42,7 @@ void StoreReader::take(const boost::json::value& answer)
             const auto value = fromBase64(jsonString(jsonAt(pair, "value")));
             if (key && value && m_keys.size() < maxShownKeys) {
                 m_keys.push_back(*key);
-                (*m_store)[shownText(*key)] = shownText(*value);
+                (*m_store)[truncatedText(*key)] = truncatedText(*value);
             }
         }
     }

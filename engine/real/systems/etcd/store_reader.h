@@ -12,10 +12,10 @@ class StoreReader
 {
 public:
     /// The body for /v3/kv/txn.
-    [[nodiscard]] std::string question() const;
+    [[nodiscard]] std::string requestBody() const;
 
     /// Anything but an answer to it makes the store unknown.
-    void take(const boost::json::value& answer);
+    void handleResponse(const boost::json::value& answer);
 
     [[nodiscard]] const std::optional<Store>& store() const { return m_store; }
 

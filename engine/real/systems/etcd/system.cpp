@@ -34,7 +34,7 @@ std::string loopbackUrl(std::uint16_t port)
 }
 
 /// etcd derives a founding member's id from its address, so it is known before the start.
-std::string memberIdOf(const Site& site)
+std::string memberIdOf(const MemberSite& site)
 {
     const auto text = loopbackUrl(site.proxyPort).append(clusterToken);
     std::array<unsigned char, SHA_DIGEST_LENGTH> hash{};
@@ -57,12 +57,12 @@ public:
     Etcd()
         : System(makeCard(), typesOf<Parameters, State, Message, Request, Reply>(),
                  {.programs = {{"etcd", "etcd-server"}},
-                  .cuts = Cuts::Lose,
-                  .usualPort = 2379,
+                  .cuts = CutBehaviour::Lose,
+                  .defaultPort = 2379,
                   .conventions = {.scheme = "http",
                                   .tlsScheme = "https",
                                   .addresses = "ETCDCTL_ENDPOINTS",
-                                  .authority = "ETCDCTL_CACERT",
+                                  .caCertificate = "ETCDCTL_CACERT",
                                   .certificate = "ETCDCTL_CERT",
                                   .key = "ETCDCTL_KEY",
                                   .user = "ETCDCTL_USER",
@@ -88,10 +88,10 @@ public:
         return all;
     }
 
-    [[nodiscard]] Launch launch(const Layout& layout, NodeId id) const override
+    [[nodiscard]] LaunchSpec launchSpec(const ClusterLayout& layout, NodeId id) const override
     {
         const auto parameters = describe::fromValue<Parameters>(layout.parameters).value();
-        const auto& site = layout.of(id);
+        const auto& site = layout.siteOf(id);
         std::string founders;
         for (const auto& each : layout.sites) {
             founders += fmt::format("{}{}={}", founders.empty() ? "" : ",", each.member.name,
@@ -116,29 +116,29 @@ public:
                 .identities = {memberIdOf(site)}};
     }
 
-    [[nodiscard]] std::unique_ptr<Decoder> decoder(const Layout&, NodeId, NodeId) const override
+    [[nodiscard]] std::unique_ptr<Decoder> decoder(const ClusterLayout&, NodeId, NodeId) const override
     {
         return rafthttpDecoder();
     }
-    [[nodiscard]] std::unique_ptr<Client> client(Loop& loop, const Contact& contact) const override
+    [[nodiscard]] std::unique_ptr<Client> client(IoLoop& loop, const ConnectionConfig& contact) const override
     {
         return makeClient(loop, contact);
     }
-    [[nodiscard]] std::unique_ptr<Probe> probe(Loop& loop, const Contact& contact,
-                                               Resolve resolve) const override
+    [[nodiscard]] std::unique_ptr<Probe> probe(IoLoop& loop, const ConnectionConfig& contact,
+                                               MemberResolver resolve) const override
     {
         return makeProbe(loop, contact, std::move(resolve));
     }
-    [[nodiscard]] std::unique_ptr<Checker> checker(const Layout& layout) const override
+    [[nodiscard]] std::unique_ptr<Checker> checker(const ClusterLayout& layout) const override
     {
         return makeChecker(layout);
     }
-    [[nodiscard]] std::unique_ptr<Observer> observer(const Layout& layout) const override
+    [[nodiscard]] std::unique_ptr<MessageObserver> observer(const ClusterLayout& layout) const override
     {
         return makeObserver(layout);
     }
 
-    [[nodiscard]] describe::Value among(const describe::Value& value, NodeId self,
+    [[nodiscard]] describe::Value completeState(const describe::Value& value, NodeId self,
                                         std::span<const describe::Value> newest) const override
     {
         auto commit = value.find("commitIndex")->asUInt();
@@ -170,7 +170,7 @@ public:
     }
 
     /// Any member that has a leader passes requests on to it.
-    [[nodiscard]] bool serves(const describe::Value& state) const override
+    [[nodiscard]] bool acceptsRequests(const describe::Value& state) const override
     {
         return static_cast<bool>(state.find("leader")->asNode());
     }

@@ -25,7 +25,7 @@ bool confirmsARead(const Message& sent)
 }
 
 /// Whether `sent` can follow from what is visited.
-struct Consequence
+struct MayCauseVisitor
 {
     const Message& sent;
     bool back;
@@ -115,7 +115,7 @@ struct WriteOfCommand
 
     [[nodiscard]] std::string shown(const std::string& text) const
     {
-        return isRequest ? shownText(text) : text;
+        return isRequest ? truncatedText(text) : text;
     }
 
     std::optional<LoggedWrite> operator()(const kv::Put& put) const
@@ -216,7 +216,7 @@ bool mayCauseMessage(const node::Payload& received, const node::Payload& sent, b
     if (later == nullptr) {
         return false;
     }
-    const Consequence follows{later->message(), back};
+    const MayCauseVisitor follows{later->message(), back};
     if (const auto* earlier = wireMessageIn(&received)) {
         return std::visit(follows, earlier->message());
     }

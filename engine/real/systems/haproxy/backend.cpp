@@ -56,7 +56,7 @@ public:
         return describe::toValue(state);
     }
 
-    void ask(const node::Payload& payload, Done done) override
+    void handleRequest(const node::Payload& payload, Done done) override
     {
         if (const auto why = apply(node::payloadAs<Request>(payload)); !why.empty()) {
             done(node::Answer::Refused, node::makePayload(node::Refusal{why}));
@@ -64,7 +64,7 @@ public:
         }
         m_host.log(fmt::format("takes {:g} times as long, and fails {:g} % of its requests",
                                m_state.slow, 100 * m_state.failing));
-        m_host.changed();
+        m_host.recordState();
         done(node::Answer::Done,
              node::makePayloadOf<Reply>(Condition{m_state.slow, m_state.failing}));
     }
@@ -138,7 +138,7 @@ private:
     {
         const auto* forward = std::get_if<Forward>(&asked);
         if (forward == nullptr) {
-            m_host.after({}, [this, peer] { send(peer, {{}, m_state.failing < 1 ? 200U : 503U}); });
+            m_host.scheduleStep({}, [this, peer] { send(peer, {{}, m_state.failing < 1 ? 200U : 503U}); });
             return;
         }
         m_failures += m_state.failing;
@@ -146,7 +146,7 @@ private:
         m_failures -= fails ? 1 : 0;
         const Task task{++m_numbered, peer, *forward, m_host.loop().now()};
         if (fails || isFull()) {
-            m_host.after({}, [this, task, fails] { respond(task, {{}, fails ? 500U : 503U}); });
+            m_host.scheduleStep({}, [this, task, fails] { respond(task, {{}, fails ? 500U : 503U}); });
             return;
         }
         m_tasks.push_back(task);
@@ -158,7 +158,7 @@ private:
     {
         while (m_state.atWork < std::min<std::uint64_t>(m_parameters.concurrency, m_tasks.size())) {
             const auto& task = m_tasks[m_state.atWork++];
-            m_host.after(
+            m_host.scheduleStep(
                 std::chrono::duration_cast<Duration>(m_parameters.serviceTime * m_state.slow),
                 [this, number = task.number, waited = m_host.loop().now() - task.arrived] {
                     finish(number, waited);
@@ -195,7 +195,7 @@ private:
             database.results.emplace(asked.request, value);
         }
         m_state.wrote = fmt::format("{}={}", asked.key, value);
-        m_host.changed();
+        m_host.recordState();
         m_host.wrote(
             node::makePayloadOf<Write>(Incremented{asked.request, asked.key, value, again}),
             node::Sync::Forced);
@@ -204,7 +204,7 @@ private:
 
     void respond(const Task& task, const Response& response)
     {
-        m_host.changed();
+        m_host.recordState();
         m_host.log(fmt::format("{} /{} {}{}", task.asked.writes ? "POST" : "GET", task.asked.key,
                                response.status,
                                m_peers.contains(task.peer) ? "" : ", but the client has hung up"));
@@ -230,7 +230,7 @@ private:
 
 } // namespace
 
-Result<std::unique_ptr<Service>> backendOf(ServiceHost& host)
+Result<std::unique_ptr<Service>> makeBackend(ServiceHost& host)
 {
     auto backend = std::make_unique<Backend>(host);
     if (const auto done = backend->listen(); !done) {

@@ -10,12 +10,12 @@ namespace {
 class ExecutionChecker final : public Checker
 {
 public:
-    explicit ExecutionChecker(const Layout& layout)
+    explicit ExecutionChecker(const ClusterLayout& layout)
         : m_layout(&layout)
     {
     }
 
-    void see(EventId id, const trace::Event& event) override
+    void onEvent(EventId id, const trace::Event& event) override
     {
         const auto* write = node::payloadIf<Write>(event.payload.get());
         if (write == nullptr || event.kind != trace::Kind::Write || m_violation) {
@@ -34,8 +34,8 @@ public:
         m_violation = analysis::checkers::Verdict::violated(
             fmt::format("c{} asked once to increment {}; {} executed it at {}, and {} again at {}",
                         done.request.client.value - firstClient, done.key,
-                        m_layout->of(earlier.node).member.name, toText(earlier.at),
-                        m_layout->of(event.node).member.name, toText(event.at)),
+                        m_layout->siteOf(earlier.node).member.name, toText(earlier.at),
+                        m_layout->siteOf(event.node).member.name, toText(event.at)),
             id);
         m_violation->earlier = earlier.event;
         m_violation->nodes = {earlier.node, event.node};
@@ -56,14 +56,14 @@ private:
         Instant at;
     };
 
-    const Layout* m_layout;
+    const ClusterLayout* m_layout;
     std::map<RequestId, Execution> m_executions;
     std::optional<analysis::checkers::Verdict> m_violation;
 };
 
 } // namespace
 
-std::unique_ptr<Checker> checkerOf(const Layout& layout)
+std::unique_ptr<Checker> makeChecker(const ClusterLayout& layout)
 {
     return std::make_unique<ExecutionChecker>(layout);
 }

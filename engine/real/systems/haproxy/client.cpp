@@ -35,14 +35,14 @@ std::string failureText(unsigned status, const Routing& routing, bool byBackend)
 class BalancerClient final : public Client
 {
 public:
-    BalancerClient(Loop& loop, const Contact& contact, const Layout* layout)
+    BalancerClient(IoLoop& loop, const ConnectionConfig& contact, const ClusterLayout* layout)
         : m_http(loop, contact)
-        , m_socket(loop, layout != nullptr ? socketOf(*layout) : Contact())
-        , m_master(loop, layout != nullptr ? socketOf(*layout, masterSocketName) : Contact())
+        , m_socket(loop, layout != nullptr ? socketOf(*layout) : ConnectionConfig())
+        , m_master(loop, layout != nullptr ? socketOf(*layout, masterSocketName) : ConnectionConfig())
         , m_loop(&loop)
         , m_layout(layout)
         , m_later(loop)
-        , m_sites(layout != nullptr ? std::span(layout->sites).subspan(1) : std::span<const Site>())
+        , m_sites(layout != nullptr ? std::span(layout->sites).subspan(1) : std::span<const MemberSite>())
     {
         if (layout != nullptr) {
             const auto parameters = parametersOf(*layout);
@@ -50,9 +50,9 @@ public:
         }
     }
 
-    void identify(RequestId request) override { m_request = request; }
+    void setNextRequestId(RequestId request) override { m_request = request; }
 
-    void ask(const node::Payload& payload, Duration timeout, Done done) override
+    void sendRequest(const node::Payload& payload, Duration timeout, Done done) override
     {
         m_timeout = timeout;
         m_done = std::move(done);
@@ -86,7 +86,7 @@ private:
     /// changes the file, reloads, and waits until another process answers.
     void begin(const Balance& balance)
     {
-        m_change = fmt::format("balance {}", balanceOf(balance.algorithm));
+        m_change = fmt::format("balance {}", balanceKeyword(balance.algorithm));
         m_end = m_loop->now() + m_timeout;
         askProcess([this, balance](std::uint64_t before) {
             if (before == 0 || !configure(balance.algorithm)) {
@@ -94,7 +94,7 @@ private:
                 return;
             }
             m_master.send("reload", m_end - m_loop->now(),
-                          [this, before](const StatsSocket::Answer&) { awaitSuccessor(before); });
+                          [this, before](const StatsSocket::CommandResponse&) { awaitSuccessor(before); });
         });
     }
 
@@ -102,7 +102,7 @@ private:
     {
         auto parameters = parametersOf(*m_layout);
         parameters.algorithm = algorithm;
-        return writeFile(m_layout->of(balancerId).folder / configurationName,
+        return writeFile(m_layout->siteOf(balancerId).folder / configurationName,
                          configurationOf(*m_layout, parameters))
             .has_value();
     }
@@ -111,7 +111,7 @@ private:
     void askProcess(std::function<void(std::uint64_t)> done)
     {
         m_socket.send("show info", m_end - m_loop->now(),
-                      [done = std::move(done)](const StatsSocket::Answer& answer) {
+                      [done = std::move(done)](const StatsSocket::CommandResponse& answer) {
                           constexpr std::string_view label = "\nPid: ";
                           const auto at = answer.text.find(label);
                           done(at == std::string::npos
@@ -143,7 +143,7 @@ private:
     void setState(NodeId backend, std::string_view state)
     {
         const auto site =
-            std::ranges::find(m_sites, backend, [](const Site& each) { return each.member.id; });
+            std::ranges::find(m_sites, backend, [](const MemberSite& each) { return each.member.id; });
         if (site == m_sites.end()) {
             refuse("expected a backend");
             return;
@@ -155,7 +155,7 @@ private:
     /// A command that is done answers with an empty line. One that fails does not stop the others.
     void operate(const std::vector<std::string>& commands)
     {
-        const auto ended = [this, count = commands.size()](const StatsSocket::Answer& answer) {
+        const auto ended = [this, count = commands.size()](const StatsSocket::CommandResponse& answer) {
             const auto& text = answer.text;
             const auto begin = text.find_first_not_of('\n');
             if (text == std::string(count, '\n')) {
@@ -183,10 +183,10 @@ private:
                      .method = writes ? "POST" : "GET",
                      .headers = requestHeader(m_request)},
                     m_timeout,
-                    [this, writes](const HttpClient::Answer& answer) { take(answer, writes); });
+                    [this, writes](const HttpClient::Response& answer) { take(answer, writes); });
     }
 
-    void take(const HttpClient::Answer& answer, bool writes)
+    void take(const HttpClient::Response& answer, bool writes)
     {
         if (answer.status == 0) {
             finish(answer.wasSent ? Answer::Unknown : Answer::Refused,
@@ -207,7 +207,7 @@ private:
         }
         const auto response = responseIn(answer.head);
         const auto site = std::ranges::find(m_sites, routing.server,
-                                            [](const Site& each) { return each.member.name; });
+                                            [](const MemberSite& each) { return each.member.name; });
         finish(Answer::Done,
                node::makePayloadOf<Reply>(Served{site != m_sites.end() ? site->member.id : NodeId(),
                                                  response.value, routing.waited + response.waited,
@@ -227,10 +227,10 @@ private:
     HttpClient m_http;
     StatsSocket m_socket;
     StatsSocket m_master;
-    Loop* m_loop;
-    const Layout* m_layout;
-    Alarm m_later;
-    std::span<const Site> m_sites; ///< of the backends
+    IoLoop* m_loop;
+    const ClusterLayout* m_layout;
+    OneShotTimer m_later;
+    std::span<const MemberSite> m_sites; ///< of the backends
     bool m_repeatsWrites = true; ///< HAProxy may send a write again that has reached a backend
     RequestId m_request{};
     std::string m_change; ///< that an operator's request asks for
@@ -241,7 +241,7 @@ private:
 
 } // namespace
 
-std::unique_ptr<Client> clientOf(Loop& loop, const Contact& contact, const Layout* layout)
+std::unique_ptr<Client> makeClient(IoLoop& loop, const ConnectionConfig& contact, const ClusterLayout* layout)
 {
     return std::make_unique<BalancerClient>(loop, contact, layout);
 }

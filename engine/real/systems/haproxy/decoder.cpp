@@ -16,7 +16,7 @@ public:
     void read(StreamDirection direction, BytesView bytes, std::vector<Frame>& frames) override
     {
         using Part = HttpFramer::Part;
-        auto& side = m_sides.at(direction == StreamDirection::Forth ? 0 : 1);
+        auto& side = m_sides.at(direction == StreamDirection::FromDialler ? 0 : 1);
         Bytes passed;
         side.framer.read(bytes, [&](Part part, BytesView piece) {
             if (part == Part::Unknown) {
@@ -28,7 +28,7 @@ public:
             }
             passed += piece;
             if (part == Part::Head) {
-                side.message = direction == StreamDirection::Forth ? requestIn(piece) : answerIn(piece);
+                side.message = direction == StreamDirection::FromDialler ? requestIn(piece) : answerIn(piece);
             } else if (part == Part::End) {
                 frames.push_back(
                     {std::exchange(passed, {}), node::makePayloadOf<Message>(side.message)});
@@ -62,7 +62,7 @@ private:
 
 } // namespace
 
-std::unique_ptr<Decoder> decoderOf()
+std::unique_ptr<Decoder> makeDecoder()
 {
     return std::make_unique<ExchangeDecoder>();
 }

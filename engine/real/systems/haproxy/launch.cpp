@@ -39,7 +39,7 @@ std::int64_t inMilliseconds(Duration time)
 
 /// One thread keeps the order of the choices. The socket has no password, so it is in the member's
 /// private folder, which is the working directory.
-std::string frontOf(const Site& site, const Parameters& parameters)
+std::string frontOf(const MemberSite& site, const Parameters& parameters)
 {
     return fmt::format(R"(global
     nbthread 1
@@ -68,10 +68,10 @@ frontend front
                        Routing::format, proxyName);
 }
 
-std::string backendsOf(const Layout& layout, const Parameters& parameters)
+std::string backendsOf(const ClusterLayout& layout, const Parameters& parameters)
 {
     auto text = fmt::format("\nbackend {}\n    balance {}\n    retries {}\n", proxyName,
-                            balanceOf(parameters.algorithm), parameters.retries);
+                            balanceKeyword(parameters.algorithm), parameters.retries);
     text += parameters.algorithm == Algorithm::Hash ? "    hash-type consistent\n" : "";
     text += parameters.retryOn == RetryOn::AnyError ? "    retry-on all-retryable-errors\n" : "";
     text += parameters.retriesWrites ? "" : "    http-request disable-l7-retry if METH_POST\n";
@@ -106,9 +106,9 @@ Result<std::vector<node::Member>> membersOf(const Parameters& parameters)
     return members;
 }
 
-Launch launchOf(const Layout& layout, NodeId id)
+LaunchSpec launchOf(const ClusterLayout& layout, NodeId id)
 {
-    const auto& site = layout.of(id);
+    const auto& site = layout.siteOf(id);
     if (id != balancerId) {
         return {{}, {}, {fmt::format("{}/{}", proxyName, site.member.name)}};
     }
@@ -118,16 +118,16 @@ Launch launchOf(const Layout& layout, NodeId id)
             {{file, configurationOf(layout, parametersOf(layout))}}};
 }
 
-std::string_view balanceOf(Algorithm algorithm)
+std::string_view balanceKeyword(Algorithm algorithm)
 {
     constexpr std::array words{"roundrobin", "static-rr", "leastconn", "random(1)",
                                "random(2)",  "first",     "uri"};
     return words.at(static_cast<std::size_t>(algorithm));
 }
 
-std::string configurationOf(const Layout& layout, const Parameters& parameters)
+std::string configurationOf(const ClusterLayout& layout, const Parameters& parameters)
 {
-    return frontOf(layout.of(balancerId), parameters) + backendsOf(layout, parameters);
+    return frontOf(layout.siteOf(balancerId), parameters) + backendsOf(layout, parameters);
 }
 
 } // namespace lightcone::real::systems::haproxy

@@ -27,16 +27,16 @@ std::optional<RequestId> requestOf(const trace::Event& event)
 
 /// Finds causes by the request's name in each message. It also puts a request into its backend's
 /// queue at its delivery: the backend itself reads it only after that event.
-class RequestObserver final : public Observer
+class RequestObserver final : public MessageObserver
 {
 public:
-    explicit RequestObserver(const Layout& layout)
+    explicit RequestObserver(const ClusterLayout& layout)
         : m_concurrency(parametersOf(layout).concurrency)
         , m_states(layout.sites.size())
     {
     }
 
-    NodeId see(const trace::Event& event) override
+    NodeId onEvent(const trace::Event& event) override
     {
         if (event.kind == Kind::Start || event.kind == Kind::Restart) {
             m_states[event.node.value - 1] = {event.node == balancerId ? Role::Balancer
@@ -55,7 +55,7 @@ public:
         return event.node;
     }
 
-    void recorded(EventId id, const trace::Event& event) override
+    void onRecorded(EventId id, const trace::Event& event) override
     {
         constexpr std::size_t maxRemembered = 16'384;
         const auto request = trace::isStep(event) ? requestOf(event) : std::nullopt;
@@ -80,7 +80,7 @@ public:
     }
 
     /// A request keeps the time of its delivery, by which the board knows it.
-    void polled(NodeId id, const describe::Value& value, Instant /*asked*/) override
+    void onPoll(NodeId id, const describe::Value& value, Instant /*asked*/) override
     {
         auto state = describe::fromValue<State>(value).value();
         const auto& before = m_states[id.value - 1].jobs;
@@ -113,7 +113,7 @@ private:
 
 } // namespace
 
-std::unique_ptr<Observer> observerOf(const Layout& layout)
+std::unique_ptr<MessageObserver> makeObserver(const ClusterLayout& layout)
 {
     return std::make_unique<RequestObserver>(layout);
 }

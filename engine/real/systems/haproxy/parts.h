@@ -24,28 +24,28 @@ node::Card haproxyCard();
 void adaptCardToWatching(node::Card&);
 
 Result<std::vector<node::Member>> membersOf(const Parameters&);
-Launch launchOf(const Layout&, NodeId);
-std::string_view balanceOf(Algorithm); ///< its word in the configuration
-std::string configurationOf(const Layout&, const Parameters&);
+LaunchSpec launchOf(const ClusterLayout&, NodeId);
+std::string_view balanceKeyword(Algorithm); ///< its word in the configuration
+std::string configurationOf(const ClusterLayout&, const Parameters&);
 
-Result<std::unique_ptr<Service>> backendOf(ServiceHost&);
-std::unique_ptr<Decoder> decoderOf();
+Result<std::unique_ptr<Service>> makeBackend(ServiceHost&);
+std::unique_ptr<Decoder> makeDecoder();
 
 /// layout: nullptr for an HAProxy that is not ours.
-std::unique_ptr<Client> clientOf(Loop&, const Contact&, const Layout* layout);
+std::unique_ptr<Client> makeClient(IoLoop&, const ConnectionConfig&, const ClusterLayout* layout);
 
-std::unique_ptr<Probe> probeOf(Loop&, const Contact&, Resolve);
-std::unique_ptr<Observer> observerOf(const Layout&);
-std::unique_ptr<Checker> checkerOf(const Layout&);
+std::unique_ptr<Probe> makeProbe(IoLoop&, const ConnectionConfig&, MemberResolver);
+std::unique_ptr<MessageObserver> makeObserver(const ClusterLayout&);
+std::unique_ptr<Checker> makeChecker(const ClusterLayout&);
 
-inline Parameters parametersOf(const Layout& layout)
+inline Parameters parametersOf(const ClusterLayout& layout)
 {
     return describe::fromValue<Parameters>(layout.parameters).value();
 }
 
-inline Contact socketOf(const Layout& layout, std::string_view name = socketName)
+inline ConnectionConfig socketOf(const ClusterLayout& layout, std::string_view name = socketName)
 {
-    return {.address = {layout.of(balancerId).folder / name}, .isOurs = true};
+    return {.address = {layout.siteOf(balancerId).folder / name}, .isOurs = true};
 }
 
 } // namespace lightcone::real::systems::haproxy

@@ -13,7 +13,7 @@ namespace lightcone::real::systems::haproxy {
 namespace {
 
 /// Empty without a user.
-std::string basicAuthorization(const Contact& contact)
+std::string basicAuthorization(const ConnectionConfig& contact)
 {
     if (contact.user.empty()) {
         return {};
@@ -29,7 +29,7 @@ std::string basicAuthorization(const Contact& contact)
 class StatisticsProbe final : public Probe
 {
 public:
-    StatisticsProbe(Loop& loop, const Contact& contact, Resolve resolve)
+    StatisticsProbe(IoLoop& loop, const ConnectionConfig& contact, MemberResolver resolve)
         : m_loop(loop)
         , m_page(loop, contact, "a stats page, or tcp:// before a stats socket")
         , m_socket(loop, contact)
@@ -37,22 +37,22 @@ public:
     {
     }
 
-    void poll(Duration timeout, std::function<void(Result<Reading>)> done) override
+    void poll(Duration timeout, std::function<void(Result<MemberStatus>)> done) override
     {
         if (contact().address.isPath() || contact().scheme == "tcp") {
             m_socket.send("show stat", timeout,
-                          [this, done](const StatsSocket::Answer& answer) { done(read(answer)); });
+                          [this, done](const StatsSocket::CommandResponse& answer) { done(read(answer)); });
             return;
         }
         const auto& page = contact().resource;
         m_page.send({.target = "/" + page + (page.find(";csv") == std::string::npos ? ";csv" : ""),
                      .authorization = basicAuthorization(contact())},
                     timeout,
-                    [this, done](const HttpClient::Answer& answer) { done(read(answer)); });
+                    [this, done](const HttpClient::Response& answer) { done(read(answer)); });
     }
 
 private:
-    [[nodiscard]] const Contact& contact() const { return m_page.contact(); }
+    [[nodiscard]] const ConnectionConfig& contact() const { return m_page.contact(); }
 
     [[nodiscard]] Error wrong(const std::string& what) const
     {
@@ -60,14 +60,14 @@ private:
     }
 
     /// Statistics that are cut off would look like servers that have left.
-    Result<Reading> read(const StatsSocket::Answer& answer)
+    Result<MemberStatus> read(const StatsSocket::CommandResponse& answer)
     {
         const bool isCutOff =
             answer.text.empty() || (answer.text.starts_with('#') && !answer.text.ends_with("\n\n"));
         return isCutOff ? answer.end : readingOf(answer.text);
     }
 
-    Result<Reading> read(const HttpClient::Answer& answer)
+    Result<MemberStatus> read(const HttpClient::Response& answer)
     {
         switch (answer.status) {
         case 0:
@@ -84,7 +84,7 @@ private:
         }
     }
 
-    Result<Reading> readingOf(std::string_view csv)
+    Result<MemberStatus> readingOf(std::string_view csv)
     {
         auto statistics = readStatistics(csv, contact().group);
         if (!statistics) {
@@ -93,59 +93,59 @@ private:
         auto& state = statistics->balancer;
         auto& servers = statistics->servers;
         // If not all get a lane, these need it most.
-        std::stable_partition(servers.begin(), servers.end(), [](const Server& each) {
-            return each.figures.standing == Standing::Down;
+        std::stable_partition(servers.begin(), servers.end(), [](const ServerStatistics& each) {
+            return each.metrics.standing == Standing::Down;
         });
-        m_shares.fillIn(servers);
-        Reading reading{.state = {},
+        m_shares.updateShares(servers);
+        MemberStatus status{.state = {},
                         .ready = !servers.empty(),
                         .self = {contact().address.text() + "/" + contact().resource, "",
                                  std::string(balancerRole), contact().address}};
         for (const auto& server : servers) {
             if (const auto id = m_resolve(server.identity())) {
-                state.backends[id] = server.figures;
-                if (server.figures.standing == Standing::Drained) {
+                state.backends[id] = server.metrics;
+                if (server.metrics.standing == Standing::Drained) {
                     state.drained.push_back(id);
                 }
             }
             if (!contact().isOurs) {
-                const bool isUnique = std::ranges::count(servers, server.name, &Server::name) == 1;
-                reading.others.push_back(memberOf(server, isUnique));
+                const bool isUnique = std::ranges::count(servers, server.name, &ServerStatistics::name) == 1;
+                status.others.push_back(memberOf(server, isUnique));
             }
         }
-        reading.symptoms = std::move(statistics->symptoms);
+        status.symptoms = std::move(statistics->symptoms);
         std::ranges::move(m_failures.find(statistics->responses, m_loop.now()),
-                          std::back_inserter(reading.symptoms));
+                          std::back_inserter(status.symptoms));
         // A server gets its lane after the first poll that names it.
         if (const auto count = statistics->serverCount;
             std::exchange(m_serverCount, count) == count) {
             m_laneless = count - state.backends.size();
         }
         if (m_laneless > 0) {
-            reading.symptoms.push_back(
+            status.symptoms.push_back(
                 {"laneless", "", "",
                  fmt::format("{} of {} servers have no lane, and only their alarms are told",
                              m_laneless, m_serverCount),
                  trace::Symptom::Level::Unwatched});
         }
-        reading.state = describe::toValue(state);
-        return reading;
+        status.state = describe::toValue(state);
+        return status;
     }
 
-    static KnownMember memberOf(const Server& server, bool hasUniqueName)
+    static ReportedMember memberOf(const ServerStatistics& server, bool hasUniqueName)
     {
         const auto address = readAddress(server.address);
         return {.identity = server.identity(),
                 .name = hasUniqueName ? server.name : server.identity(),
                 .role = std::string(backendRole),
                 .address = address ? *address : Address(),
-                .state = describe::toValue(serverState(server.identity(), {&server.figures, 1}))};
+                .state = describe::toValue(serverState(server.identity(), {&server.metrics, 1}))};
     }
 
-    Loop& m_loop;
+    IoLoop& m_loop;
     HttpClient m_page;
     StatsSocket m_socket;
-    Resolve m_resolve;
+    MemberResolver m_resolve;
     RecentShares m_shares;
     RecentFailures m_failures;
     std::size_t m_serverCount = 0;
@@ -154,7 +154,7 @@ private:
 
 } // namespace
 
-std::unique_ptr<Probe> probeOf(Loop& loop, const Contact& contact, Resolve resolve)
+std::unique_ptr<Probe> makeProbe(IoLoop& loop, const ConnectionConfig& contact, MemberResolver resolve)
 {
     return std::make_unique<StatisticsProbe>(loop, contact, std::move(resolve));
 }

@@ -30,12 +30,12 @@ std::vector<std::string_view> takeFields(std::string_view& csv)
     return fields;
 }
 
-class Row
+class CsvRow
 {
 public:
     using Columns = std::map<std::string_view, std::size_t>;
 
-    Row(const Columns& columns, std::vector<std::string_view> fields)
+    CsvRow(const Columns& columns, std::vector<std::string_view> fields)
         : m_columns(&columns)
         , m_fields(std::move(fields))
     {
@@ -75,7 +75,7 @@ private:
 };
 
 /// "L7STS 503"; empty unless the last check has failed. "* " stands before it during the next one.
-std::string failedCheckOf(const Row& row)
+std::string failedCheckOf(const CsvRow& row)
 {
     auto status = row.text("check_status");
     status.erase(0, status.starts_with("* ") ? 2 : 0);
@@ -89,7 +89,7 @@ std::string failedCheckOf(const Row& row)
 
 /// A status may go on: "UP 1/3" is about to fall, "DOWN 1/2" to rise; "MAINT (via web/s1)".
 /// It is "UP 1/3" before the first check too, and while a server recovers.
-Standing serverStatusOf(const Row& row)
+Standing serverStatusOf(const CsvRow& row)
 {
     const auto status = row.text("status");
     const auto word = status.substr(0, status.find_first_of(" ("));
@@ -105,7 +105,7 @@ Standing serverStatusOf(const Row& row)
                                             : Standing::Unchecked;
 }
 
-Server serverOf(const Row& row)
+ServerStatistics serverOf(const CsvRow& row)
 {
     return {row.text("pxname"),
             row.text("svname"),
@@ -121,7 +121,7 @@ Server serverOf(const Row& row)
              .check = failedCheckOf(row)}};
 }
 
-void addProxy(const Row& row, State& balancer)
+void addProxy(const CsvRow& row, State& balancer)
 {
     constexpr std::size_t maxAlarms = 16;
     balancer.queue += row.number("qcur");
@@ -135,10 +135,10 @@ void addProxy(const Row& row, State& balancer)
 }
 
 /// A `listen` section has two rows. That of its frontend comes first, and has all responses.
-void addResponses(const Row& row, const std::string& name, Statistics& read)
+void addResponses(const CsvRow& row, const std::string& name, Statistics& read)
 {
     constexpr std::size_t maximum = 8192;
-    Responses counts{row.number("stot"), row.number("econ") + row.number("eresp")};
+    ResponseCounts counts{row.number("stot"), row.number("econ") + row.number("eresp")};
     if (!row.text("hrsp_5xx").empty()) {
         counts = {0, row.number("hrsp_5xx")};
         for (const auto* column : {"hrsp_2xx", "hrsp_3xx", "hrsp_4xx", "hrsp_5xx"}) {
@@ -152,11 +152,11 @@ void addResponses(const Row& row, const std::string& name, Statistics& read)
     }
 }
 
-void addHealth(const Row& row, const Server& server, Statistics& read)
+void addHealth(const CsvRow& row, const ServerStatistics& server, Statistics& read)
 {
     using Level = trace::Symptom::Level;
     const auto name = server.identity();
-    const auto& figures = server.figures;
+    const auto& figures = server.metrics;
     const auto add = [&](const char* kind, const std::string& text, Level level) {
         if (read.symptoms.size() < Statistics::maxServers / (level == Level::Alarm ? 1 : 2)) {
             read.symptoms.push_back({kind, "", name, name + text, level});
@@ -183,23 +183,23 @@ Result<Statistics> readStatistics(std::string_view csv, std::string_view proxy)
         return fail("does not answer with HAProxy's statistics");
     }
     csv.remove_prefix(2);
-    Row::Columns columns;
+    CsvRow::Columns columns;
     std::size_t place = 0;
     for (const auto name : takeFields(csv)) {
         columns.emplace(name, place++);
     }
     Statistics read;
-    std::vector<Server> resting;
+    std::vector<ServerStatistics> resting;
     std::set<std::string> served; // a proxy without servers, such as the stats page, does not count
     std::set<std::string> algorithms;
     while (!csv.empty()) {
-        const Row row(columns, takeFields(csv));
+        const CsvRow row(columns, takeFields(csv));
         const auto name = row.text("pxname");
         const auto type = proxy.empty() || name == proxy ? row.text("type") : "";
         if (type == "2") {
             auto server = serverOf(row);
             addHealth(row, server, read);
-            auto& list = server.figures.standing == Standing::Maintenance ? resting : read.servers;
+            auto& list = server.metrics.standing == Standing::Maintenance ? resting : read.servers;
             if (list.size() < Statistics::maxServers) {
                 list.push_back(std::move(server));
             }
@@ -226,12 +226,12 @@ Result<Statistics> readStatistics(std::string_view csv, std::string_view proxy)
     return read;
 }
 
-void RecentShares::fillIn(std::vector<Server>& servers)
+void RecentShares::updateShares(std::vector<ServerStatistics>& servers)
 {
     constexpr std::uint64_t enough = 100;
     Sample now;
     for (const auto& server : servers) {
-        now.total += now.counts[server.identity()] = server.figures.chosen;
+        now.total += now.counts[server.identity()] = server.metrics.chosen;
     }
     if (now.total < m_samples.back().total) { // a reload, or `clear counters all`
         m_samples = {Sample{}};
@@ -246,16 +246,16 @@ void RecentShares::fillIn(std::vector<Server>& servers)
     double sum = 0;
     for (auto& server : servers) {
         const auto found = before.find(server.identity());
-        const auto count = server.figures.chosen;
+        const auto count = server.metrics.chosen;
         const auto then = found != before.end() ? std::min(found->second, count) : 0;
-        sum += server.figures.share = static_cast<double>(count - then);
+        sum += server.metrics.share = static_cast<double>(count - then);
     }
     for (auto& server : servers) {
-        server.figures.share /= std::max(sum, 1.0);
+        server.metrics.share /= std::max(sum, 1.0);
     }
 }
 
-std::vector<trace::Symptom> RecentFailures::find(const std::map<std::string, Responses>& counters,
+std::vector<trace::Symptom> RecentFailures::find(const std::map<std::string, ResponseCounts>& counters,
                                                  Instant now)
 {
     constexpr Duration recent = std::chrono::seconds(5);
@@ -268,7 +268,7 @@ std::vector<trace::Symptom> RecentFailures::find(const std::map<std::string, Res
         if (!samples.empty()
             && (counts.all < samples.back().second.all
                 || counts.failed < samples.back().second.failed)) {
-            samples = {{now, Responses{}}}; // a reload, or `clear counters all`
+            samples = {{now, ResponseCounts{}}}; // a reload, or `clear counters all`
         }
         if (samples.empty() || counts.all > samples.back().second.all) {
             samples.emplace_back(now, counts);

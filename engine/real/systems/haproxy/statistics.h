@@ -11,18 +11,18 @@
 /// HAProxy's statistics as CSV, from `show stat` or from its stats page. They are hostile.
 namespace lightcone::real::systems::haproxy {
 
-struct Server
+struct ServerStatistics
 {
     std::string proxy;
     std::string name;
     std::string address{}; ///< HAProxy tells it only to an operator, or with `stats show-legends`
-    Upstream figures{}; ///< without the share
+    Upstream metrics{}; ///< without the share
 
     [[nodiscard]] std::string identity() const { return proxy + "/" + name; }
 };
 
 /// The requests that a frontend, a backend or a server has ended since HAProxy started.
-struct Responses
+struct ResponseCounts
 {
     std::uint64_t all = 0;
     std::uint64_t failed = 0; ///< with 5xx; without HTTP, by an error of the connection
@@ -33,12 +33,12 @@ struct Statistics
     static constexpr std::size_t maxServers = 256;
 
     State balancer{.role = Role::Balancer}; ///< without `backends`
-    std::vector<Server> servers{}; ///< those in maintenance come last
+    std::vector<ServerStatistics> servers{}; ///< those in maintenance come last
 
     // Also of the servers beyond the limit.
     std::size_t serverCount = 0;
     std::vector<trace::Symptom> symptoms{};
-    std::map<std::string, Responses> responses{}; ///< by proxy, or by a server's identity
+    std::map<std::string, ResponseCounts> responses{}; ///< by proxy, or by a server's identity
 };
 
 /// Columns are found by name, and a missing one counts as empty. proxy: the only backend that
@@ -49,7 +49,7 @@ Result<Statistics> readStatistics(std::string_view csv, std::string_view proxy =
 class RecentShares
 {
 public:
-    void fillIn(std::vector<Server>&);
+    void updateShares(std::vector<ServerStatistics>&);
 
 private:
     struct Sample
@@ -65,12 +65,12 @@ private:
 class RecentFailures
 {
 public:
-    std::vector<trace::Symptom> find(const std::map<std::string, Responses>&, Instant now);
+    std::vector<trace::Symptom> find(const std::map<std::string, ResponseCounts>&, Instant now);
 
 private:
     struct Window
     {
-        std::deque<std::pair<Instant, Responses>> samples{}; ///< each has more than the one before
+        std::deque<std::pair<Instant, ResponseCounts>> samples{}; ///< each has more than the one before
         bool fails = false;
     };
 

@@ -6,7 +6,7 @@
 
 namespace lightcone::real::systems::haproxy {
 
-StatsSocket::StatsSocket(Loop& loop, Contact contact)
+StatsSocket::StatsSocket(IoLoop& loop, ConnectionConfig contact)
     : m_loop(&loop)
     , m_contact(std::move(contact))
 {
@@ -26,12 +26,12 @@ void StatsSocket::send(const std::string& line, Duration timeout, Done done)
         *m_loop, m_contact,
         Connection::Handlers{receive, [this](const Error& why) { finish(why); }});
     m_connection->send(line + "\n");
-    m_connection->expect(timeout);
+    m_connection->setDeadline(timeout);
 }
 
 void StatsSocket::finish(const Error& why)
 {
-    const Answer answer{std::exchange(m_text, {}), why, m_connection->wasOpen()};
+    const CommandResponse answer{std::exchange(m_text, {}), why, m_connection->wasOpen()};
     m_connection.reset();
     std::exchange(m_done, {})(answer);
 }

@@ -8,15 +8,15 @@ namespace lightcone::real::systems::haproxy {
 class StatsSocket
 {
 public:
-    struct Answer
+    struct CommandResponse
     {
         std::string text{}; ///< each command's answer ends with an empty line
         Error end{}; ///< how the connection has ended, which matters if the text is incomplete
         bool wasSent = true;
     };
-    using Done = std::function<void(const Answer&)>;
+    using Done = std::function<void(const CommandResponse&)>;
 
-    StatsSocket(Loop&, Contact);
+    StatsSocket(IoLoop&, ConnectionConfig);
 
     /// Calls `done` once, in a later turn of the loop and within `patience`, unless this object is
     /// gone. `done` may send the next line, or destroy this object.
@@ -25,8 +25,8 @@ public:
 private:
     void finish(const Error& why);
 
-    Loop* m_loop;
-    Contact m_contact;
+    IoLoop* m_loop;
+    ConnectionConfig m_contact;
     std::unique_ptr<Connection> m_connection;
     std::string m_text;
     Done m_done;

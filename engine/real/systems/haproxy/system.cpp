@@ -5,18 +5,18 @@ namespace lightcone::real::systems::haproxy {
 
 namespace {
 
-Types typesOfHaproxy()
+SystemTypes typesOfHaproxy()
 {
     auto types = typesOf<Parameters, State, Message, Request, Reply>();
     types.write = &describe::layoutOf<Write>();
     return types;
 }
 
-Traits traitsOfHaproxy()
+SystemTraits traitsOfHaproxy()
 {
     return {.programs = {{"haproxy", "haproxy", {}, {"/usr/local/sbin", "/usr/sbin"}}},
             .onePort = true,
-            .usualPort = 8404,
+            .defaultPort = 8404,
             .conventions = {.scheme = "http",
                             .tlsScheme = "https",
                             .password = "HAPROXY_STATS_PASSWORD",
@@ -48,56 +48,56 @@ public:
         return membersOf(describe::fromValue<Parameters>(parameters).value());
     }
 
-    [[nodiscard]] Launch launch(const Layout& layout, NodeId id) const override
+    [[nodiscard]] LaunchSpec launchSpec(const ClusterLayout& layout, NodeId id) const override
     {
         return launchOf(layout, id);
     }
 
     [[nodiscard]] Result<std::unique_ptr<Service>> service(ServiceHost& host) const override
     {
-        return backendOf(host);
+        return makeBackend(host);
     }
 
-    [[nodiscard]] std::unique_ptr<Decoder> decoder(const Layout&, NodeId, NodeId) const override
+    [[nodiscard]] std::unique_ptr<Decoder> decoder(const ClusterLayout&, NodeId, NodeId) const override
     {
-        return decoderOf();
+        return makeDecoder();
     }
 
-    [[nodiscard]] std::unique_ptr<Client> client(Loop& loop, const Contact& contact) const override
+    [[nodiscard]] std::unique_ptr<Client> client(IoLoop& loop, const ConnectionConfig& contact) const override
     {
-        return clientOf(loop, contact, nullptr);
+        return makeClient(loop, contact, nullptr);
     }
 
-    [[nodiscard]] std::unique_ptr<Client> clientAt(Loop& loop, const Layout& layout,
+    [[nodiscard]] std::unique_ptr<Client> clientAt(IoLoop& loop, const ClusterLayout& layout,
                                                    NodeId id) const override
     {
-        return clientOf(loop, {{"127.0.0.1", layout.of(id).clientPort}}, &layout);
+        return makeClient(loop, {{"127.0.0.1", layout.siteOf(id).clientPort}}, &layout);
     }
 
-    [[nodiscard]] std::unique_ptr<Probe> probe(Loop& loop, const Contact& contact,
-                                               Resolve resolve) const override
+    [[nodiscard]] std::unique_ptr<Probe> probe(IoLoop& loop, const ConnectionConfig& contact,
+                                               MemberResolver resolve) const override
     {
-        return probeOf(loop, contact, std::move(resolve));
+        return makeProbe(loop, contact, std::move(resolve));
     }
 
-    [[nodiscard]] std::unique_ptr<Probe> probeAt(Loop& loop, const Layout& layout, NodeId,
-                                                 Resolve resolve) const override
+    [[nodiscard]] std::unique_ptr<Probe> probeAt(IoLoop& loop, const ClusterLayout& layout, NodeId,
+                                                 MemberResolver resolve) const override
     {
-        return probeOf(loop, socketOf(layout), std::move(resolve));
+        return makeProbe(loop, socketOf(layout), std::move(resolve));
     }
 
-    [[nodiscard]] std::unique_ptr<Checker> checker(const Layout& layout) const override
+    [[nodiscard]] std::unique_ptr<Checker> checker(const ClusterLayout& layout) const override
     {
-        return checkerOf(layout);
+        return makeChecker(layout);
     }
 
-    [[nodiscard]] std::unique_ptr<Observer> observer(const Layout& layout) const override
+    [[nodiscard]] std::unique_ptr<MessageObserver> observer(const ClusterLayout& layout) const override
     {
-        return observerOf(layout);
+        return makeObserver(layout);
     }
 
     /// A watched server may stand behind several balancers.
-    [[nodiscard]] describe::Value among(const describe::Value& state, NodeId self,
+    [[nodiscard]] describe::Value completeState(const describe::Value& state, NodeId self,
                                         std::span<const describe::Value> newest) const override
     {
         if (isBalancer(state) || std::ranges::count_if(newest, isBalancer) < 2) {
@@ -116,7 +116,7 @@ public:
             : describe::toValue(serverState(std::string(state.find("server")->asText()), views));
     }
 
-    [[nodiscard]] bool serves(const describe::Value& state) const override
+    [[nodiscard]] bool acceptsRequests(const describe::Value& state) const override
     {
         return isBalancer(state);
     }

@@ -18,9 +18,9 @@ struct HttpClient::Exchange
     http::response_parser<http::string_body> parser{};
     Bytes unread{};
 
-    Answer answer()
+    Response answer()
     {
-        Answer made{parser.get().result_int(), std::move(parser.get().body())};
+        Response made{parser.get().result_int(), std::move(parser.get().body())};
         for (const auto& field : parser.get()) {
             made.head.append("\r\n").append(field.name_string()).append(": ").append(field.value());
         }
@@ -28,7 +28,7 @@ struct HttpClient::Exchange
     }
 };
 
-HttpClient::HttpClient(Loop& loop, Contact contact, std::string expected)
+HttpClient::HttpClient(IoLoop& loop, ConnectionConfig contact, std::string expected)
     : m_loop(&loop)
     , m_contact(std::move(contact))
     , m_expected(std::move(expected))
@@ -61,7 +61,7 @@ void HttpClient::send(const Request& request, Duration timeout, Done done)
                             request.body.size());
     }
     m_connection->send(text + "\r\n" + request.body);
-    m_connection->expect(timeout);
+    m_connection->setDeadline(timeout);
 }
 
 void HttpClient::receive(BytesView bytes)
@@ -104,10 +104,10 @@ void HttpClient::end(const Error& why)
     }
 }
 
-void HttpClient::finish(const Answer& answer, bool keepsConnection)
+void HttpClient::finish(const Response& answer, bool keepsConnection)
 {
     if (keepsConnection) {
-        m_connection->relax();
+        m_connection->clearDeadline();
     } else {
         m_connection.reset();
     }

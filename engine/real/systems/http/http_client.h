@@ -22,7 +22,7 @@ public:
         std::string headers{}; ///< more of them, each with its line end
     };
 
-    struct Answer
+    struct Response
     {
         unsigned status = 0; ///< 0: none came
         std::string body{};
@@ -31,12 +31,12 @@ public:
         std::string head{}; ///< the headers, for headerIn()
     };
 
-    using Done = std::function<void(const Answer&)>;
+    using Done = std::function<void(const Response&)>;
 
     static constexpr std::size_t longestBody = std::size_t{8} << 20U;
 
     /// expected: what should be at the address, for the error if that does not speak HTTP.
-    HttpClient(Loop&, Contact, std::string expected = "a web server");
+    HttpClient(IoLoop&, ConnectionConfig, std::string expected = "a web server");
     HttpClient(const HttpClient&) = delete;
     HttpClient& operator=(const HttpClient&) = delete;
     ~HttpClient();
@@ -45,17 +45,17 @@ public:
     /// gone. `done` may send the next request, or destroy this object.
     void send(const Request&, Duration timeout, Done);
 
-    [[nodiscard]] const Contact& contact() const { return m_contact; }
+    [[nodiscard]] const ConnectionConfig& contact() const { return m_contact; }
 
 private:
     struct Exchange;
 
     void receive(BytesView);
     void end(const Error&);
-    void finish(const Answer&, bool keepsConnection);
+    void finish(const Response&, bool keepsConnection);
 
-    Loop* m_loop;
-    Contact m_contact;
+    IoLoop* m_loop;
+    ConnectionConfig m_contact;
     std::string m_expected;
     std::unique_ptr<Connection> m_connection;
     std::unique_ptr<Exchange> m_exchange; ///< nullptr between two requests

@@ -58,64 +58,64 @@ Bytes chunkOf(BytesView bytes)
     return bytes.empty() ? Bytes() : fmt::format("{:x}\r\n{}\r\n", bytes.size(), bytes);
 }
 
-void HttpFramer::read(BytesView bytes, const See& see)
+void HttpFramer::read(BytesView bytes, const PartHandler& see)
 {
     while (!bytes.empty()) {
-        if (m_at == At::Lost) {
+        if (m_at == ParseState::Lost) {
             see(Part::Unknown, bytes);
             return;
         }
-        if (m_at == At::Body || m_at == At::ChunkData) {
+        if (m_at == ParseState::Body || m_at == ParseState::ChunkData) {
             const auto data = bytes.substr(0, std::min<std::uint64_t>(m_left, bytes.size()));
             bytes.remove_prefix(data.size());
             m_left -= data.size();
             see(Part::Data, data);
-            if (m_left == 0 && m_at == At::Body) {
+            if (m_left == 0 && m_at == ParseState::Body) {
                 see(Part::End, {});
             }
-            m_at = m_left > 0 ? m_at : m_at == At::Body ? At::Head : At::ChunkEnd;
+            m_at = m_left > 0 ? m_at : m_at == ParseState::Body ? ParseState::Head : ParseState::ChunkEnd;
             continue;
         }
         const auto size = std::min(bytes.find('\n'), bytes.size() - 1) + 1;
-        const bool begins = m_at == At::Head && (m_lines.empty() || bytes[size - 1] == '\n');
+        const bool begins = m_at == ParseState::Head && (m_lines.empty() || bytes[size - 1] == '\n');
         m_lines += bytes.substr(0, size);
         bytes.remove_prefix(size);
         if (m_lines.size() > longestHead || (begins && !beginsLikeHttp(m_lines))) {
-            giveUp(see);
+            stopParsing(see);
         } else if (m_lines.back() == '\n') {
             takeLine(see);
         }
     }
 }
 
-void HttpFramer::takeLine(const See& see)
+void HttpFramer::takeLine(const PartHandler& see)
 {
     if (!m_lines.ends_with(httpLineEnd)) {
-        giveUp(see);
+        stopParsing(see);
         return;
     }
-    if (m_at == At::Head || m_at == At::Trailers) {
+    if (m_at == ParseState::Head || m_at == ParseState::Trailers) {
         if (!m_lines.ends_with("\r\n\r\n")) {
             return;
         }
-        if (m_at == At::Head) {
+        if (m_at == ParseState::Head) {
             takeHead(see);
             return;
         }
         see(Part::End, m_lines);
-        m_at = At::Head;
-    } else if (m_at == At::ChunkEnd && m_lines == httpLineEnd) {
+        m_at = ParseState::Head;
+    } else if (m_at == ParseState::ChunkEnd && m_lines == httpLineEnd) {
         see(Part::Framing, m_lines);
-        m_at = At::ChunkSize;
+        m_at = ParseState::ChunkSize;
     } else {
         const auto size =
             httpNumber(BytesView(m_lines).substr(0, m_lines.find_first_of(";\r")), 16);
-        if (m_at == At::ChunkEnd || !size) {
-            giveUp(see);
+        if (m_at == ParseState::ChunkEnd || !size) {
+            stopParsing(see);
             return;
         }
         m_left = *size;
-        m_at = m_left == 0 ? At::Trailers : At::ChunkData;
+        m_at = m_left == 0 ? ParseState::Trailers : ParseState::ChunkData;
         if (m_left == 0) {
             return;
         }
@@ -124,7 +124,7 @@ void HttpFramer::takeLine(const See& see)
     m_lines.clear();
 }
 
-void HttpFramer::takeHead(const See& see)
+void HttpFramer::takeHead(const PartHandler& see)
 {
     const auto length = headerIn(m_lines, "content-length");
     const auto size = length.empty() ? std::optional<std::uint64_t>(0) : httpNumber(length, 10);
@@ -132,21 +132,21 @@ void HttpFramer::takeHead(const See& see)
     const bool hasNoBody = status == "204" || status == "304" || status.starts_with('1');
     m_chunked = !hasNoBody && equalsLowerCase(headerIn(m_lines, "transfer-encoding"), "chunked");
     if (!size || (!status.empty() && !hasNoBody && !m_chunked && length.empty())) {
-        giveUp(see);
+        stopParsing(see);
         return;
     }
     see(Part::Head, m_lines);
     m_left = hasNoBody ? 0 : *size;
-    m_at = m_chunked ? At::ChunkSize : m_left > 0 ? At::Body : At::Head;
+    m_at = m_chunked ? ParseState::ChunkSize : m_left > 0 ? ParseState::Body : ParseState::Head;
     m_lines.clear();
-    if (m_at == At::Head) {
+    if (m_at == ParseState::Head) {
         see(Part::End, {});
     }
 }
 
-void HttpFramer::giveUp(const See& see)
+void HttpFramer::stopParsing(const PartHandler& see)
 {
-    m_at = At::Lost;
+    m_at = ParseState::Lost;
     see(Part::Unknown, m_lines);
     m_lines = {};
 }

@@ -21,23 +21,23 @@ public:
         End, ///< the last chunk and the trailers; empty for a body with a length
         Unknown, ///< no HTTP, or a body without a length; all that follows is unknown too
     };
-    using See = std::function<void(Part, BytesView)>;
+    using PartHandler = std::function<void(Part, BytesView)>;
 
     static constexpr std::size_t longestHead = std::size_t{64} << 10U;
 
-    void read(BytesView, const See&);
+    void read(BytesView, const PartHandler&);
 
     /// Whether the newest head announced chunks.
     [[nodiscard]] bool isChunked() const { return m_chunked; }
 
 private:
-    enum class At : std::uint8_t { Head, Body, ChunkSize, ChunkData, ChunkEnd, Trailers, Lost };
+    enum class ParseState : std::uint8_t { Head, Body, ChunkSize, ChunkData, ChunkEnd, Trailers, Lost };
 
-    void takeHead(const See&);
-    void takeLine(const See&);
-    void giveUp(const See&);
+    void takeHead(const PartHandler&);
+    void takeLine(const PartHandler&);
+    void stopParsing(const PartHandler&);
 
-    At m_at = At::Head;
+    ParseState m_at = ParseState::Head;
     Bytes m_lines; ///< that are not given out yet
     std::uint64_t m_left = 0; ///< of the body or the chunk
     bool m_chunked = false;

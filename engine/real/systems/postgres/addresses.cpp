@@ -144,14 +144,14 @@ Result<Endpoint> connectionIn(std::string_view text, bool isPairs)
     if (!words) {
         return words.error();
     }
-    if (const auto checked = checkShownValues(*words); !checked) {
+    if (const auto checked = rejectMisplacedPasswords(*words); !checked) {
         return checked.error();
     }
     endpoint.options = *words;
     endpoint.credentials = {valueOf(*words, "user"), valueOf(*words, "password")};
     std::erase_if(*words,
                   [](const auto& each) { return each.first == "user" || isSecret(each.first); });
-    endpoint.shown = uriOf(std::move(*words));
+    endpoint.displayText = uriOf(std::move(*words));
     return endpoint;
 }
 
@@ -236,7 +236,7 @@ std::vector<std::string> itemsOf(const Keywords& words, const std::string& keywo
     return items;
 }
 
-Result<void> checkShownValues(const Keywords& words)
+Result<void> rejectMisplacedPasswords(const Keywords& words)
 {
     const auto isPort = [](const std::string& port) {
         return port.empty() || readAddress("host:" + port).has_value();

@@ -19,6 +19,6 @@ std::string connectionInVariables(const Environment&);
 std::vector<std::string> itemsOf(const Keywords&, const std::string& keyword);
 
 /// Refuses values that a slip has filled with a password, because errors and titles show them.
-Result<void> checkShownValues(const Keywords&);
+Result<void> rejectMisplacedPasswords(const Keywords&);
 
 } // namespace lightcone::real::systems::postgres

@@ -16,16 +16,16 @@ namespace {
 
 using analysis::checkers::Verdict;
 
-std::string nameIn(const Layout& layout, NodeId id)
+std::string nameIn(const ClusterLayout& layout, NodeId id)
 {
-    return isClient(id) ? fmt::format("c{}", id.value - firstClient) : layout.of(id).member.name;
+    return isClient(id) ? fmt::format("c{}", id.value - firstClient) : layout.siteOf(id).member.name;
 }
 
 /// A write is lost if a primary of its timeline or a later one lacks it.
 class DurabilityChecker
 {
 public:
-    explicit DurabilityChecker(const Layout& layout)
+    explicit DurabilityChecker(const ClusterLayout& layout)
         : m_layout(layout)
     {
     }
@@ -114,7 +114,7 @@ private:
                            nameIn(m_layout, session.client), toText(write.at));
     }
 
-    const Layout& m_layout;
+    const ClusterLayout& m_layout;
     std::map<std::int64_t, Session> m_sessions;
     std::uint64_t m_lost = 0;
     Verdict m_loss;
@@ -125,7 +125,7 @@ private:
 class AtomicityChecker
 {
 public:
-    explicit AtomicityChecker(const Layout& layout)
+    explicit AtomicityChecker(const ClusterLayout& layout)
         : m_layout(layout)
         , m_set(parametersOf(layout))
     {
@@ -133,12 +133,12 @@ public:
 
     void involve(TransactionId number, NodeId shard) { m_transfers[number].shards.insert(shard); }
 
-    void tellCommitted(TransactionId number, NodeId client, EventId reply)
+    void recordCommitReply(TransactionId number, NodeId client, EventId reply)
     {
         witness(number, client, reply);
     }
 
-    void tellAborted(TransactionId number, NodeId client, EventId reply)
+    void recordAbortReply(TransactionId number, NodeId client, EventId reply)
     {
         m_transfers[number].abortReportedTo = client;
         checkAbort(number, reply);
@@ -253,7 +253,7 @@ private:
                 event);
     }
 
-    const Layout& m_layout;
+    const ClusterLayout& m_layout;
     Parameters m_set;
     std::map<TransactionId, KnownTransfer> m_transfers;
     std::set<TransactionId> m_unfinished; ///< committed, but not seen to have ended everywhere
@@ -266,13 +266,13 @@ private:
 class TableChecker final : public Checker
 {
 public:
-    explicit TableChecker(const Layout& layout)
+    explicit TableChecker(const ClusterLayout& layout)
         : m_durability(layout)
         , m_atomicity(layout)
     {
     }
 
-    void see(EventId id, const trace::Event& event) override
+    void onEvent(EventId id, const trace::Event& event) override
     {
         using trace::Kind;
         if (event.kind == Kind::Request) {
@@ -281,9 +281,9 @@ public:
             m_reply = event;
             const auto* reply = node::payloadIf<Reply>(event.payload.get());
             if (const auto* committed = std::get_if<Committed>(reply)) {
-                m_atomicity.tellCommitted(committed->transaction, event.node, id);
+                m_atomicity.recordCommitReply(committed->transaction, event.node, id);
             } else if (const auto* aborted = std::get_if<Aborted>(reply)) {
-                m_atomicity.tellAborted(aborted->transaction, event.node, id);
+                m_atomicity.recordAbortReply(aborted->transaction, event.node, id);
             }
         } else if (event.kind == Kind::Send) {
             if (const auto* work =
@@ -293,18 +293,18 @@ public:
         }
     }
 
-    void answered(EventId reply, const std::any& receipt) override
+    void onResponse(EventId reply, const std::any& receipt) override
     {
         if (const auto* write = std::any_cast<WriteReceipt>(&receipt)) {
             m_durability.acknowledge(reply, m_reply, m_requests.at(m_reply.node), *write);
         }
     }
 
-    void polled(NodeId id, const Reading& reading, EventId asked, EventId answered) override
+    void onPoll(NodeId id, const MemberStatus& status, EventId asked, EventId answered) override
     {
-        if (const auto* primary = std::any_cast<PrimaryEvidence>(&reading.evidence)) {
+        if (const auto* primary = std::any_cast<PrimaryEvidence>(&status.evidence)) {
             m_durability.checkPoll(id, *primary, asked, answered);
-        } else if (const auto* shard = std::any_cast<ShardEvidence>(&reading.evidence)) {
+        } else if (const auto* shard = std::any_cast<ShardEvidence>(&status.evidence)) {
             m_atomicity.checkPoll(id, *shard, asked, answered);
         }
     }
@@ -323,7 +323,7 @@ private:
 
 } // namespace
 
-std::unique_ptr<Checker> tableChecker(const Layout& layout)
+std::unique_ptr<Checker> tableChecker(const ClusterLayout& layout)
 {
     return std::make_unique<TableChecker>(layout);
 }

@@ -20,7 +20,7 @@ void answerWithout(const Client::Done& done, Answer answer, std::string reason)
     done(answer, node::makePayload(node::Refusal{std::move(reason)}));
 }
 
-void answerFailure(const Client::Done& done, const SqlAnswer& answer)
+void answerFailure(const Client::Done& done, const SqlResult& answer)
 {
     const auto reason = knownReasonOf(answer.code);
     answerWithout(done, answer.isUncertain ? Answer::Unknown : Answer::Refused,
@@ -30,13 +30,13 @@ void answerFailure(const Client::Done& done, const SqlAnswer& answer)
 class DataClient : public Client
 {
 public:
-    DataClient(Loop& loop, const Contact& contact)
+    DataClient(IoLoop& loop, const ConnectionConfig& contact)
         : m_connection(loop, contact)
         , m_alarm(loop)
     {
     }
 
-    void ask(const node::Payload& payload, Duration timeout, Done done) override
+    void sendRequest(const node::Payload& payload, Duration timeout, Done done) override
     {
         m_isAcknowledged = false;
         if (!m_connection.isOpen()) {
@@ -51,9 +51,9 @@ public:
                                : "PostgreSQL takes no text with a zero byte");
             return;
         }
-        m_connection.call(
+        m_connection.execute(
             std::move(sql), timeout,
-            [this, done = std::move(done)](const SqlAnswer& answer) { conclude(answer, done); });
+            [this, done = std::move(done)](const SqlResult& answer) { conclude(answer, done); });
     }
 
     [[nodiscard]] std::any receipt() const override
@@ -96,7 +96,7 @@ private:
         return {};
     }
 
-    void conclude(const SqlAnswer& answer, const Done& done)
+    void conclude(const SqlResult& answer, const Done& done)
     {
         if (!answer.error.empty()) {
             answerFailure(done, answer);
@@ -117,7 +117,7 @@ private:
     }
 
     SqlConnection m_connection;
-    Alarm m_alarm;
+    OneShotTimer m_alarm;
     WriteReceipt m_write;
     bool m_isAcknowledged = false;
 };
@@ -126,16 +126,16 @@ private:
 class MemberClient final : public DataClient
 {
 public:
-    MemberClient(Loop& loop, const Layout& layout, NodeId id)
-        : DataClient(loop, contactAt(layout, layout.of(id).clientPort, dataUser))
+    MemberClient(IoLoop& loop, const ClusterLayout& layout, NodeId id)
+        : DataClient(loop, contactAt(layout, layout.siteOf(id).clientPort, dataUser))
         , m_loop(loop)
         , m_layout(layout)
         , m_id(id)
-        , m_operator(loop, contactAt(layout, layout.of(id).clientPort, superuser))
+        , m_operator(loop, contactAt(layout, layout.siteOf(id).clientPort, superuser))
     {
     }
 
-    void ask(const node::Payload& payload, Duration timeout, Done done) override
+    void sendRequest(const node::Payload& payload, Duration timeout, Done done) override
     {
         const auto& request = node::payloadAs<Request>(payload);
         const std::string isStandby = "SELECT 1 WHERE pg_is_in_recovery()";
@@ -171,7 +171,7 @@ public:
                         return std::vector{fmt::format("{} PREPARED {}", verb, literalOf(gid))};
                     });
         } else {
-            DataClient::ask(payload, timeout, std::move(done));
+            DataClient::sendRequest(payload, timeout, std::move(done));
         }
     }
 
@@ -182,9 +182,9 @@ private:
     void operate(std::string test, const char* refusal, Done done, Statements statements)
     {
         (void)m_operator.isOpen();
-        m_operator.call(std::move(test), m_end - m_loop.now(),
+        m_operator.execute(std::move(test), m_end - m_loop.now(),
                         [this, refusal, done = std::move(done),
-                         statements = std::move(statements)](const SqlAnswer& answer) {
+                         statements = std::move(statements)](const SqlResult& answer) {
                             if (!answer.error.empty()) {
                                 answerFailure(done, answer);
                             } else if (answer.cell().empty()) {
@@ -203,14 +203,14 @@ private:
         }
         auto first = std::move(statements.front());
         statements.erase(statements.begin());
-        m_operator.call(std::move(first), m_end - m_loop.now(),
-                        [this, rest = std::move(statements), done](const SqlAnswer& answer) {
+        m_operator.execute(std::move(first), m_end - m_loop.now(),
+                        [this, rest = std::move(statements), done](const SqlResult& answer) {
                             answer.error.empty() ? run(rest, done) : answerFailure(done, answer);
                         });
     }
 
-    Loop& m_loop;
-    const Layout& m_layout;
+    IoLoop& m_loop;
+    const ClusterLayout& m_layout;
     NodeId m_id;
     SqlConnection m_operator;
     Instant m_end{};
@@ -218,12 +218,12 @@ private:
 
 } // namespace
 
-std::unique_ptr<Client> dataClient(Loop& loop, const Contact& contact)
+std::unique_ptr<Client> dataClient(IoLoop& loop, const ConnectionConfig& contact)
 {
     return std::make_unique<DataClient>(loop, contact);
 }
 
-std::unique_ptr<Client> memberClient(Loop& loop, const Layout& layout, NodeId id)
+std::unique_ptr<Client> memberClient(IoLoop& loop, const ClusterLayout& layout, NodeId id)
 {
     return std::make_unique<MemberClient>(loop, layout, id);
 }

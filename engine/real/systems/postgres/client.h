@@ -14,9 +14,9 @@ struct WriteReceipt
 };
 
 /// For put, get, delete and cas on a server with our tables.
-std::unique_ptr<Client> dataClient(Loop&, const Contact&);
+std::unique_ptr<Client> dataClient(IoLoop&, const ConnectionConfig&);
 
 /// Also for an operator's requests.
-std::unique_ptr<Client> memberClient(Loop&, const Layout&, NodeId);
+std::unique_ptr<Client> memberClient(IoLoop&, const ClusterLayout&, NodeId);
 
 } // namespace lightcone::real::systems::postgres

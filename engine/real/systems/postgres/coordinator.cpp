@@ -46,7 +46,7 @@ public:
         return describe::toValue(state);
     }
 
-    void ask(const node::Payload& payload, Done done) override
+    void handleRequest(const node::Payload& payload, Done done) override
     {
         std::visit(
             [&](const auto& request) {
@@ -93,10 +93,10 @@ private:
 
     [[nodiscard]] const std::string& nameOf(NodeId shard) const
     {
-        return m_host.layout().of(shard).member.name;
+        return m_host.layout().siteOf(shard).member.name;
     }
 
-    [[nodiscard]] Contact contactOfShard(NodeId shard) const
+    [[nodiscard]] ConnectionConfig contactOfShard(NodeId shard) const
     {
         return contactAt(m_host.layout(), m_host.portTo(shard), dataUser);
     }
@@ -122,7 +122,7 @@ private:
         m_host.log(fmt::format("started; transactions so far: {}; commits to repeat: {}", m_newest,
                                m_transactions.size()));
         for (const auto& each : m_transactions) {
-            m_host.after({}, [this, number = each.first] { tell(number); });
+            m_host.scheduleStep({}, [this, number = each.first] { sendDecision(number); });
         }
         if (m_newest > 0) {
             beginSweeps();
@@ -162,15 +162,15 @@ private:
             }
             done(how, what);
         };
-        free->client->ask(
+        free->client->sendRequest(
             request, m_set.lockTimeout + m_set.voteTimeout,
             [this, free, reply = std::move(reply)](Answer how, node::PayloadPtr what) {
                 free->isBusy = false;
-                m_host.after({}, [reply, how, what = std::move(what)] { reply(how, what); });
+                m_host.scheduleStep({}, [reply, how, what = std::move(what)] { reply(how, what); });
             });
     }
 
-    void takeRefusal(Transaction& transaction, NodeId shard, const SqlAnswer& answer)
+    void takeRefusal(Transaction& transaction, NodeId shard, const SqlResult& answer)
     {
         transaction.refusal = answer.error.empty() ? "rolled back" : reasonOf(answer.code);
         if (!answer.error.empty() && answer.code.empty()) {
@@ -192,10 +192,10 @@ private:
     }
 
     void call(SqlConnection& connection, std::string sql, Duration timeout,
-              std::function<void(const SqlAnswer&)> step)
+              std::function<void(const SqlResult&)> step)
     {
-        connection.call(std::move(sql), timeout, [this, step = std::move(step)](SqlAnswer answer) {
-            m_host.after({}, [step, answer = std::move(answer)] { step(answer); });
+        connection.execute(std::move(sql), timeout, [this, step = std::move(step)](SqlResult answer) {
+            m_host.scheduleStep({}, [step, answer = std::move(answer)] { step(answer); });
         });
     }
 
@@ -219,7 +219,7 @@ private:
         };
         add(transfer.from, -std::int64_t{transfer.amount});
         add(transfer.to, transfer.amount);
-        m_host.changed();
+        m_host.recordState();
         work(number, transaction.branches.begin()->first);
     }
 
@@ -229,7 +229,7 @@ private:
         auto& branch = m_transactions.at(number).branches.at(shard);
         branch.connection = borrow(shard);
         call(*branch.connection, sqlOf(branch.work), m_set.lockTimeout + m_set.voteTimeout,
-             [this, number, shard](const SqlAnswer& answer) {
+             [this, number, shard](const SqlResult& answer) {
                  auto& transaction = m_transactions.at(number);
                  const auto next = transaction.branches.upper_bound(shard);
                  if (!answer.error.empty()) {
@@ -247,17 +247,17 @@ private:
     {
         auto& transaction = m_transactions.at(number);
         transaction.phase = Phase::Collecting;
-        m_host.changed();
+        m_host.recordState();
         for (auto& each : transaction.branches) {
             transaction.awaited.insert(each.first);
             call(*each.second.connection, sqlOf(Prepare{number}), m_set.voteTimeout,
-                 [this, number, shard = each.first](const SqlAnswer& answer) {
+                 [this, number, shard = each.first](const SqlResult& answer) {
                      takeVote(number, shard, answer);
                  });
         }
     }
 
-    void takeVote(TransactionId number, NodeId shard, const SqlAnswer& answer)
+    void takeVote(TransactionId number, NodeId shard, const SqlResult& answer)
     {
         auto& transaction = m_transactions.at(number);
         const bool agrees = answer.error.empty() && answer.tag == "PREPARE TRANSACTION";
@@ -269,9 +269,9 @@ private:
             beginSweeps();
         }
         transaction.awaited.erase(shard);
-        m_host.changed();
+        m_host.recordState();
         if (transaction.awaited.empty()) {
-            m_host.after({}, [this, number] { decide(number); });
+            m_host.scheduleStep({}, [this, number] { decide(number); });
         }
     }
 
@@ -287,17 +287,17 @@ private:
         }
         const bool commits = transaction.refusal.empty();
         transaction.phase = commits ? Phase::Committing : Phase::Aborting;
-        m_host.changed();
+        m_host.recordState();
         if (commits) {
             m_host.wrote(node::makePayloadOf<Record>(CommitRecord{number}), node::Sync::Forced);
         } else {
             m_host.log(fmt::format("T{} is aborted: {}", number, transaction.refusal));
         }
-        m_host.after({}, [this, number] { tell(number); });
+        m_host.scheduleStep({}, [this, number] { sendDecision(number); });
     }
 
     /// One round: sends the decision to the shards that have not confirmed it.
-    void tell(TransactionId number)
+    void sendDecision(TransactionId number)
     {
         auto& transaction = m_transactions.at(number);
         const bool commits = transaction.phase == Phase::Committing;
@@ -314,7 +314,7 @@ private:
             transaction.awaited.insert(each.first);
             call(*branch.connection,
                  commits ? sqlOf(Commit{number}) : sqlOf(Abort{number}, branch.part.agreed),
-                 m_set.voteTimeout, [this, number, shard = each.first](const SqlAnswer& answer) {
+                 m_set.voteTimeout, [this, number, shard = each.first](const SqlResult& answer) {
                      takeConfirmation(number, shard, answer);
                  });
         }
@@ -323,7 +323,7 @@ private:
         }
     }
 
-    void takeConfirmation(TransactionId number, NodeId shard, const SqlAnswer& answer)
+    void takeConfirmation(TransactionId number, NodeId shard, const SqlResult& answer)
     {
         auto& transaction = m_transactions.at(number);
         const bool isGone = answer.code == undefinedObject;
@@ -334,7 +334,7 @@ private:
                             nameOf(shard), number));
         }
         transaction.awaited.erase(shard);
-        m_host.changed();
+        m_host.recordState();
         if (transaction.awaited.empty()) {
             endRound(number);
         }
@@ -353,7 +353,7 @@ private:
         const bool isConfirmed = std::ranges::all_of(
             transaction.branches, [](const auto& each) { return each.second.part.confirmed; });
         if (commits && !isConfirmed) {
-            m_host.after(m_set.retry, [this, number] { tell(number); });
+            m_host.scheduleStep(m_set.retry, [this, number] { sendDecision(number); });
         } else {
             if (!isConfirmed) {
                 beginSweeps();
@@ -373,7 +373,7 @@ private:
             }
         }
         m_transactions.erase(number);
-        m_host.changed();
+        m_host.recordState();
         if (commits && append(fmt::format("end {}\n", number), node::Sync::Lazy)) {
             m_host.wrote(node::makePayloadOf<Record>(EndRecord{number}), node::Sync::Lazy);
         }
@@ -386,7 +386,7 @@ private:
         for (std::uint32_t i = 0; i < m_set.shards; ++i) {
             const NodeId shard(i + 2);
             if (m_sweepers.try_emplace(shard, m_host.loop(), contactOfShard(shard)).second) {
-                m_host.after({}, [this, shard] { sweep(shard); });
+                m_host.scheduleStep({}, [this, shard] { sweep(shard); });
             }
         }
     }
@@ -398,15 +398,15 @@ private:
             open.insert(each.first);
         }
         call(m_sweepers.at(shard), sqlOf(AskPrepared{}), m_set.voteTimeout,
-             [this, shard, open = std::move(open), newest = m_newest](const SqlAnswer& answer) {
-                 for (const auto& row : answer.results.empty() ? Rows() : answer.results.front()) {
+             [this, shard, open = std::move(open), newest = m_newest](const SqlResult& answer) {
+                 for (const auto& row : answer.results.empty() ? SqlRows() : answer.results.front()) {
                      const auto number = transactionNamed(row.at(0));
                      if (number != 0 && number <= newest && !open.contains(number)) {
                          presumeAbort(shard, number);
                          return;
                      }
                  }
-                 m_host.after(m_set.retry, [this, shard] { sweep(shard); });
+                 m_host.scheduleStep(m_set.retry, [this, shard] { sweep(shard); });
              });
     }
 
@@ -416,8 +416,8 @@ private:
             fmt::format("{} has prepared T{}, for which no commit is logged: rolling it back",
                         nameOf(shard), number));
         call(m_sweepers.at(shard), sqlOf(Abort{number}, true), m_set.voteTimeout,
-             [this, shard](const SqlAnswer& answer) {
-                 m_host.after(answer.error.empty() ? Duration() : m_set.retry,
+             [this, shard](const SqlResult& answer) {
+                 m_host.scheduleStep(answer.error.empty() ? Duration() : m_set.retry,
                               [this, shard] { sweep(shard); });
              });
     }

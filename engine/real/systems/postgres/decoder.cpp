@@ -66,12 +66,12 @@ private:
     /// Returns how many bytes belong to the packet that is being read.
     std::size_t take(StreamDirection direction, Side& side, BytesView bytes)
     {
-        if (direction == StreamDirection::Back && std::exchange(m_asksEncryption, false)) {
+        if (direction == StreamDirection::ToDialler && std::exchange(m_asksEncryption, false)) {
             m_isOpaque = bytes.front() != 'N';
             return 1;
         }
         // The packets before the start-up is complete have no type.
-        const std::size_t headerSize = direction == StreamDirection::Forth && !m_hasStarted ? 4 : 5;
+        const std::size_t headerSize = direction == StreamDirection::FromDialler && !m_hasStarted ? 4 : 5;
         if (side.header.size() < headerSize) {
             const auto piece = bytes.substr(0, headerSize - side.header.size());
             side.header += piece;
@@ -84,7 +84,7 @@ private:
             return piece.size();
         }
         const auto piece = bytes.substr(0, side.left);
-        if (direction == StreamDirection::Back && std::holds_alternative<AskSnapshot>(m_asked)
+        if (direction == StreamDirection::ToDialler && std::holds_alternative<AskSnapshot>(m_asked)
             && side.header.front() == 'd') {
             m_snapshotBytes += piece.size();
         } else if (side.header.front() != 'p') { // a password
@@ -98,7 +98,7 @@ private:
     std::optional<Message> conclude(StreamDirection direction, Side& side)
     {
         const char type = side.header.front();
-        auto message = direction == StreamDirection::Back ? ofServer(type, side.body)
+        auto message = direction == StreamDirection::ToDialler ? ofServer(type, side.body)
             : m_hasStarted              ? ofClient(type, side.body)
                                         : ofStartUp(side.body);
         side.header.clear();
@@ -272,7 +272,7 @@ std::unique_ptr<Decoder> wireDecoder()
     return std::make_unique<WireDecoder>();
 }
 
-bool follows(const node::Payload& received, const node::Payload& sent, bool back)
+bool mayCauseMessage(const node::Payload& received, const node::Payload& sent, bool back)
 {
     const auto* before = node::payloadIf<Message>(&received);
     const auto* after = node::payloadIf<Message>(&sent);

@@ -10,6 +10,6 @@ namespace lightcone::real::systems::postgres {
 std::unique_ptr<Decoder> wireDecoder();
 
 /// See System::mayCause().
-bool follows(const node::Payload& received, const node::Payload& sent, bool back);
+bool mayCauseMessage(const node::Payload& received, const node::Payload& sent, bool back);
 
 } // namespace lightcone::real::systems::postgres

@@ -12,10 +12,10 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-class FailoverProcedure final : public Procedure
+class FailoverProcedure final : public FaultProcedure
 {
 public:
-    explicit FailoverProcedure(const Layout& layout)
+    explicit FailoverProcedure(const ClusterLayout& layout)
         : m_layout(layout)
     {
     }
@@ -108,7 +108,7 @@ private:
 
     Lines restartOld() { return enter(Stage::Rejoining, {"restart " + nameAt(m_old)}); }
 
-    const Layout& m_layout;
+    const ClusterLayout& m_layout;
     Stage m_stage = Stage::Finding;
     int m_rounds = 0; ///< of polls in this stage
     std::vector<std::optional<State>> m_states;
@@ -120,7 +120,7 @@ private:
 
 } // namespace
 
-std::unique_ptr<Procedure> failoverProcedure(const Layout& layout)
+std::unique_ptr<FaultProcedure> failoverProcedure(const ClusterLayout& layout)
 {
     return std::make_unique<FailoverProcedure>(layout);
 }

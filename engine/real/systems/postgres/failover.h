@@ -5,6 +5,6 @@
 namespace lightcone::real::systems::postgres {
 
 /// Crashes the primary, promotes the standby with the most WAL, and lets the others follow it.
-std::unique_ptr<Procedure> failoverProcedure(const Layout&);
+std::unique_ptr<FaultProcedure> failoverProcedure(const ClusterLayout&);
 
 } // namespace lightcone::real::systems::postgres

@@ -23,12 +23,12 @@ Keywords takeFields(WatchPlan& plan)
     };
     take("user", plan.credentials.user, "PGUSER");
     take("password", plan.credentials.password, "PGPASSWORD");
-    take("sslrootcert", plan.authority, "PGSSLROOTCERT");
+    take("sslrootcert", plan.caCertificate, "PGSSLROOTCERT");
     take("sslcert", plan.certificate, "PGSSLCERT");
     take("sslkey", plan.key, "PGSSLKEY");
     take("sslpassword", plan.passphrase, nullptr);
     plan.credentials = {};
-    plan.authority = valueOf(words, "sslrootcert");
+    plan.caCertificate = valueOf(words, "sslrootcert");
     if (!words.contains("sslcert") && !words.contains("sslkey")) {
         plan.certificate = plan.key = "";
     }
@@ -47,7 +47,7 @@ void raiseSslMode(Keywords& words, const WatchPlan& plan)
 {
     const auto mode = valueOf(words, "sslmode");
     const bool isDefault = mode == "prefer" && std::getenv("PGSSLMODE") == nullptr;
-    const bool planHasTls = !(plan.authority + plan.certificate + plan.serverName).empty();
+    const bool planHasTls = !(plan.caCertificate + plan.certificate + plan.serverName).empty();
     if (!isDefault && !(planHasTls && allowsPlainText(words))) {
         return;
     }
@@ -110,7 +110,7 @@ Keywords keywordsOfOurs(const Address& address)
     return words;
 }
 
-Keywords keywordsOfForeign(const Contact& contact)
+Keywords keywordsOfForeign(const ConnectionConfig& contact)
 {
     const auto& address = contact.address;
     auto words = contact.options;
@@ -148,7 +148,7 @@ Result<void> resolveConnections(WatchPlan& plan, std::vector<Endpoint>& endpoint
         if (!given.contains("sslmode")) {
             raiseSslMode(*words, plan);
         }
-        auto done = checkShownValues(*words);
+        auto done = rejectMisplacedPasswords(*words);
         done = done ? addServers(*words, endpoints) : done;
         if (!done) {
             return done;
@@ -159,14 +159,14 @@ Result<void> resolveConnections(WatchPlan& plan, std::vector<Endpoint>& endpoint
 
 /// A remote server's loopback is not ours, libpq takes a comma for a list, and it has no TLS on a
 /// Unix socket whatever the mode.
-bool mayFollow(const Contact& from, const Address& named)
+bool mayReuseLogin(const ConnectionConfig& from, const Address& named)
 {
     const bool hasTls = !isUnixSocket(from.address) && !allowsPlainText(from.options);
     return (isOnThisMachine(from.address) || !isOnThisMachine(named))
         && named.host.find(',') == std::string::npos && !(hasTls && isUnixSocket(named));
 }
 
-Keywords keywordsOf(const Contact& contact)
+Keywords keywordsOf(const ConnectionConfig& contact)
 {
     auto words = contact.isOurs ? keywordsOfOurs(contact.address) : keywordsOfForeign(contact);
     words["port"] = std::to_string(contact.address.port);

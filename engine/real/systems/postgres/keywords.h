@@ -13,8 +13,8 @@ namespace lightcone::real::systems::postgres {
 Result<void> resolveConnections(WatchPlan&, std::vector<Endpoint>&);
 
 /// Whether an address that a server names may be dialled with that server's login.
-bool mayFollow(const Contact& from, const Address& named);
+bool mayReuseLogin(const ConnectionConfig& from, const Address& named);
 
-Keywords keywordsOf(const Contact&);
+Keywords keywordsOf(const ConnectionConfig&);
 
 } // namespace lightcone::real::systems::postgres

@@ -92,7 +92,7 @@ fi
 
 /// wal_level=logical keeps whole rows in the WAL, so that the decoder can name them. Shared memory
 /// is in files of the folder, which goes with the run.
-std::string configurationOf(const Layout& layout, const Site& site)
+std::string configurationOf(const ClusterLayout& layout, const MemberSite& site)
 {
     const auto set = parametersOf(layout);
     const auto millis = [](Duration time) { return time / std::chrono::milliseconds(1); };
@@ -118,21 +118,21 @@ std::string configurationOf(const Layout& layout, const Site& site)
 }
 
 /// makeData: commands that leave the folder `data`.
-Launch serverLaunch(const Layout& layout, NodeId id, const std::string& makeData)
+LaunchSpec serverLaunch(const ClusterLayout& layout, NodeId id, const std::string& makeData)
 {
-    const auto& site = layout.of(id);
-    Launch launch{{"postgres", "-D", "data", "-c",
+    const auto& site = layout.siteOf(id);
+    LaunchSpec launch{{"postgres", "-D", "data", "-c",
                    "config_file=" + (site.folder / "postgresql.conf").string()}};
     launch.files["postgresql.conf"] = configurationOf(layout, site);
     launch.files["pgpass"] = fmt::format("*:*:*:*:{}\n", layout.secret);
     launch.identities = {site.member.name, Address{"127.0.0.1", site.proxyPort}.text()};
     // A crash has killed all processes of the server, so its lock files mean nothing.
-    launch.before = "chmod 600 pgpass\n" + makeData + "rm -f data/postmaster.pid .s.PGSQL.*";
+    launch.setupScript = "chmod 600 pgpass\n" + makeData + "rm -f data/postmaster.pid .s.PGSQL.*";
     return launch;
 }
 
 /// pg_basebackup runs one folder down, as the server does, so that both find the password.
-std::string copyingScript(const Layout& layout, NodeId id, NodeId primary)
+std::string copyingScript(const ClusterLayout& layout, NodeId id, NodeId primary)
 {
     return "mkdir -p here\n"
         + fmt::format(standbyScript, fmt::arg("conninfo", conninfoOf(layout, id, primary)));
@@ -140,7 +140,7 @@ std::string copyingScript(const Layout& layout, NodeId id, NodeId primary)
 
 } // namespace
 
-Parameters parametersOf(const Layout& layout)
+Parameters parametersOf(const ClusterLayout& layout)
 {
     return describe::fromValue<Parameters>(layout.parameters).value();
 }
@@ -172,10 +172,10 @@ NodeId shardOf(std::string_view key, std::uint32_t shards)
     return NodeId(2 + place % shards);
 }
 
-Launch launchOf(const Layout& layout, NodeId id)
+LaunchSpec launchOf(const ClusterLayout& layout, NodeId id)
 {
     const auto set = parametersOf(layout);
-    if (layout.of(id).member.role == "coordinator") {
+    if (layout.siteOf(id).member.role == "coordinator") {
         return {};
     }
     if (set.shards == 1 && id != NodeId(1)) {
@@ -194,7 +194,7 @@ Launch launchOf(const Layout& layout, NodeId id)
     return launch;
 }
 
-Launch rejoiningLaunchOf(const Layout& layout, NodeId id, NodeId primary, std::uint64_t timeline)
+LaunchSpec rejoiningLaunchOf(const ClusterLayout& layout, NodeId id, NodeId primary, std::uint64_t timeline)
 {
     return serverLaunch(layout, id,
                         fmt::format("rm -rf old\n"
@@ -202,18 +202,18 @@ Launch rejoiningLaunchOf(const Layout& layout, NodeId id, NodeId primary, std::u
                                     "  echo 'lightcone: replacing the data by a copy of {1}, the "
                                     "primary of timeline {0}'\n"
                                     "  mv data old\n  rm -rf old\nfi\n",
-                                    timeline, layout.of(primary).member.name)
+                                    timeline, layout.siteOf(primary).member.name)
                             + copyingScript(layout, id, primary));
 }
 
-std::string conninfoOf(const Layout& layout, NodeId standby, NodeId primary)
+std::string conninfoOf(const ClusterLayout& layout, NodeId standby, NodeId primary)
 {
     return fmt::format("host=127.0.0.1 port={} user={} application_name={} passfile=../pgpass "
                        "sslmode=disable gssencmode=disable",
-                       layout.of(primary).proxyPort, superuser, layout.of(standby).member.name);
+                       layout.siteOf(primary).proxyPort, superuser, layout.siteOf(standby).member.name);
 }
 
-Contact contactAt(const Layout& layout, std::uint16_t port, std::string_view user)
+ConnectionConfig contactAt(const ClusterLayout& layout, std::uint16_t port, std::string_view user)
 {
     return {.address = {"127.0.0.1", port},
             .user = std::string(user),

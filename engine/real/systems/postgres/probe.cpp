@@ -73,14 +73,14 @@ NodeId publisherOf(const std::string& slot, const State& own,
     return found.size() == 1 ? found.front() : NodeId{};
 }
 
-std::optional<Store> storeIn(const Rows& rows)
+std::optional<Store> storeIn(const SqlRows& rows)
 {
     if (rows.size() > maxStoredKeys) {
         return std::nullopt;
     }
     Store store;
     for (const auto& row : rows) {
-        store[Cells(row).text(0)] = Cells(row).text(1);
+        store[RowReader(row).text(0)] = RowReader(row).text(1);
     }
     return store;
 }
@@ -88,7 +88,7 @@ std::optional<Store> storeIn(const Rows& rows)
 class ServerProbe final : public Probe
 {
 public:
-    ServerProbe(Loop& loop, const Contact& contact, Resolve resolve, Probed probed)
+    ServerProbe(IoLoop& loop, const ConnectionConfig& contact, MemberResolver resolve, ProbeTarget probed)
         : m_loop(loop)
         , m_address(contact.address)
         , m_connection(loop, contact)
@@ -97,17 +97,17 @@ public:
     {
     }
 
-    void poll(Duration timeout, std::function<void(Result<Reading>)> done) override
+    void poll(Duration timeout, std::function<void(Result<MemberStatus>)> done) override
     {
         if (!m_denied.empty() && m_loop.now() - m_rightsAt > std::chrono::seconds(10)) {
             askRights(timeout, std::move(done));
         } else {
-            askStatus(timeout, std::move(done), m_probed == Probed::Foreign);
+            askStatus(timeout, std::move(done), m_probed == ProbeTarget::Foreign);
         }
     }
 
 private:
-    using Done = std::function<void(Result<Reading>)>;
+    using Done = std::function<void(Result<MemberStatus>)>;
     using Level = trace::Symptom::Level;
     enum Table : std::uint8_t {
         Status,
@@ -128,9 +128,9 @@ private:
     void askRights(Duration timeout, Done done)
     {
         m_rightsAt = m_loop.now();
-        m_connection.call(
+        m_connection.execute(
             deniedSql(), timeout,
-            [this, end = m_rightsAt + timeout, done = std::move(done)](const SqlAnswer& answer) {
+            [this, end = m_rightsAt + timeout, done = std::move(done)](const SqlResult& answer) {
                 if (answer.results.size() != 1) {
                     done(readingOf(answer));
                     return;
@@ -143,20 +143,20 @@ private:
     void askStatus(Duration timeout, Done done, bool mayAskRights)
     {
         // The checker needs all prepared transactions of a shard.
-        auto sql = statusSql(m_denied, m_probed == Probed::Shard);
-        if (m_probed == Probed::Replica) {
+        auto sql = statusSql(m_denied, m_probed == ProbeTarget::Shard);
+        if (m_probed == ProbeTarget::Replica) {
             sql += replicaSql;
-        } else if (m_probed == Probed::Shard) {
+        } else if (m_probed == ProbeTarget::Shard) {
             sql += fmt::format(shardSql, literalOf(m_snapshot));
         }
         // A new session costs far more than a poll. On a busy machine, the usual patience would
         // end each one before its first answer.
-        if (!m_connection.isOpen() && m_probed != Probed::Foreign) {
+        if (!m_connection.isOpen() && m_probed != ProbeTarget::Foreign) {
             timeout *= 10;
         }
-        m_connection.call(std::move(sql), timeout,
+        m_connection.execute(std::move(sql), timeout,
                           [this, mayAskRights, end = m_loop.now() + timeout,
-                           done = std::move(done)](const SqlAnswer& answer) {
+                           done = std::move(done)](const SqlResult& answer) {
                               constexpr std::string_view insufficientPrivilege = "42501";
                               if (mayAskRights && answer.code == insufficientPrivilege) {
                                   askRights(timeUntil(end), done);
@@ -166,10 +166,10 @@ private:
                           });
     }
 
-    Result<Reading> readingOf(const SqlAnswer& answer)
+    Result<MemberStatus> readingOf(const SqlResult& answer)
     {
         const auto& tables = answer.results;
-        const bool isOurs = m_probed != Probed::Foreign;
+        const bool isOurs = m_probed != ProbeTarget::Foreign;
         if (!answer.error.empty()) {
             return fail(answer.code.empty()
                             ? answer.error
@@ -179,42 +179,42 @@ private:
             || (isOurs && tables[Third].empty())) {
             return fail(m_address.text() + " does not answer as PostgreSQL does");
         }
-        const Cells status(tables[Status].front());
+        const RowReader status(tables[Status].front());
         State state;
-        Reading reading{.state = {},
+        MemberStatus memberStatus{.state = {},
                         .self = {m_address.text(), status.text(1), "", m_address},
                         .instance =
                             status.raw(3).empty() ? "" : status.text(2) + " " + status.text(3),
-                        .tellsMembers = false};
-        readStatus(status, state, reading);
+                        .listsMembers = false};
+        readStatus(status, state, memberStatus);
         readStandbys(tables[Standbys], status.text(1), state);
         readSlots(tables[Slots], state);
         readPrepared(tables[PreparedOnes], state);
         if (isOurs) {
-            reading.changes = {Cells(tables[Third].front()).is(0) ? 1U : 0U, "kv", true};
-            m_probed == Probed::Shard ? readShard(tables, state, reading)
-                                      : readReplica(tables, state, reading);
+            memberStatus.changes = {RowReader(tables[Third].front()).isTrue(0) ? 1U : 0U, "kv", true};
+            m_probed == ProbeTarget::Shard ? readShard(tables, state, memberStatus)
+                                      : readReplica(tables, state, memberStatus);
         } else {
-            readSubscriptions(tables[Subscriptions], state, reading);
-            findSymptoms(status, state, reading);
-            if (status.is(12) && mayRead(m_denied, "pg_stat_replication")) {
-                findLostStandbys(tables[Standbys], status, reading);
+            readSubscriptions(tables[Subscriptions], state, memberStatus);
+            findSymptoms(status, state, memberStatus);
+            if (status.isTrue(12) && mayRead(m_denied, "pg_stat_replication")) {
+                findLostStandbys(tables[Standbys], status, memberStatus);
             }
         }
-        reading.ready = state.link != Link::Down;
-        reading.state = describe::toValue(state);
-        return reading;
+        memberStatus.ready = state.link != Link::Down;
+        memberStatus.state = describe::toValue(state);
+        return memberStatus;
     }
 
-    void readStatus(const Cells& status, State& state, Reading& reading)
+    void readStatus(const RowReader& status, State& state, MemberStatus& memberStatus)
     {
-        state.role = status.is(0) ? Role::Backup : Role::Primary;
+        state.role = status.isTrue(0) ? Role::Backup : Role::Primary;
         state.database = status.text(2);
         state.offset = status.position(4);
         state.epoch = status.count(5);
         state.waiting = status.count(11);
         state.inDoubt = status.count(13);
-        if (!status.is(12)) {
+        if (!status.isTrue(12)) {
             state.alarms.emplace_back("the role lacks pg_monitor");
         }
         if (state.role == Role::Primary) {
@@ -224,28 +224,28 @@ private:
         state.received = std::max(status.position(6), state.offset);
         state.lagBytes =
             distanceBehind(state.offset, std::max(state.received, status.position(10)));
-        if (status.is(12) && mayRead(m_denied, "pg_stat_wal_receiver")) {
+        if (status.isTrue(12) && mayRead(m_denied, "pg_stat_wal_receiver")) {
             state.link = status.raw(7) == "streaming" ? Link::Up : Link::Down;
         }
         if (!status.raw(8).empty()) {
             m_sender = {status.text(8), static_cast<std::uint16_t>(status.count(9))};
         }
         if (m_sender.port != 0) {
-            const bool isReachable = mayFollow(m_connection.contact(), m_sender);
-            reading.others.push_back({m_sender.text(), "", "", isReachable ? m_sender : Address()});
+            const bool isReachable = mayReuseLogin(m_connection.contact(), m_sender);
+            memberStatus.others.push_back({m_sender.text(), "", "", isReachable ? m_sender : Address()});
             state.primary = m_resolve(m_sender.text());
         }
     }
 
     /// A standby tells its primary no address, so only our own ones are known as members.
-    void readStandbys(const Rows& rows, const std::string& ownName, State& state) const
+    void readStandbys(const SqlRows& rows, const std::string& ownName, State& state) const
     {
-        const bool namesMembers = m_probed == Probed::Replica && state.role == Role::Primary;
+        const bool namesMembers = m_probed == ProbeTarget::Replica && state.role == Role::Primary;
         if (namesMembers) {
             state.members = {m_resolve(ownName)};
         }
         for (const auto& row : rows) {
-            const Cells cells(row);
+            const RowReader cells(row);
             auto name = cells.text(0);
             for (int count = 2; state.standbys.contains(name); ++count) {
                 name = fmt::format("{} {}", cells.text(0), count);
@@ -261,18 +261,18 @@ private:
         }
     }
 
-    static void readSlots(const Rows& rows, State& state)
+    static void readSlots(const SqlRows& rows, State& state)
     {
         for (const auto& row : rows) {
-            const Cells cells(row);
+            const RowReader cells(row);
             const auto from = cells.position(2);
             const auto& slot = state.slots[cells.text(0)] = {
-                cells.is(1), distanceBehind(from, state.offset), cells.text(3), cells.is(4)};
+                cells.isTrue(1), distanceBehind(from, state.offset), cells.text(3), cells.isTrue(4)};
             state.slotBytes = std::max(state.slotBytes, slot.retainedBytes);
             // PostgreSQL or Patroni advance a standby's copies of slots, which nobody uses yet.
             constexpr std::uint64_t maxOfCopy = 64 << 20;
             const bool isCopy =
-                state.role == Role::Backup && (cells.is(5) || slot.retainedBytes < maxOfCopy);
+                state.role == Role::Backup && (cells.isTrue(5) || slot.retainedBytes < maxOfCopy);
             if (slot.walStatus == "lost" || (!slot.active && from != 0 && !isCopy)) {
                 state.alarms.push_back(fmt::format("slot {} is {}", cells.text(0),
                                                    slot.walStatus == "lost" ? "lost" : "inactive"));
@@ -281,7 +281,7 @@ private:
     }
 
     /// A subscriber has a WAL of its own, whose positions cannot be compared with the others'.
-    void readSubscriptions(const Rows& rows, State& state, Reading& reading)
+    void readSubscriptions(const SqlRows& rows, State& state, MemberStatus& status)
     {
         const auto logical = std::ranges::count_if(state.slots, [](const auto& each) {
             return each.second.logical && each.second.active;
@@ -291,15 +291,15 @@ private:
             return;
         }
         for (const auto& row : rows) {
-            const Cells cells(row);
-            if (cells.is(3)) {
+            const RowReader cells(row);
+            if (cells.isTrue(3)) {
                 state.subscribed.push_back(cells.text(1));
             } else {
-                reading.symptoms.push_back(
+                status.symptoms.push_back(
                     {"noStream", "", cells.text(0),
                      fmt::format("subscription {} {}", cells.text(0),
-                                 cells.is(2) ? "does not stream" : "is disabled"),
-                     cells.is(2) ? Level::Alarm : Level::Warning});
+                                 cells.isTrue(2) ? "does not stream" : "is disabled"),
+                     cells.isTrue(2) ? Level::Alarm : Level::Warning});
             }
         }
         if (!rows.empty() && !m_isPhysical) {
@@ -309,16 +309,16 @@ private:
         }
     }
 
-    void findSymptoms(const Cells& status, const State& state, Reading& reading) const
+    void findSymptoms(const RowReader& status, const State& state, MemberStatus& memberStatus) const
     {
-        auto& found = reading.symptoms;
+        auto& found = memberStatus.symptoms;
         for (const auto& alarm : state.alarms) {
             found.push_back({"alarm", "", alarm, alarm});
         }
         if (state.role == Role::Backup && state.link == Link::Down) {
             // Without primary_conninfo it may be meant to read an archive.
             found.push_back({"noStream", "", "", "it streams from no server",
-                             status.is(15) ? Level::Warning : Level::Alarm});
+                             status.isTrue(15) ? Level::Warning : Level::Alarm});
         }
         if (state.doubtTime >= std::chrono::seconds(10)) {
             found.push_back(
@@ -330,16 +330,16 @@ private:
     }
 
     /// Several standbys can have one name.
-    void findLostStandbys(const Rows& rows, const Cells& status, Reading& reading)
+    void findLostStandbys(const SqlRows& rows, const RowReader& status, MemberStatus& memberStatus)
     {
         constexpr std::size_t maxNames = 64;
-        if (std::exchange(m_wasStandby, status.is(0)) != status.is(0)) {
+        if (std::exchange(m_wasStandby, status.isTrue(0)) != status.isTrue(0)) {
             m_standbys.clear();
         }
         std::map<std::string, int> present;
         bool hasSynchronous = false;
         for (const auto& row : rows) {
-            const Cells cells(row);
+            const RowReader cells(row);
             hasSynchronous = hasSynchronous || cells.raw(2) == "sync" || cells.raw(2) == "quorum";
             if (isStream(cells.raw(0), cells.raw(1))) {
                 ++present[cells.text(0)];
@@ -352,31 +352,31 @@ private:
         }
         for (const auto& [name, maximum] : m_standbys) {
             if (const auto lost = maximum - present[name]; lost > 0) {
-                reading.symptoms.push_back(
+                memberStatus.symptoms.push_back(
                     {"lostStandby", "", name,
                      maximum == 1
                          ? fmt::format("its stream to {} has ended", name)
                          : fmt::format("{} of its {} streams to {} ended", lost, maximum, name)});
             }
         }
-        if (!status.is(0) && status.is(14) && !hasSynchronous) {
-            reading.symptoms.push_back({"noSynchronous", "", "", "it has no synchronous standby"});
+        if (!status.isTrue(0) && status.isTrue(14) && !hasSynchronous) {
+            memberStatus.symptoms.push_back({"noSynchronous", "", "", "it has no synchronous standby"});
         }
     }
 
-    static void readPrepared(const Rows& rows, State& state)
+    static void readPrepared(const SqlRows& rows, State& state)
     {
         for (const auto& row : rows) {
-            const Cells cells(row);
+            const RowReader cells(row);
             state.prepared[cells.text(0)] = {cells.text(1), cells.text(2), cells.text(3)};
             state.doubtTime = std::max<Duration>(
                 state.doubtTime, std::chrono::floor<std::chrono::seconds>(cells.millis(4)));
         }
     }
 
-    void readReplica(const std::vector<Rows>& tables, State& state, Reading& reading) const
+    void readReplica(const std::vector<SqlRows>& tables, State& state, MemberStatus& status) const
     {
-        const Cells rest(tables[Third].front());
+        const RowReader rest(tables[Third].front());
         state.store = storeIn(tables[First]);
         if (state.role == Role::Backup) {
             state.primary = m_resolve("127.0.0.1:" + rest.text(1));
@@ -386,19 +386,19 @@ private:
         for (std::string line; std::getline(history, line);) {
             if (const auto tab = line.find('\t'); tab != std::string::npos) {
                 state.forks[static_cast<std::uint64_t>(integerIn(line))] =
-                    positionIn(line.substr(tab + 1));
+                    parseLsn(line.substr(tab + 1));
             }
         }
         PrimaryEvidence evidence{state.epoch};
         for (const auto& row : tables[Second]) {
-            evidence.writes[integerIn(Cells(row).raw(0))] = integerIn(Cells(row).raw(1));
+            evidence.writes[integerIn(RowReader(row).raw(0))] = integerIn(RowReader(row).raw(1));
         }
-        reading.evidence = std::move(evidence);
+        status.evidence = std::move(evidence);
     }
 
-    void readShard(const std::vector<Rows>& tables, State& state, Reading& reading)
+    void readShard(const std::vector<SqlRows>& tables, State& state, MemberStatus& status)
     {
-        const Cells sums(tables[Third].front());
+        const RowReader sums(tables[Third].front());
         ShardEvidence evidence{.money = integerIn(sums.raw(2)), .accounts = integerIn(sums.raw(3))};
         m_snapshot = sums.raw(1);
         std::istringstream numbers{std::string(sums.raw(4))};
@@ -409,7 +409,7 @@ private:
         std::map<std::string_view, TransactionId> owners; // by their xid
         std::map<TransactionId, Instant> since;
         for (const auto& row : tables[PreparedOnes]) {
-            const Cells cells(row);
+            const RowReader cells(row);
             if (const auto number = transactionNamed(cells.raw(0)); number != 0) {
                 evidence.prepared.insert(number);
                 const auto known = m_since.try_emplace(number, m_loop.now() - cells.millis(4));
@@ -438,27 +438,27 @@ private:
         state.outcomes = m_outcomes;
         state.money = evidence.money;
         state.store = storeIn(tables[Second]);
-        reading.evidence = std::move(evidence);
+        status.evidence = std::move(evidence);
     }
 
-    void readLocks(const std::vector<Rows>& tables,
+    void readLocks(const std::vector<SqlRows>& tables,
                    std::map<std::string_view, TransactionId>& owners, State& state) const
     {
         std::vector<Work> waiters;
         for (const auto& row : tables[First]) {
-            const Cells cells(row);
+            const RowReader cells(row);
             const auto message = messageOfSql(cells.raw(2));
             if (const auto* work = std::get_if<Work>(&message)) {
                 owners[cells.raw(0)] = work->transaction;
                 state.branches.try_emplace(work->transaction, Branch{false, m_loop.now()});
-                if (cells.is(1)) {
+                if (cells.isTrue(1)) {
                     waiters.push_back(*work);
                 }
             }
         }
         for (const auto& row : tables[Second]) {
-            if (const auto owner = owners.find(Cells(row).raw(2)); owner != owners.end()) {
-                state.locks.push_back({owner->second, Cells(row).text(0)});
+            if (const auto owner = owners.find(RowReader(row).raw(2)); owner != owners.end()) {
+                state.locks.push_back({owner->second, RowReader(row).text(0)});
             }
         }
         for (const auto& work : waiters) { // it wants the first account that it does not hold
@@ -473,15 +473,15 @@ private:
         }
     }
 
-    Loop& m_loop;
+    IoLoop& m_loop;
     Address m_address;
     SqlConnection m_connection;
-    Resolve m_resolve;
-    Probed m_probed;
+    MemberResolver m_resolve;
+    ProbeTarget m_probed;
     Address m_sender; ///< from which a standby has last streamed
 
     // Of a foreign server.
-    Denied m_denied;
+    DeniedObjects m_denied;
     Instant m_rightsAt{};
     std::map<std::string, int> m_standbys; ///< the most of each name, since it has had its role
     bool m_wasStandby = false;
@@ -495,8 +495,8 @@ private:
 
 } // namespace
 
-std::unique_ptr<Probe> serverProbe(Loop& loop, const Contact& contact, Resolve resolve,
-                                   Probed probed)
+std::unique_ptr<Probe> serverProbe(IoLoop& loop, const ConnectionConfig& contact, MemberResolver resolve,
+                                   ProbeTarget probed)
 {
     return std::make_unique<ServerProbe>(loop, contact, std::move(resolve), probed);
 }
@@ -520,7 +520,7 @@ std::string unwatchedStreams(NodeId self, std::span<const describe::Value> newes
     return count > 0 ? fmt::format("the other end of {} of its streams", count) : "";
 }
 
-void complete(State& own, std::span<const describe::Value> newest)
+void completeFromPeers(State& own, std::span<const describe::Value> newest)
 {
     own.sources.clear();
     if (own.primary && own.link == Link::Up) {

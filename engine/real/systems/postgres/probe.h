@@ -25,15 +25,15 @@ struct ShardEvidence
     std::int64_t accounts = 0;
 };
 
-enum class Probed : std::uint8_t { Foreign, Replica, Shard };
+enum class ProbeTarget : std::uint8_t { Foreign, Replica, Shard };
 
-std::unique_ptr<Probe> serverProbe(Loop&, const Contact&, Resolve, Probed);
+std::unique_ptr<Probe> serverProbe(IoLoop&, const ConnectionConfig&, MemberResolver, ProbeTarget);
 
 /// See System::unwatched().
 std::string unwatchedStreams(NodeId, std::span<const describe::Value> newest);
 
 /// Sets what only the others know: its sources, its lag, and whether it strays. See
 /// System::among().
-void complete(State&, std::span<const describe::Value> newest);
+void completeFromPeers(State&, std::span<const describe::Value> newest);
 
 } // namespace lightcone::real::systems::postgres

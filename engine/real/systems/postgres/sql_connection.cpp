@@ -18,13 +18,13 @@ std::string fieldOf(const void* result, char field)
 
 } // namespace
 
-std::string SqlAnswer::cell(std::size_t column) const
+std::string SqlResult::cell(std::size_t column) const
 {
     const bool has = !results.empty() && !results[0].empty() && column < results[0][0].size();
     return has ? results[0][0][column] : std::string();
 }
 
-SqlConnection::SqlConnection(Loop& loop, Contact contact)
+SqlConnection::SqlConnection(IoLoop& loop, ConnectionConfig contact)
     : m_contact(std::move(contact))
     , m_readiness(loop)
     , m_alarm(loop)
@@ -60,11 +60,11 @@ bool SqlConnection::isInTransaction() const
     return status == Libpq::inTransaction || status == Libpq::inFailedTransaction;
 }
 
-void SqlConnection::call(std::string sql, Duration timeout, Done done)
+void SqlConnection::execute(std::string sql, Duration timeout, Done done)
 {
     m_sql = std::move(sql);
     m_done = std::move(done);
-    m_answer = {};
+    m_result = {};
     m_sent = false;
     m_alarm.set(timeout, [this, timeout] {
         fail((m_sent ? "has not answered within " : "cannot be reached within ")
@@ -90,28 +90,28 @@ void SqlConnection::connect()
     }
     const auto noticed = [](void* self, const void* notice) {
         if (fieldOf(notice, 'V') == "WARNING") {
-            static_cast<SqlConnection*>(self)->m_answer.warning = fieldOf(notice, 'M');
+            static_cast<SqlConnection*>(self)->m_result.warning = fieldOf(notice, 'M');
         }
     };
     pq().setNoticeReceiver.call(m_session, noticed, this);
-    m_readiness.await(pq().socket.call(m_session), Readiness::For::Writing,
-                      [this] { goOnConnecting(); });
+    m_readiness.await(pq().socket.call(m_session), DescriptorWatcher::Operation::Writing,
+                      [this] { continueConnecting(); });
 }
 
-void SqlConnection::goOnConnecting()
+void SqlConnection::continueConnecting()
 {
     const auto status = pq().connectPoll.call(m_session);
     if (status == Libpq::pollingFailed) {
         fail("cannot be reached: " + lastError());
     } else if (status == Libpq::pollingOk) {
         pq().setNonblocking.call(m_session, 1);
-        m_answer = {};
+        m_result = {};
         send();
     } else {
         m_readiness.await(pq().socket.call(m_session),
-                          status == Libpq::pollingReading ? Readiness::For::Reading
-                                                          : Readiness::For::Writing,
-                          [this] { goOnConnecting(); });
+                          status == Libpq::pollingReading ? DescriptorWatcher::Operation::Reading
+                                                          : DescriptorWatcher::Operation::Writing,
+                          [this] { continueConnecting(); });
     }
 }
 
@@ -132,9 +132,9 @@ void SqlConnection::flush()
     if (left < 0) {
         fail("has ended the connection: " + lastError());
     } else if (left > 0) {
-        m_readiness.await(socket, Readiness::For::Writing, [this] { flush(); });
+        m_readiness.await(socket, DescriptorWatcher::Operation::Writing, [this] { flush(); });
     } else {
-        m_readiness.await(socket, Readiness::For::Reading, [this] { receive(); });
+        m_readiness.await(socket, DescriptorWatcher::Operation::Reading, [this] { receive(); });
     }
 }
 
@@ -150,29 +150,29 @@ void SqlConnection::receive()
             finish();
             return;
         }
-        take(result);
+        addResult(result);
         pq().clear.call(result);
-        if (!m_answer.error.empty() && m_answer.code.empty()) {
-            fail("has ended the connection: " + m_answer.error);
+        if (!m_result.error.empty() && m_result.code.empty()) {
+            fail("has ended the connection: " + m_result.error);
             return;
         }
     }
-    m_readiness.await(pq().socket.call(m_session), Readiness::For::Reading, [this] { receive(); });
+    m_readiness.await(pq().socket.call(m_session), DescriptorWatcher::Operation::Reading, [this] { receive(); });
 }
 
-void SqlConnection::take(void* result)
+void SqlConnection::addResult(void* result)
 {
     const auto status = pq().resultStatus.call(result);
     if (status != Libpq::commandOk && status != Libpq::tuplesOk) {
         // Only an ERROR is certain to have rolled the transaction back.
         const auto text = fieldOf(result, 'M');
-        m_answer.code = fieldOf(result, 'V') == "ERROR" ? fieldOf(result, 'C') : "";
-        m_answer.error = text.empty() ? "its answer is not understood" : text;
+        m_result.code = fieldOf(result, 'V') == "ERROR" ? fieldOf(result, 'C') : "";
+        m_result.error = text.empty() ? "its answer is not understood" : text;
         return;
     }
-    m_answer.tag = firstLineOf(pq().commandStatus.call(result));
+    m_result.tag = firstLineOf(pq().commandStatus.call(result));
     if (status == Libpq::tuplesOk) {
-        auto& rows = m_answer.results.emplace_back();
+        auto& rows = m_result.results.emplace_back();
         for (int i = 0; i < pq().rows.call(result); ++i) {
             auto& row = rows.emplace_back();
             for (int column = 0; column < pq().columns.call(result); ++column) {
@@ -207,7 +207,7 @@ std::string SqlConnection::lastError() const
 
 void SqlConnection::fail(const std::string& why)
 {
-    m_answer = {.error = m_contact.address.text() + " " + why, .isUncertain = m_sent};
+    m_result = {.error = m_contact.address.text() + " " + why, .isUncertain = m_sent};
     close();
     m_alarm.set({}, [this] { finish(); });
 }
@@ -216,9 +216,9 @@ void SqlConnection::finish()
 {
     m_alarm.cancel();
     if (!m_passwordFromFile.empty()) {
-        m_answer.error = withoutSecrets(m_answer.error, {{.password = m_passwordFromFile}});
+        m_result.error = withoutSecrets(m_result.error, {{.password = m_passwordFromFile}});
     }
-    std::exchange(m_done, {})(std::exchange(m_answer, {}));
+    std::exchange(m_done, {})(std::exchange(m_result, {}));
 }
 
 std::string literalOf(std::string_view text)

@@ -10,12 +10,12 @@
 namespace lightcone::real::systems::postgres {
 
 /// The result of a statement. NULL is an empty text.
-using Row = std::vector<std::string>;
-using Rows = std::vector<Row>;
+using SqlRow = std::vector<std::string>;
+using SqlRows = std::vector<SqlRow>;
 
-struct SqlAnswer
+struct SqlResult
 {
-    std::vector<Rows> results{}; ///< of the statements that return rows
+    std::vector<SqlRows> results{}; ///< of the statements that return rows
     std::string tag{}; ///< of the last statement: "COMMIT PREPARED"
     std::string warning{};
     std::string error{}; ///< empty if all statements have run
@@ -32,16 +32,16 @@ struct SqlAnswer
 class SqlConnection
 {
 public:
-    using Done = std::function<void(SqlAnswer)>;
+    using Done = std::function<void(SqlResult)>;
 
-    SqlConnection(Loop&, Contact);
+    SqlConnection(IoLoop&, ConnectionConfig);
     SqlConnection(const SqlConnection&) = delete;
     SqlConnection& operator=(const SqlConnection&) = delete;
     ~SqlConnection();
 
     /// Sends statements as one simple query, at most once. Calls `done` in a later turn and within
     /// `patience`; `done` may begin the next call, or destroy this object.
-    void call(std::string sql, Duration timeout, Done done);
+    void execute(std::string sql, Duration timeout, Done done);
 
     /// Whether the next call goes to the session of the last one, as far as is known now.
     [[nodiscard]] bool isOpen();
@@ -51,26 +51,26 @@ public:
 
     void close();
 
-    [[nodiscard]] const Contact& contact() const { return m_contact; }
+    [[nodiscard]] const ConnectionConfig& contact() const { return m_contact; }
 
 private:
     void connect();
-    void goOnConnecting();
+    void continueConnecting();
     void send();
     void flush();
     void receive();
-    void take(void* result);
+    void addResult(void* result);
     void fail(const std::string& why);
     void finish();
     [[nodiscard]] std::string lastError() const;
 
-    Contact m_contact;
-    Readiness m_readiness;
-    Alarm m_alarm;
+    ConnectionConfig m_contact;
+    DescriptorWatcher m_readiness;
+    OneShotTimer m_alarm;
     void* m_session = nullptr; ///< a PGconn
     std::string m_passwordFromFile; ///< no caller knows it, so it is taken out of errors here
     std::string m_sql;
-    SqlAnswer m_answer;
+    SqlResult m_result;
     Done m_done;
     bool m_sent = false;
 };

@@ -40,7 +40,7 @@ Work workIn(TransactionId transaction, std::string_view sql)
 AskStream askStreamIn(std::string_view sql)
 {
     const auto slash = std::min(sql.find('/'), sql.size());
-    const auto offset = positionIn(sql.substr(sql.rfind(' ', slash) + 1));
+    const auto offset = parseLsn(sql.substr(sql.rfind(' ', slash) + 1));
     skipPast(sql, "TIMELINE ");
     return {offset, static_cast<std::uint64_t>(integerIn(sql))};
 }
@@ -113,7 +113,7 @@ TransactionId transactionNamed(std::string_view gid)
     return number > 0 && gid == fmt::format("T{}", number) ? static_cast<TransactionId>(number) : 0;
 }
 
-std::uint64_t positionIn(std::string_view text)
+std::uint64_t parseLsn(std::string_view text)
 {
     const std::string copy(text.substr(0, 20));
     char* rest = nullptr;

@@ -21,7 +21,7 @@ Message messageOfSql(std::string_view);
 TransactionId transactionNamed(std::string_view gid);
 
 /// Reads "0/1A2B3C4"; 0 for any other text.
-std::uint64_t positionIn(std::string_view);
+std::uint64_t parseLsn(std::string_view);
 
 /// Letters, digits and '_', so it needs no quoting.
 bool isAccountName(std::string_view);

@@ -71,7 +71,7 @@ constexpr auto guardedSql = std::to_array<GuardedSql>({
 
 } // namespace
 
-std::string statusSql(const Denied& denied, bool listsAllPrepared)
+std::string statusSql(const DeniedObjects& denied, bool listsAllPrepared)
 {
     auto sql = fmt::format("{}{}{};\n", onlyReading, wholeStatus, listsAllPrepared ? "ALL" : "64");
     for (const auto& [function, text, otherwise] : guardedSql) {
@@ -96,11 +96,11 @@ UNION SELECT relname FROM pg_class WHERE relnamespace = 'pg_catalog'::regnamespa
   AND relkind IN ('r', 'v') AND NOT has_any_column_privilege(oid, 'select'))";
 }
 
-Denied deniedIn(const Rows& rows)
+DeniedObjects deniedIn(const SqlRows& rows)
 {
-    Denied denied;
+    DeniedObjects denied;
     for (const auto& row : rows) {
-        const auto name = Cells(row).raw(0);
+        const auto name = RowReader(row).raw(0);
         if (std::ranges::any_of(guardedSql, [&](const GuardedSql& each) {
                 return each.function == name || each.text == name;
             })) {
@@ -110,7 +110,7 @@ Denied deniedIn(const Rows& rows)
     return denied;
 }
 
-bool mayRead(const Denied& denied, std::string_view view)
+bool mayRead(const DeniedObjects& denied, std::string_view view)
 {
     return !denied.contains(view) && std::ranges::none_of(guardedSql, [&](const GuardedSql& each) {
         return each.text == view && denied.contains(each.function);

@@ -11,23 +11,23 @@
 namespace lightcone::real::systems::postgres {
 
 /// The functions and views of the status that a role may not use.
-using Denied = std::set<std::string, std::less<>>;
+using DeniedObjects = std::set<std::string, std::less<>>;
 
 /// Its results are the status, the standbys, the slots, the subscriptions and the prepared
 /// transactions. What is denied gives NULL, or no rows.
-std::string statusSql(const Denied&, bool listsAllPrepared);
+std::string statusSql(const DeniedObjects&, bool listsAllPrepared);
 
 std::string deniedSql();
-Denied deniedIn(const Rows&);
+DeniedObjects deniedIn(const SqlRows&);
 
 /// Whether the status has the rows of that view.
-bool mayRead(const Denied&, std::string_view view);
+bool mayRead(const DeniedObjects&, std::string_view view);
 
 /// A row of a server that may be hostile: a cell that is missing is empty.
-class Cells
+class RowReader
 {
 public:
-    explicit Cells(const Row& row)
+    explicit RowReader(const SqlRow& row)
         : m_row(row)
     {
     }
@@ -40,8 +40,8 @@ public:
     {
         return describe::asUtf8(describe::utf8Prefix(raw(i), 200));
     }
-    [[nodiscard]] bool is(std::size_t i) const { return raw(i) == "t"; }
-    [[nodiscard]] std::uint64_t position(std::size_t i) const { return positionIn(raw(i)); }
+    [[nodiscard]] bool isTrue(std::size_t i) const { return raw(i) == "t"; }
+    [[nodiscard]] std::uint64_t position(std::size_t i) const { return parseLsn(raw(i)); }
     [[nodiscard]] std::uint32_t count(std::size_t i) const
     {
         return static_cast<std::uint32_t>(
@@ -54,7 +54,7 @@ public:
     }
 
 private:
-    const Row& m_row;
+    const SqlRow& m_row;
 };
 
 } // namespace lightcone::real::systems::postgres

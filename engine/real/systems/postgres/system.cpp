@@ -20,18 +20,18 @@ bool hasRole(const describe::Value& state, std::string_view role)
     return state.exists() && state.find("role")->name() == role;
 }
 
-Types typesOfPostgres()
+SystemTypes typesOfPostgres()
 {
     auto types = typesOf<Parameters, State, Message, Request, Reply>();
     types.write = &describe::layoutOf<Record>();
     return types;
 }
 
-Traits traitsOfPostgres()
+SystemTraits traitsOfPostgres()
 {
     const ClientConventions conventions{
         .scheme = "postgresql",
-        .authority = "PGSSLROOTCERT",
+        .caCertificate = "PGSSLROOTCERT",
         .certificate = "PGSSLCERT",
         .key = "PGSSLKEY",
         .user = "PGUSER",
@@ -46,7 +46,7 @@ Traits traitsOfPostgres()
                  {.program = "initdb", .package = "postgresql", .besideFirst = true},
                  {.program = "pg_basebackup", .package = "postgresql", .besideFirst = true}},
             .onePort = true,
-            .usualPort = usualServerPort,
+            .defaultPort = usualServerPort,
             .conventions = conventions,
             .refusesRoot = true};
 }
@@ -70,16 +70,16 @@ public:
         return membersOf(describe::fromValue<Parameters>(parameters).value());
     }
 
-    [[nodiscard]] Launch launch(const Layout& layout, NodeId id) const override
+    [[nodiscard]] LaunchSpec launchSpec(const ClusterLayout& layout, NodeId id) const override
     {
         return launchOf(layout, id);
     }
 
-    [[nodiscard]] std::optional<Launch>
-    relaunch(const Layout& layout, NodeId id,
+    [[nodiscard]] std::optional<LaunchSpec>
+    restartSpec(const ClusterLayout& layout, NodeId id,
              std::span<const describe::Value> newest) const override
     {
-        std::optional<Launch> launch;
+        std::optional<LaunchSpec> launch;
         std::uint64_t highest = 1;
         for (std::uint32_t i = 0; i < newest.size() && parametersOf(layout).rejoin; ++i) {
             const auto timeline = hasRole(newest[i], "primary")
@@ -107,7 +107,7 @@ public:
             : std::vector<std::string>();
     }
 
-    [[nodiscard]] std::unique_ptr<Procedure> procedure(const Layout& layout,
+    [[nodiscard]] std::unique_ptr<FaultProcedure> procedure(const ClusterLayout& layout,
                                                        std::string_view) const override
     {
         return failoverProcedure(layout);
@@ -115,42 +115,42 @@ public:
 
     void adaptToWatching(node::Card& card) const override { adaptCardToWatching(card); }
 
-    [[nodiscard]] std::unique_ptr<Decoder> decoder(const Layout&, NodeId, NodeId) const override
+    [[nodiscard]] std::unique_ptr<Decoder> decoder(const ClusterLayout&, NodeId, NodeId) const override
     {
         return wireDecoder();
     }
 
-    [[nodiscard]] std::unique_ptr<Client> client(Loop& loop, const Contact& contact) const override
+    [[nodiscard]] std::unique_ptr<Client> client(IoLoop& loop, const ConnectionConfig& contact) const override
     {
         return dataClient(loop, contact);
     }
 
-    [[nodiscard]] std::unique_ptr<Client> clientAt(Loop& loop, const Layout& layout,
+    [[nodiscard]] std::unique_ptr<Client> clientAt(IoLoop& loop, const ClusterLayout& layout,
                                                    NodeId id) const override
     {
         return memberClient(loop, layout, id);
     }
 
-    [[nodiscard]] std::unique_ptr<Probe> probe(Loop& loop, const Contact& contact,
-                                               Resolve resolve) const override
+    [[nodiscard]] std::unique_ptr<Probe> probe(IoLoop& loop, const ConnectionConfig& contact,
+                                               MemberResolver resolve) const override
     {
-        return serverProbe(loop, contact, std::move(resolve), Probed::Foreign);
+        return serverProbe(loop, contact, std::move(resolve), ProbeTarget::Foreign);
     }
 
-    [[nodiscard]] std::unique_ptr<Probe> probeAt(Loop& loop, const Layout& layout, NodeId id,
-                                                 Resolve resolve) const override
+    [[nodiscard]] std::unique_ptr<Probe> probeAt(IoLoop& loop, const ClusterLayout& layout, NodeId id,
+                                                 MemberResolver resolve) const override
     {
-        return serverProbe(loop, contactAt(layout, layout.of(id).clientPort, superuser),
+        return serverProbe(loop, contactAt(layout, layout.siteOf(id).clientPort, superuser),
                            std::move(resolve),
-                           parametersOf(layout).shards > 1 ? Probed::Shard : Probed::Replica);
+                           parametersOf(layout).shards > 1 ? ProbeTarget::Shard : ProbeTarget::Replica);
     }
 
-    [[nodiscard]] std::unique_ptr<Checker> checker(const Layout& layout) const override
+    [[nodiscard]] std::unique_ptr<Checker> checker(const ClusterLayout& layout) const override
     {
         return tableChecker(layout);
     }
 
-    [[nodiscard]] describe::Value among(const describe::Value& state, NodeId,
+    [[nodiscard]] describe::Value completeState(const describe::Value& state, NodeId,
                                         std::span<const describe::Value> newest) const override
     {
         if (!hasRole(state, "primary") && !hasRole(state, "backup")
@@ -158,17 +158,17 @@ public:
             return state;
         }
         auto own = describe::fromValue<State>(state).value();
-        complete(own, newest);
+        completeFromPeers(own, newest);
         return describe::toValue(own);
     }
 
-    [[nodiscard]] std::string unwatched(NodeId id,
+    [[nodiscard]] std::string unwatchedPeers(NodeId id,
                                         std::span<const describe::Value> newest) const override
     {
         return unwatchedStreams(id, newest);
     }
 
-    [[nodiscard]] bool serves(const describe::Value& state) const override
+    [[nodiscard]] bool acceptsRequests(const describe::Value& state) const override
     {
         return hasRole(state, "coordinator")
             || (hasRole(state, "primary") && !state.find("strays")->asBool());
@@ -177,7 +177,7 @@ public:
     [[nodiscard]] bool mayCause(const node::Payload& received, const node::Payload& sent,
                                 bool back) const override
     {
-        return follows(received, sent, back);
+        return mayCauseMessage(received, sent, back);
     }
 };
 

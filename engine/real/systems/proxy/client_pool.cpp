@@ -10,7 +10,7 @@ using node::Answer;
 using trace::Kind;
 using trace::Life;
 
-ClientPool::ClientPool(Loop& loop, const System& system, const Layout& layout,
+ClientPool::ClientPool(IoLoop& loop, const System& system, const ClusterLayout& layout,
                        const sim::Settings& settings, Recorder& recorder, MakeClient makeClient)
     : m_system(&system)
     , m_layout(&layout)
@@ -29,7 +29,7 @@ void ClientPool::request(const sim::Request& request, EventId act)
 {
     auto& caller = m_clients[request.client.value - clientId(1).value];
     caller.queue.push_back({request.body, act, request.to});
-    goOn(caller);
+    sendNext(caller);
 }
 
 void ClientPool::load(const sim::Load& load, EventId act)
@@ -45,22 +45,22 @@ void ClientPool::load(const sim::Load& load, EventId act)
     for (auto& caller : m_clients) {
         caller.loaded = std::ranges::count(load.clients, caller.id) > 0;
         caller.next = now + (caller.loaded ? load.interval / count * place++ : Duration::zero());
-        goOn(caller);
+        sendNext(caller);
     }
     m_arrivals.cancel();
     if (load.loop != node::Loop::Closed) {
         m_arrival = now;
-        arrive();
+        handleArrival();
     }
 }
 
 void ClientPool::stopLoad()
 {
     m_loadEnd = {};
-    m_line.clear();
+    m_openLoopQueue.clear();
 }
 
-bool ClientPool::loads() const
+bool ClientPool::isLoadActive() const
 {
     return m_recorder->now() < m_loadEnd;
 }
@@ -71,9 +71,9 @@ ClientPool::QueuedRequest ClientPool::nextOfLoad()
 }
 
 /// The next operation of an open loop is due.
-void ClientPool::arrive()
+void ClientPool::handleArrival()
 {
-    if (!loads()) {
+    if (!isLoadActive()) {
         return;
     }
     auto wish = nextOfLoad();
@@ -82,36 +82,36 @@ void ClientPool::arrive()
     if (free != m_clients.end()) {
         begin(*free, wish);
     } else {
-        wish.cause = m_recorder->say(
+        wish.cause = m_recorder->addText(
             Kind::Note, m_load.clients.front(), m_loadAct,
             m_load.clients.size() == 1
                 ? fmt::format("{} waits in line: the client is busy", wish.body->name())
                 : fmt::format("{} waits in line: all {} clients are busy", wish.body->name(),
                               m_load.clients.size()),
             wish.body->tag(), trace::waitsInLine);
-        m_line.push_back(std::move(wish));
+        m_openLoopQueue.push_back(std::move(wish));
     }
     m_arrival += m_load.loop == node::Loop::Even
         ? m_load.interval
         : faults::network::LatencyModel::exponential(m_load.interval).draw(m_load.dice);
-    m_arrivals.set(m_arrival - m_recorder->now(), [this] { arrive(); });
+    m_arrivals.set(m_arrival - m_recorder->now(), [this] { handleArrival(); });
 }
 
-void ClientPool::goOn(PooledClient& caller)
+void ClientPool::sendNext(PooledClient& caller)
 {
     if (caller.request) {
         return;
     }
-    auto& waiting = caller.queue.empty() && caller.loaded ? m_line : caller.queue;
+    auto& waiting = caller.queue.empty() && caller.loaded ? m_openLoopQueue : caller.queue;
     const auto now = m_recorder->now();
     if (!waiting.empty()) {
         const auto wish = std::move(waiting.front());
         waiting.pop_front();
         begin(caller, wish);
-    } else if (!caller.loaded || !loads() || m_load.loop != node::Loop::Closed) {
+    } else if (!caller.loaded || !isLoadActive() || m_load.loop != node::Loop::Closed) {
         caller.alarm.cancel();
     } else if (now < caller.next) {
-        caller.alarm.set(caller.next - now, [this, &caller] { goOn(caller); });
+        caller.alarm.set(caller.next - now, [this, &caller] { sendNext(caller); });
     } else {
         caller.next = std::max(caller.next + m_load.interval, now);
         begin(caller, nextOfLoad());
@@ -120,10 +120,10 @@ void ClientPool::goOn(PooledClient& caller)
 
 /// Prefers the member that the cluster names; then one that answers its polls and says that it
 /// serves; then one that has said so.
-NodeId ClientPool::choose(PooledClient& caller)
+NodeId ClientPool::chooseMember(PooledClient& caller)
 {
     const auto& sites = m_layout->sites;
-    if (!std::ranges::all_of(sites, [](const Site& each) { return each.member.takesRequests; })) {
+    if (!std::ranges::all_of(sites, [](const MemberSite& each) { return each.member.takesRequests; })) {
         if (const auto named = m_system->entryPoint(m_recorder->freshStates())) {
             return caller.member = named;
         }
@@ -133,7 +133,7 @@ NodeId ClientPool::choose(PooledClient& caller)
     for (std::size_t i = 0; i < sites.size() && best < 2; ++i) {
         const auto& member = sites[(first + i) % sites.size()].member;
         const auto& state = m_recorder->stateOf(member.id);
-        const bool serves = state.exists() && m_system->serves(state);
+        const bool serves = state.exists() && m_system->acceptsRequests(state);
         const int rank = !serves ? 0 : m_recorder->isFresh(member.id) ? 2 : 1;
         if (member.takesRequests && rank > best) {
             best = rank;
@@ -147,8 +147,8 @@ NodeId ClientPool::choose(PooledClient& caller)
 /// enclose the operation.
 void ClientPool::begin(PooledClient& caller, const QueuedRequest& wish)
 {
-    const auto to = wish.to ? wish.to : choose(caller);
-    ++m_counts.asked;
+    const auto to = wish.to ? wish.to : chooseMember(caller);
+    ++m_counts.sent;
     trace::Event event{.cause = wish.cause,
                        .node = caller.id,
                        .peer = to,
@@ -160,19 +160,19 @@ void ClientPool::begin(PooledClient& caller, const QueuedRequest& wish)
     event.detail = static_cast<std::uint8_t>(trace::Channel::Request);
     caller.delivered = {};
     m_unread.push_back(m_recorder->add(std::move(event)));
-    review();
+    onLifeChanged();
     auto& client = caller.clients[to];
     if (!client) {
         client = m_makeClient(to);
     }
-    client->identify({caller.id, caller.sequence});
-    client->ask(*wish.body, m_settings->clientPatience,
+    client->setNextRequestId({caller.id, caller.sequence});
+    client->sendRequest(*wish.body, m_settings->clientPatience,
                 [this, &caller](Answer answer, node::PayloadPtr reply) {
                     end(caller, answer, std::move(reply));
                 });
 }
 
-void ClientPool::review()
+void ClientPool::onLifeChanged()
 {
     for (auto sent = m_unread.begin(); sent != m_unread.end();) {
         const auto& event = (*m_recorder->trace())[*sent];
@@ -214,20 +214,20 @@ void ClientPool::end(PooledClient& caller, Answer answer, node::PayloadPtr reply
     const auto& client = *caller.clients.at(event.peer);
     const auto id = m_recorder->add(std::move(event));
     if (auto* checker = m_recorder->checker()) {
-        checker->answered(id, client.receipt());
+        checker->onResponse(id, client.receipt());
     }
-    ++(answer == Answer::Done          ? m_counts.answered
+    ++(answer == Answer::Done          ? m_counts.succeeded
            : answer == Answer::Unknown ? m_counts.unknown
                                        : m_counts.refused);
     caller.moves = answer != Answer::Done;
     const auto rest = caller.moves ? m_settings->clientBackOff : Duration::zero();
     caller.next = std::max(caller.next, m_recorder->now() + rest + m_load.think.draw(m_load.dice));
-    goOn(caller);
+    sendNext(caller);
 }
 
-std::size_t ClientPool::open() const
+std::size_t ClientPool::pendingCount() const
 {
-    auto count = m_line.size();
+    auto count = m_openLoopQueue.size();
     for (const auto& each : m_clients) {
         count += each.queue.size() + (each.request ? 1 : 0);
     }

@@ -14,8 +14,8 @@ namespace lightcone::real::systems {
 
 struct RequestCounts
 {
-    std::uint64_t asked = 0;
-    std::uint64_t answered = 0;
+    std::uint64_t sent = 0;
+    std::uint64_t succeeded = 0;
     std::uint64_t refused = 0;
     std::uint64_t unknown = 0;
 };
@@ -28,7 +28,7 @@ public:
     using MakeClient = std::function<std::unique_ptr<Client>(NodeId)>;
 
     /// All must outlive it.
-    ClientPool(Loop&, const System&, const Layout&, const sim::Settings&, Recorder&, MakeClient);
+    ClientPool(IoLoop&, const System&, const ClusterLayout&, const sim::Settings&, Recorder&, MakeClient);
 
     void request(const sim::Request&, EventId act);
 
@@ -37,10 +37,10 @@ public:
     void stopLoad();
 
     /// Call it when the life of a member has changed.
-    void review();
+    void onLifeChanged();
 
     /// How many requests are open or wait.
-    [[nodiscard]] std::size_t open() const;
+    [[nodiscard]] std::size_t pendingCount() const;
     [[nodiscard]] const RequestCounts& counts() const { return m_counts; }
 
 private:
@@ -53,14 +53,14 @@ private:
 
     struct PooledClient
     {
-        PooledClient(Loop& loop, NodeId self)
+        PooledClient(IoLoop& loop, NodeId self)
             : id(self)
             , alarm(loop)
         {
         }
 
         NodeId id;
-        Alarm alarm;
+        OneShotTimer alarm;
         NodeId member{}; ///< whom it asks when it may choose
         bool moves = false; ///< that one has failed it
         std::uint32_t sequence = 0;
@@ -72,16 +72,16 @@ private:
         std::map<NodeId, std::unique_ptr<Client>> clients{};
     };
 
-    void goOn(PooledClient&);
-    [[nodiscard]] bool loads() const;
+    void sendNext(PooledClient&);
+    [[nodiscard]] bool isLoadActive() const;
     QueuedRequest nextOfLoad();
-    void arrive();
-    NodeId choose(PooledClient&);
+    void handleArrival();
+    NodeId chooseMember(PooledClient&);
     void begin(PooledClient&, const QueuedRequest&);
     void end(PooledClient&, node::Answer, node::PayloadPtr);
 
     const System* m_system;
-    const Layout* m_layout;
+    const ClusterLayout* m_layout;
     const sim::Settings* m_settings;
     Recorder* m_recorder;
     MakeClient m_makeClient;
@@ -93,9 +93,9 @@ private:
     EventId m_loadAct{};
     Instant m_loadEnd{};
     std::uint64_t m_number = 0; ///< of the next request; loads go on counting, so values are new
-    std::deque<QueuedRequest> m_line; ///< of an open loop
+    std::deque<QueuedRequest> m_openLoopQueue; ///< of an open loop
     Instant m_arrival{};
-    Alarm m_arrivals;
+    OneShotTimer m_arrivals;
 };
 
 } // namespace lightcone::real::systems

@@ -11,11 +11,11 @@ OutsideWriteDetector::OutsideWriteDetector(const System& system)
 {
 }
 
-std::vector<OutsideWriteDetector::Found> OutsideWriteDetector::see(EventId id,
+std::vector<OutsideWriteDetector::OutsideWrite> OutsideWriteDetector::onEvent(EventId id,
                                                                    const trace::Event& event)
 {
     using trace::Kind;
-    std::vector<Found> found;
+    std::vector<OutsideWrite> found;
     if (m_reportedAnyKey) {
         return found;
     }
@@ -31,7 +31,7 @@ std::vector<OutsideWriteDetector::Found> OutsideWriteDetector::see(EventId id,
     } else if (event.kind == Kind::Send && event.payload && !isClient(event.node)) {
         for (const auto& write : m_system->writesIn(*event.payload)) {
             const bool isOutside = m_positions.insert(write.position).second && !takeOwn(write);
-            if (auto news = isOutside ? once({event.node, write.key, id}) : std::nullopt) {
+            if (auto news = isOutside ? reportOnce({event.node, write.key, id}) : std::nullopt) {
                 found.push_back(std::move(*news));
             }
         }
@@ -77,7 +77,7 @@ bool OutsideWriteDetector::takeOwn(const LoggedWrite& write)
     return !m_unlogged.extract({write.key, write.effect}).empty();
 }
 
-void OutsideWriteDetector::asks(NodeId member, EventId last)
+void OutsideWriteDetector::onPollStarted(NodeId member, EventId last)
 {
     auto& account = m_accounts[member];
     account.doneWhenAsked = account.done;
@@ -85,8 +85,8 @@ void OutsideWriteDetector::asks(NodeId member, EventId last)
 }
 
 /// The count has each write that was done when the poll began, and may have each that is possible.
-std::optional<OutsideWriteDetector::Found>
-OutsideWriteDetector::polled(NodeId member, const std::optional<ChangeCount>& changes)
+std::optional<OutsideWriteDetector::OutsideWrite>
+OutsideWriteDetector::onPoll(NodeId member, const std::optional<ChangeCount>& changes)
 {
     auto& account = m_accounts[member];
     if (!changes) {
@@ -96,7 +96,7 @@ OutsideWriteDetector::polled(NodeId member, const std::optional<ChangeCount>& ch
     if (changes->onlyOfOthers) {
         account.series = changes->series;
         if (changes->count > 0) {
-            return once({member, std::nullopt, account.surplusAt});
+            return reportOnce({member, std::nullopt, account.surplusAt});
         }
         account.surplusAt = account.asked;
         return std::nullopt;
@@ -104,7 +104,7 @@ OutsideWriteDetector::polled(NodeId member, const std::optional<ChangeCount>& ch
     const auto count = static_cast<std::int64_t>(std::min(changes->count, std::uint64_t{1} << 62U));
     const bool continues = std::exchange(account.series, changes->series) == changes->series;
     if (continues && count - account.possible > account.surplus) {
-        return once({member, std::nullopt, account.surplusAt});
+        return reportOnce({member, std::nullopt, account.surplusAt});
     }
     if (!continues || count - account.doneWhenAsked <= account.surplus) {
         account.surplus = count - account.doneWhenAsked;
@@ -119,7 +119,7 @@ bool OutsideWriteDetector::dependsOnPollsOf(NodeId member) const
     return !m_reportedAnyKey && account != m_accounts.end() && account->second.series;
 }
 
-std::optional<OutsideWriteDetector::Found> OutsideWriteDetector::once(Found found)
+std::optional<OutsideWriteDetector::OutsideWrite> OutsideWriteDetector::reportOnce(OutsideWrite found)
 {
     constexpr std::size_t maxReportedKeys = 100;
     if (m_reportedAnyKey || (found.key && !m_reportedKeys.insert(*found.key).second)) {

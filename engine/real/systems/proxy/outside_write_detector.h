@@ -15,7 +15,7 @@ namespace lightcone::real::systems {
 class OutsideWriteDetector
 {
 public:
-    struct Found
+    struct OutsideWrite
     {
         NodeId member;
         std::optional<std::string> key; ///< none: any key
@@ -25,13 +25,13 @@ public:
     explicit OutsideWriteDetector(const System&);
 
     /// Sees the same events as a Checker. It tells each key once, and nothing after any key.
-    std::vector<Found> see(EventId, const trace::Event&);
+    std::vector<OutsideWrite> onEvent(EventId, const trace::Event&);
 
     /// A poll begins. last: the newest event.
-    void asks(NodeId, EventId last);
+    void onPollStarted(NodeId, EventId last);
 
     /// Takes that poll's Reading::changes.
-    std::optional<Found> polled(NodeId, const std::optional<ChangeCount>&);
+    std::optional<OutsideWrite> onPoll(NodeId, const std::optional<ChangeCount>&);
 
     /// Whether a poll could find a write that no message shows.
     [[nodiscard]] bool dependsOnPollsOf(NodeId) const;
@@ -40,7 +40,7 @@ private:
     using Effect = std::pair<std::optional<std::string>, std::string>;
 
     /// Counts of our writes to one process.
-    struct Account
+    struct WriteCounts
     {
         std::int64_t possible = 0; ///< all but those that have certainly changed nothing
         std::int64_t done = 0;
@@ -60,13 +60,13 @@ private:
     void request(EventId, const trace::Event&);
     void reply(const trace::Event&);
     bool takeOwn(const LoggedWrite&);
-    std::optional<Found> once(Found);
+    std::optional<OutsideWrite> reportOnce(OutsideWrite);
 
     const System* m_system;
     std::map<EventId, OpenWrite> m_open;
     std::multiset<Effect> m_unlogged; ///< our writes that no entry has shown yet
     std::set<std::pair<std::uint64_t, std::uint64_t>> m_positions; ///< of the entries so far
-    std::map<NodeId, Account> m_accounts;
+    std::map<NodeId, WriteCounts> m_accounts;
     std::set<std::string> m_reportedKeys;
     bool m_reportedAnyKey = false;
 };

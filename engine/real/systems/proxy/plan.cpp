@@ -19,13 +19,13 @@ namespace {
 using RandomKind = RandomFaults::Kind;
 
 /// Why a system cannot have an action at any time; empty if it can.
-struct Impossibility
+struct UnsupportedActionReason
 {
     const System& system;
 
     [[nodiscard]] std::string ofLoss() const
     {
-        return system.traits().cuts == Cuts::Lose ? ""
+        return system.traits().cuts == CutBehaviour::Lose ? ""
                                                   : system.card().title
                 + " uses a byte stream, from which single messages cannot be dropped: expected cut "
                   "or a delay";
@@ -94,10 +94,10 @@ struct Impossibility
     }
 };
 
-Result<void> readRandomKinds(std::string text, Plan& plan)
+Result<void> readRandomKinds(std::string text, RunPlan& plan)
 {
     std::vector<std::string> known{"crash", "pause", "partition", "cut", "delay", "loss"};
-    const auto count = known.size() - (plan.system->traits().cuts == Cuts::Lose ? 0 : 1);
+    const auto count = known.size() - (plan.system->traits().cuts == CutBehaviour::Lose ? 0 : 1);
     const auto own = plan.system->procedures(plan.bound->setup->parameters);
     known.resize(count);
     known.insert(known.end(), own.begin(), own.end());
@@ -124,7 +124,7 @@ Result<void> readRandomKinds(std::string text, Plan& plan)
     return {};
 }
 
-Result<void> readOwnSetting(Plan& plan, const scenario::parser::Setting& setting)
+Result<void> readOwnSetting(RunPlan& plan, const scenario::parser::Setting& setting)
 {
     if (setting.key == "faults") {
         return readRandomKinds(setting.value, plan);
@@ -136,14 +136,14 @@ Result<void> readOwnSetting(Plan& plan, const scenario::parser::Setting& setting
         }
         (setting.key == "interval" ? plan.faults.interval : plan.faults.lasts) = *time;
     } else if (setting.key == "loss") {
-        if (auto why = Impossibility{*plan.system}.ofLoss(); !why.empty()) {
+        if (auto why = UnsupportedActionReason{*plan.system}.ofLoss(); !why.empty()) {
             return fail(std::move(why));
         }
     }
     return {};
 }
 
-Result<void> checkRealLines(Plan& plan)
+Result<void> checkRealLines(RunPlan& plan)
 {
     const auto& scenario = plan.bound->scenario;
     for (const auto& setting : scenario.cluster.settings) {
@@ -181,7 +181,7 @@ std::vector<std::filesystem::path> foldersLike(const std::string& pattern)
     return folders;
 }
 
-std::optional<std::filesystem::path> fileFor(const Need& need, const System& system)
+std::optional<std::filesystem::path> fileFor(const RequiredProgram& need, const System& system)
 {
     std::vector<std::string> names;
     if (need.besideFirst) {
@@ -207,7 +207,7 @@ std::optional<std::filesystem::path> fileFor(const Need& need, const System& sys
     return std::nullopt;
 }
 
-Error missingProgramError(const Need& need, const System& system)
+Error missingProgramError(const RequiredProgram& need, const System& system)
 {
     auto where = need.besideFirst ? "beside '" + system.traits().programs.front().program + "'"
                                   : std::string("in PATH");
@@ -238,8 +238,8 @@ Result<PlanPtr> planOf(scenario::parser::Scenario scenario,
                        const std::vector<scenario::parser::Setting>& overrides,
                        const System* system)
 {
-    auto plan = std::make_shared<Plan>();
-    plan->system = system != nullptr ? system : named(scenario.cluster.protocol);
+    auto plan = std::make_shared<RunPlan>();
+    plan->system = system != nullptr ? system : findSystem(scenario.cluster.protocol);
     if (plan->system == nullptr) {
         return fail("'" + scenario.cluster.protocol + "' is not a real system of this build");
     }
@@ -268,7 +268,7 @@ Result<PlanPtr> planOf(scenario::parser::Scenario scenario,
     return PlanPtr(std::move(plan));
 }
 
-Result<sim::Action> actionOf(const scenario::parser::Act& act, const Plan& plan,
+Result<sim::Action> actionOf(const scenario::parser::Act& act, const RunPlan& plan,
                              const analysis::query::ClusterView* nodes)
 {
     if (std::holds_alternative<faults::actions::SetCpu>(act)) {
@@ -286,7 +286,7 @@ Result<sim::Action> actionOf(const scenario::parser::Act& act, const Plan& plan,
         return fail("real systems do not support manual stepping: expected a rule");
     }
     auto action = scenario::parser::actionOf(act, {plan.bound.get(), nodes});
-    auto why = action ? std::visit(Impossibility{*plan.system}, *action) : std::string();
+    auto why = action ? std::visit(UnsupportedActionReason{*plan.system}, *action) : std::string();
     if (!why.empty()) {
         return fail(std::move(why));
     }

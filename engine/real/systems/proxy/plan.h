@@ -24,7 +24,7 @@ struct RandomFaults
 };
 
 /// A scenario for a real system, checked completely.
-struct Plan
+struct RunPlan
 {
     const System* system = nullptr;
     scenario::parser::PlanPtr bound{};
@@ -32,7 +32,7 @@ struct Plan
     RandomFaults faults{};
 };
 
-using PlanPtr = std::shared_ptr<const Plan>;
+using PlanPtr = std::shared_ptr<const RunPlan>;
 
 /// Starts nothing. Overrides replace settings of the cluster line. system: nullptr for the one that
 /// this line names.
@@ -45,7 +45,7 @@ std::vector<std::string> missingPackages(const System&);
 
 /// What an act means to the system. The error says why it can never be done, or whom it does not
 /// find. Without `nodes`, roles and queries select no node.
-Result<sim::Action> actionOf(const scenario::parser::Act&, const Plan&,
+Result<sim::Action> actionOf(const scenario::parser::Act&, const RunPlan&,
                              const analysis::query::ClusterView* nodes = nullptr);
 
 } // namespace lightcone::real::systems

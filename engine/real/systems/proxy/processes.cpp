@@ -76,10 +76,10 @@ std::string randomSecret()
 
 /// While it lives, this thread opens files as another user. In a container, root may not look at
 /// the descriptors of another user's processes, but that user may.
-class FileUser
+class ScopedFileUser
 {
 public:
-    explicit FileUser(const std::optional<support::process::User>& user)
+    explicit ScopedFileUser(const std::optional<support::process::User>& user)
         : m_changed(user.has_value())
     {
         if (user) {
@@ -87,9 +87,9 @@ public:
             ::setfsuid(user->id);
         }
     }
-    FileUser(const FileUser&) = delete;
-    FileUser& operator=(const FileUser&) = delete;
-    ~FileUser()
+    ScopedFileUser(const ScopedFileUser&) = delete;
+    ScopedFileUser& operator=(const ScopedFileUser&) = delete;
+    ~ScopedFileUser()
     {
         if (m_changed) {
             ::setfsuid(::geteuid());
@@ -103,7 +103,7 @@ private:
 
 } // namespace
 
-Processes::Processes(const Plan& plan, std::string folder)
+Processes::Processes(const RunPlan& plan, std::string folder)
     : m_plan(&plan)
     , m_folder(std::move(folder))
     , m_watchdog(m_folder)
@@ -118,7 +118,7 @@ Processes::~Processes()
     std::filesystem::remove_all(m_folder, ignored);
 }
 
-Result<std::unique_ptr<Processes>> Processes::prepare(const Plan& plan,
+Result<std::unique_ptr<Processes>> Processes::prepare(const RunPlan& plan,
                                                       const std::vector<std::uint16_t>& proxyPorts)
 {
     std::error_code error;
@@ -146,12 +146,12 @@ Result<std::unique_ptr<Processes>> Processes::prepare(const Plan& plan,
         }
     }
     for (const auto& site : made->m_layout.sites) {
-        made->m_members.push_back({plan.system->launch(made->m_layout, site.member.id)});
+        made->m_members.push_back({plan.system->launchSpec(made->m_layout, site.member.id)});
         for (const auto& [name, content] : made->m_members.back().launch.files) {
             if (!(std::ofstream(site.folder / name) << content << std::flush)) {
                 return fail("'" + (site.folder / name).string() + "' cannot be written");
             }
-            if (const auto done = made->handOver(site.folder / name); !done) {
+            if (const auto done = made->changeOwner(site.folder / name); !done) {
                 return done.error();
             }
         }
@@ -159,7 +159,7 @@ Result<std::unique_ptr<Processes>> Processes::prepare(const Plan& plan,
     // Only now, so that we write nothing into a folder that another user can change.
     for (const auto& site : made->m_layout.sites) {
         const auto done =
-            made->isService(site.member.id) ? Result<void>() : made->handOver(site.folder);
+            made->isService(site.member.id) ? Result<void>() : made->changeOwner(site.folder);
         if (!done) {
             return done.error();
         }
@@ -182,7 +182,7 @@ Result<void> Processes::chooseUser()
     }
     m_user = {entry.pw_uid, entry.pw_gid};
     ::chmod(m_folder.c_str(), S_IRWXU | S_IXGRP | S_IXOTH);
-    const FileUser other(m_user);
+    const ScopedFileUser other(m_user);
     if (!support::process::Descriptor(::open((m_folder + "/.").c_str(), O_PATH | O_CLOEXEC))
              .isOpen()) {
         return fail("the user 'nobody' cannot reach '" + m_folder
@@ -191,7 +191,7 @@ Result<void> Processes::chooseUser()
     return {};
 }
 
-Result<void> Processes::handOver(const std::filesystem::path& path) const
+Result<void> Processes::changeOwner(const std::filesystem::path& path) const
 {
     if (m_user && ::chown(path.c_str(), m_user->id, m_user->group) != 0) {
         return fail("'" + path.string() + "' cannot be given to 'nobody': " + errnoText());
@@ -261,10 +261,10 @@ Result<void> Processes::start(NodeId id)
     if (file.find('=') != std::string::npos) {
         return fail("'" + file + "' cannot be started: expected a path without '='");
     }
-    support::process::Program program{"/usr/bin/env", {"-i"}, m_layout.of(id).folder, m_user};
+    support::process::Program program{"/usr/bin/env", {"-i"}, m_layout.siteOf(id).folder, m_user};
     std::string path = "PATH=";
-    const auto& before = member.launch.before;
-    for (const auto& [name, each] : before.empty() ? decltype(Plan::files)() : m_plan->files) {
+    const auto& before = member.launch.setupScript;
+    for (const auto& [name, each] : before.empty() ? decltype(RunPlan::files)() : m_plan->files) {
         path += each.parent_path().string() + ":";
     }
     program.arguments.push_back(path + "/usr/local/bin:/usr/bin:/bin");
@@ -295,7 +295,7 @@ std::optional<NodeId> Processes::diallerOf(std::uint16_t from, std::uint16_t to)
             leaders.push_back(member.process->id());
         }
     }
-    const FileUser other(m_user);
+    const ScopedFileUser other(m_user);
     const auto owner = ownerOfSocket(*inode, leaders);
     for (std::uint32_t i = 0; i < m_members.size(); ++i) {
         if (m_members[i].process && m_members[i].process->id() == owner) {
@@ -323,7 +323,7 @@ void Processes::readOutput(NodeId id, Instant now, session::ProgramOutput& outpu
     }
 }
 
-std::vector<Processes::Exit> Processes::tend(Instant now, session::ProgramOutput& output)
+std::vector<Processes::Exit> Processes::collectExits(Instant now, session::ProgramOutput& output)
 {
     std::vector<Exit> exits;
     for (std::uint32_t i = 0; i < m_members.size(); ++i) {

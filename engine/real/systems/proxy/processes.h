@@ -18,14 +18,14 @@ class Processes
 {
 public:
     /// Makes the folders and reserves the ports. proxyPorts: one for each member.
-    static Result<std::unique_ptr<Processes>> prepare(const Plan&,
+    static Result<std::unique_ptr<Processes>> prepare(const RunPlan&,
                                                       const std::vector<std::uint16_t>& proxyPorts);
 
     Processes(const Processes&) = delete;
     Processes& operator=(const Processes&) = delete;
     ~Processes();
 
-    [[nodiscard]] const Layout& layout() const { return m_layout; }
+    [[nodiscard]] const ClusterLayout& layout() const { return m_layout; }
 
     /// The member of which this is one of Launch::identities; none if there is no such member.
     [[nodiscard]] NodeId resolve(std::string_view identity) const;
@@ -36,7 +36,7 @@ public:
     }
 
     /// Replaces the member's launch for its next starts.
-    void relaunch(NodeId id, Launch launch) { m_members[id.value - 1].launch = std::move(launch); }
+    void setLaunchSpec(NodeId id, LaunchSpec launch) { m_members[id.value - 1].launch = std::move(launch); }
 
     Result<void> start(NodeId);
     void kill(NodeId id) { m_members[id.value - 1].process.reset(); }
@@ -55,7 +55,7 @@ public:
 
     /// Reads what the programs have written into `output`, and returns those that have ended by
     /// themselves.
-    std::vector<Exit> tend(Instant now, session::ProgramOutput& output);
+    std::vector<Exit> collectExits(Instant now, session::ProgramOutput& output);
 
     /// Only reads what one program has written.
     void readOutput(NodeId, Instant now, session::ProgramOutput&);
@@ -63,24 +63,24 @@ public:
 private:
     struct Member
     {
-        Launch launch;
+        LaunchSpec launch;
         std::unique_ptr<support::process::Process> process{};
         support::hosting::StderrTail stderrTail{};
     };
 
-    Processes(const Plan&, std::string folder);
+    Processes(const RunPlan&, std::string folder);
     Result<void> chooseUser();
-    Result<void> handOver(const std::filesystem::path&) const;
+    Result<void> changeOwner(const std::filesystem::path&) const;
     Result<std::uint16_t> reservePort();
     Result<void> addSite(const node::Member&, std::uint16_t proxyPort);
 
-    const Plan* m_plan;
+    const RunPlan* m_plan;
     std::string m_folder;
     support::process::Watchdog m_watchdog; ///< before the processes, so that it ends after them
     support::process::Descriptor m_lock; ///< on the folder: it is in use
     std::vector<support::process::Descriptor> m_ports;
     std::optional<support::process::User> m_user; ///< of the programs, if that is not ours
-    Layout m_layout;
+    ClusterLayout m_layout;
     std::vector<Member> m_members;
 };
 

@@ -24,7 +24,7 @@ public:
         }
         m_sides[0].connection = std::move(accepted);
         m_sides[0].connection->setHandlers(handlersOf(0));
-        review(0);
+        reapplyFaults(0);
     }
 
     [[nodiscard]] bool isOver() const { return m_over; }
@@ -37,7 +37,7 @@ public:
         return m_decoder && (from(0) || from(1));
     }
 
-    void review(std::uint32_t released)
+    void reapplyFaults(std::uint32_t released)
     {
         for (std::size_t side = 0; side < 2 && !m_over; ++side) {
             for (auto& queued : m_sides[side].queue) {
@@ -75,14 +75,14 @@ private:
 
     struct Side
     {
-        Side(Loop& loop, NodeId member)
+        Side(IoLoop& loop, NodeId member)
             : node(member)
             , alarm(loop)
         {
         }
 
         NodeId node;
-        Alarm alarm;
+        OneShotTimer alarm;
         std::unique_ptr<Connection> connection{};
         std::deque<QueuedFrame> queue{};
         std::size_t queued = 0;
@@ -93,7 +93,7 @@ private:
     {
         return frame.bytes.size() + sizeof(QueuedFrame);
     }
-    static StreamDirection directionOf(std::size_t side) { return side == 0 ? StreamDirection::Forth : StreamDirection::Back; }
+    static StreamDirection directionOf(std::size_t side) { return side == 0 ? StreamDirection::FromDialler : StreamDirection::ToDialler; }
 
     [[nodiscard]] Life lifeOf(std::size_t side) const
     {
@@ -105,7 +105,7 @@ private:
     }
     [[nodiscard]] bool holdsBack(std::size_t side) const
     {
-        return m_owner.m_system->traits().cuts == Cuts::HoldBack && isCut(side);
+        return m_owner.m_system->traits().cuts == CutBehaviour::HoldBack && isCut(side);
     }
 
     Connection::Handlers handlersOf(std::size_t side)
@@ -122,7 +122,7 @@ private:
             || lifeOf(1) == Life::Paused) {
             return;
         }
-        const Contact contact{{"127.0.0.1", m_owner.m_layout->of(m_sides[1].node).peerPort}};
+        const ConnectionConfig contact{{"127.0.0.1", m_owner.m_layout->siteOf(m_sides[1].node).peerPort}};
         m_sides[1].connection =
             std::make_unique<Connection>(*m_owner.m_loop, contact, handlersOf(1));
     }
@@ -306,7 +306,7 @@ private:
     bool m_over = false;
 };
 
-Proxies::Proxies(Loop& loop, const System& system, faults::network::Network& network,
+Proxies::Proxies(IoLoop& loop, const System& system, faults::network::Network& network,
                  Recorder& recorder)
     : m_loop(&loop)
     , m_system(&system)
@@ -334,7 +334,7 @@ Result<std::vector<std::uint16_t>> Proxies::listen(std::size_t members)
     return ports;
 }
 
-void Proxies::serve(const Layout& layout, DiallerOf diallerOf)
+void Proxies::serve(const ClusterLayout& layout, DiallerOf diallerOf)
 {
     m_layout = &layout;
     m_diallerOf = std::move(diallerOf);
@@ -364,7 +364,7 @@ void Proxies::accept(NodeId listener, std::unique_ptr<Connection> accepted)
 {
     const auto dialler = m_recorder->lifeOf(listener) == Life::Crashed
         ? std::nullopt
-        : m_diallerOf(accepted->remotePort(), m_layout->of(listener).proxyPort);
+        : m_diallerOf(accepted->remotePort(), m_layout->siteOf(listener).proxyPort);
     if (dialler) {
         m_tunnels.emplace_back(*this, *dialler, listener, std::move(accepted));
     } else {
@@ -372,7 +372,7 @@ void Proxies::accept(NodeId listener, std::unique_ptr<Connection> accepted)
     }
 }
 
-void Proxies::review(std::uint32_t released)
+void Proxies::reapplyFaults(std::uint32_t released)
 {
     // A member that is down refuses connections, which its peers treat otherwise than a reset.
     const auto listens = [this](NodeId id) { return m_recorder->lifeOf(id) != Life::Crashed; };
@@ -385,7 +385,7 @@ void Proxies::review(std::uint32_t released)
         }
     }
     for (auto& tunnel : m_tunnels) {
-        tunnel.review(released);
+        tunnel.reapplyFaults(released);
     }
 }
 
@@ -402,7 +402,7 @@ void Proxies::countUnknown(NodeId from, NodeId to, std::size_t bytes)
 {
     m_traffic.unknownBytes += bytes;
     if (bytes > 0 && m_noted.emplace(from, to).second) {
-        m_recorder->say(trace::Kind::Note, from, {},
+        m_recorder->addText(trace::Kind::Note, from, {},
                         "sends bytes to " + m_recorder->trace()->about().nameOf(to)
                             + " that are not understood; they pass unchanged");
     }

@@ -7,7 +7,7 @@
 
 namespace lightcone::real::systems {
 
-FaultDrawer::FaultDrawer(Loop& loop, RandomFaults plan, std::vector<NodeId> nodes, const Dice& dice,
+RandomFaultInjector::RandomFaultInjector(IoLoop& loop, RandomFaults plan, std::vector<NodeId> nodes, const Dice& dice,
                          std::function<bool(const sim::Action&)> cause,
                          std::function<void(const std::string&)> beginProcedure)
     : m_loop(&loop)
@@ -20,21 +20,21 @@ FaultDrawer::FaultDrawer(Loop& loop, RandomFaults plan, std::vector<NodeId> node
 {
 }
 
-void FaultDrawer::begin()
+void RandomFaultInjector::begin()
 {
     m_end = m_loop->now() + m_plan.lasts;
     if (!m_plan.kinds.empty() || !m_plan.procedures.empty()) {
-        wait();
+        scheduleNext();
     }
 }
 
-void FaultDrawer::end()
+void RandomFaultInjector::end()
 {
     m_alarm.cancel();
     repair();
 }
 
-void FaultDrawer::wait()
+void RandomFaultInjector::scheduleNext()
 {
     const auto time = m_dice.between(m_plan.interval / 2, m_plan.interval * 3 / 2);
     if (const auto left = m_end - m_loop->now(); time >= left) {
@@ -43,20 +43,20 @@ void FaultDrawer::wait()
     }
     m_alarm.set(time, [this] {
         const auto& kinds = m_plan.kinds;
-        if (m_struck) {
+        if (m_hasFault) {
             repair();
         } else if (const auto drawn = m_dice.below(kinds.size() + m_plan.procedures.size());
                    drawn < kinds.size()) {
-            strike(kinds[drawn]);
+            injectFault(kinds[drawn]);
         } else {
             m_beginProcedure(m_plan.procedures[drawn - kinds.size()]);
             return;
         }
-        wait();
+        scheduleNext();
     });
 }
 
-void FaultDrawer::cause(const sim::Action& fault, sim::Action mitigation)
+void RandomFaultInjector::applyFault(const sim::Action& fault, sim::Action mitigation)
 {
     const auto same = [&](const sim::Action& each) { return each.index() == mitigation.index(); };
     if (m_cause(fault) && std::ranges::none_of(m_repairs, same)) {
@@ -64,39 +64,39 @@ void FaultDrawer::cause(const sim::Action& fault, sim::Action mitigation)
     }
 }
 
-void FaultDrawer::strike(RandomFaults::Kind kind)
+void RandomFaultInjector::injectFault(RandomFaults::Kind kind)
 {
     using Kind = RandomFaults::Kind;
     using std::chrono::milliseconds;
-    m_struck = true;
+    m_hasFault = true;
     const auto place = m_dice.below(m_nodes.size());
     const auto node = m_nodes[place];
     if (kind == Kind::Crash) {
-        cause(sim::Crash{node}, sim::Restart{node});
+        applyFault(sim::Crash{node}, sim::Restart{node});
     } else if (kind == Kind::Pause) {
-        cause(sim::Pause{node}, sim::Resume{node});
+        applyFault(sim::Pause{node}, sim::Resume{node});
     } else if (kind == Kind::Partition) {
         for (const auto& fault : support::hosting::drawPartition(m_nodes, m_dice)) {
-            cause(fault, sim::HealAll{});
+            applyFault(fault, sim::HealAll{});
         }
     } else if (kind == Kind::Cut && m_nodes.size() > 1) {
         const auto other = m_nodes[(place + 1 + m_dice.below(m_nodes.size() - 1)) % m_nodes.size()];
         const auto ways = m_dice.chance(0.5) ? trace::Direction::Both : trace::Direction::OneWay;
-        cause(sim::Cut{node, other, ways}, sim::Heal{node, other, ways});
+        applyFault(sim::Cut{node, other, ways}, sim::Heal{node, other, ways});
     } else if (kind == Kind::Delay) {
         const milliseconds maximum(static_cast<std::int64_t>(50 + m_dice.below(451)));
-        cause(sim::ChangeNetwork{{.latency = faults::network::LatencyModel::uniform(milliseconds(1),
+        applyFault(sim::ChangeNetwork{{.latency = faults::network::LatencyModel::uniform(milliseconds(1),
                                                                                     maximum)}},
               sim::ResetNetwork{});
     } else if (kind == Kind::Loss) {
-        cause(sim::ChangeNetwork{{.loss = static_cast<double>(1 + m_dice.below(5)) / 10}},
+        applyFault(sim::ChangeNetwork{{.loss = static_cast<double>(1 + m_dice.below(5)) / 10}},
               sim::ResetNetwork{});
     }
 }
 
-void FaultDrawer::repair()
+void RandomFaultInjector::repair()
 {
-    m_struck = false;
+    m_hasFault = false;
     for (const auto& mitigation : std::exchange(m_repairs, {})) {
         m_cause(mitigation);
     }

@@ -61,8 +61,8 @@ describe::Value modestRoleOf(const describe::Shape& state)
 Duration shownAge(Duration age)
 {
     using std::chrono::seconds;
-    const Duration step = age < seconds(1) ? betweenPolls : seconds(1);
-    return age < 3 * betweenPolls ? Duration::zero() : age / step * step;
+    const Duration step = age < seconds(1) ? pollInterval : seconds(1);
+    return age < 3 * pollInterval ? Duration::zero() : age / step * step;
 }
 
 Recorder::Recorder(const System& system, trace::About about, std::function<Instant()> clock)
@@ -74,13 +74,13 @@ Recorder::Recorder(const System& system, trace::About about, std::function<Insta
 {
 }
 
-void Recorder::attend(const Layout& layout)
+void Recorder::startChecking(const ClusterLayout& layout)
 {
     m_checker = m_system->checker(layout);
     m_observer = m_system->observer(layout);
 }
 
-void Recorder::dismiss()
+void Recorder::stopChecking()
 {
     m_checker.reset();
     m_observer.reset();
@@ -100,47 +100,47 @@ EventId Recorder::add(trace::Event event)
     if (event.payload && event.tag == 0) {
         event.tag = event.payload->tag();
     }
-    live(event);
-    const auto changed = m_observer ? m_observer->see(event) : NodeId{};
+    updateLife(event);
+    const auto changed = m_observer ? m_observer->onEvent(event) : NodeId{};
     if (changed) {
         m_members[changed.value - 1].state = m_observer->stateOf(changed);
-        keep(changed);
+        recordState(changed);
     }
     const auto id = m_journal.add(std::move(event));
     const auto& kept = (*trace())[id];
     if (kept.kind == Kind::Start || kept.kind == Kind::Restart) {
-        paint(kept.node);
+        updateLane(kept.node);
     }
     if (changed) {
-        paint(changed);
+        updateLane(changed);
     }
     if (m_observer) {
-        m_observer->recorded(id, kept);
+        m_observer->onRecorded(id, kept);
     }
     if (m_checker) {
-        m_checker->see(id, kept);
+        m_checker->onEvent(id, kept);
     }
-    for (const auto& found : m_outside.see(id, kept)) {
-        note(found);
+    for (const auto& found : m_outside.onEvent(id, kept)) {
+        recordOutsideWrite(found);
     }
     return id;
 }
 
-void Recorder::note(const OutsideWriteDetector::Found& found)
+void Recorder::recordOutsideWrite(const OutsideWriteDetector::OutsideWrite& found)
 {
     m_lastOutsideWrite =
         journal().add(analysis::checkers::outsideWriteNote(found.member, found.key, found.after));
     if (m_checker) {
-        m_checker->see(m_lastOutsideWrite, (*trace())[m_lastOutsideWrite]);
+        m_checker->onEvent(m_lastOutsideWrite, (*trace())[m_lastOutsideWrite]);
     }
 }
 
-void Recorder::live(const trace::Event& event)
+void Recorder::updateLife(const trace::Event& event)
 {
     const auto member = [&]() -> Member& { return m_members[event.node.value - 1]; };
     if (event.kind == Kind::Start || event.kind == Kind::Restart) {
         member() = {.life = Life::Up, .answered = event.at};
-        keep(event.node);
+        recordState(event.node);
     } else if (event.kind == Kind::Resume) {
         member().life = Life::Up;
     } else if (event.kind == Kind::Pause) {
@@ -150,7 +150,7 @@ void Recorder::live(const trace::Event& event)
     }
 }
 
-EventId Recorder::say(Kind kind, NodeId node, EventId cause, std::string text, std::uint16_t tag,
+EventId Recorder::addText(Kind kind, NodeId node, EventId cause, std::string text, std::uint16_t tag,
                       std::uint8_t detail)
 {
     return journal().addTextEvent(kind, node, cause, std::move(text), tag, detail);
@@ -175,7 +175,7 @@ EventId Recorder::send(NodeId from, NodeId to, const node::PayloadPtr& message)
     return addWithCause({.node = from, .peer = to, .kind = Kind::Send, .payload = message});
 }
 
-void Recorder::wrote(NodeId id, node::PayloadPtr record, node::Sync sync)
+void Recorder::recordWrite(NodeId id, node::PayloadPtr record, node::Sync sync)
 {
     const auto write = addWithCause({.node = id,
                                      .kind = Kind::Write,
@@ -213,7 +213,7 @@ void Recorder::drop(EventId sent, trace::DropReason reason)
 }
 
 /// The member's state counts from the next event on.
-void Recorder::keep(NodeId id)
+void Recorder::recordState(NodeId id)
 {
     const auto& member = m_members[id.value - 1];
     Bytes bytes;
@@ -224,7 +224,7 @@ void Recorder::keep(NodeId id)
     m_log->state(EventId(last().value + 1), id, std::move(bytes));
 }
 
-void Recorder::paint(NodeId id)
+void Recorder::updateLane(NodeId id)
 {
     const auto& state = m_members[id.value - 1].state;
     if (!state.exists()) {
@@ -239,34 +239,34 @@ void Recorder::paint(NodeId id)
 
 /// A change of who leads is an event. Any other waits for the next event; one that is more than a
 /// gauge's gets its own at the next tick().
-void Recorder::polled(NodeId id, describe::Value state, Instant asked,
+void Recorder::onPoll(NodeId id, describe::Value state, Instant asked,
                       const std::optional<ChangeCount>& changes)
 {
-    if (const auto found = m_outside.polled(id, changes)) {
-        note(*found);
+    if (const auto found = m_outside.onPoll(id, changes)) {
+        recordOutsideWrite(*found);
     }
     auto& member = m_members[id.value - 1];
     member.answered = now();
     if (m_observer) {
-        m_observer->polled(id, state, asked);
+        m_observer->onPoll(id, state, asked);
         state = m_observer->stateOf(id);
     } else {
         std::vector<describe::Value> newest;
         for (const auto& each : m_members) {
             newest.push_back(each.life != Life::Crashed ? each.state : describe::Value());
         }
-        state = m_system->among(state, id, newest);
+        state = m_system->completeState(state, id, newest);
     }
     if (member.age == Duration::zero() && member.state.exists() && state == member.state) {
         return;
     }
     const auto before = std::exchange(member.state, std::move(state));
     const bool wasSilent = std::exchange(member.age, {}) >= noticedSilence;
-    keep(id);
+    recordState(id);
     const auto names = trace()->about().names();
     if (const auto text = changedFieldsText(before, member.state, true, names); !text.empty()) {
-        say(Kind::Note, id, {}, trace::pollNoteText(text));
-        paint(id);
+        addText(Kind::Note, id, {}, trace::pollNoteText(text));
+        updateLane(id);
     } else if (auto other = changedFieldsText(before, member.state, false, names);
                !other.empty() || wasSilent) {
         member.change = other.empty() ? "answers again" : std::move(other);
@@ -280,11 +280,11 @@ void Recorder::tick()
         auto& member = m_members[i];
         const NodeId id(i + 1);
         if (member.waitsFor > last()) {
-            say(Kind::Note, id, {}, trace::pollNoteText(member.change));
+            addText(Kind::Note, id, {}, trace::pollNoteText(member.change));
         }
         if (const auto age = shownAge(now() - member.answered); age != member.age) {
             member.age = age;
-            keep(id);
+            recordState(id);
             if (age >= noticedSilence && member.life == Life::Up && member.state.exists()) {
                 member.change = "no answer";
                 member.waitsFor = EventId(last().value + 1);

@@ -13,7 +13,7 @@
 namespace lightcone::real::systems {
 
 /// How often each member is polled.
-constexpr Duration betweenPolls = std::chrono::milliseconds(100);
+constexpr Duration pollInterval = std::chrono::milliseconds(100);
 
 /// The age of a state as it is shown: 0 while the polls are answered, and then in steps.
 Duration shownAge(Duration);
@@ -26,12 +26,12 @@ public:
     Recorder(const System&, trace::About, std::function<Instant()> clock);
 
     /// The layout must live as long as events are added.
-    void attend(const Layout&);
-    void dismiss();
+    void startChecking(const ClusterLayout&);
+    void stopChecking();
 
     /// Records the event now.
     EventId add(trace::Event);
-    EventId say(trace::Kind, NodeId, EventId cause, std::string text, std::uint16_t tag = 0,
+    EventId addText(trace::Kind, NodeId, EventId cause, std::string text, std::uint16_t tag = 0,
                 std::uint8_t detail = 0);
 
     /// Records a message between members, with the cause that the system guesses.
@@ -42,7 +42,7 @@ public:
     void drop(EventId sent, trace::DropReason);
 
     /// A service has appended a record to its log.
-    void wrote(NodeId, node::PayloadPtr record, node::Sync);
+    void recordWrite(NodeId, node::PayloadPtr record, node::Sync);
 
     /// The cause that the observer knows for a Send or a Write; none if it knows none.
     [[nodiscard]] EventId knownCauseOf(const trace::Event& send) const
@@ -54,10 +54,10 @@ public:
     [[nodiscard]] Checker* checker() const { return m_checker.get(); }
 
     /// A poll begins.
-    void asks(NodeId id) { m_outside.asks(id, last()); }
+    void onPollStarted(NodeId id) { m_outside.onPollStarted(id, last()); }
 
     /// Takes the answer to a poll that began at `asked`.
-    void polled(NodeId, describe::Value state, Instant asked,
+    void onPoll(NodeId, describe::Value state, Instant asked,
                 const std::optional<ChangeCount>& changes = {});
 
     /// Whether only a poll of this member would show a write of another client.
@@ -107,10 +107,10 @@ private:
     };
 
     EventId addWithCause(trace::Event);
-    void live(const trace::Event&);
-    void note(const OutsideWriteDetector::Found&);
-    void keep(NodeId);
-    void paint(NodeId);
+    void updateLife(const trace::Event&);
+    void recordOutsideWrite(const OutsideWriteDetector::OutsideWrite&);
+    void recordState(NodeId);
+    void updateLane(NodeId);
 
     const System* m_system;
     std::function<Instant()> m_clock;
@@ -118,7 +118,7 @@ private:
     std::shared_ptr<trace::StateLog> m_log = std::make_shared<trace::StateLog>();
     std::vector<Member> m_members;
     std::unique_ptr<Checker> m_checker;
-    std::unique_ptr<Observer> m_observer;
+    std::unique_ptr<MessageObserver> m_observer;
     OutsideWriteDetector m_outside;
     EventId m_lastOutsideWrite{};
 };

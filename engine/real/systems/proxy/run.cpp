@@ -23,9 +23,9 @@ constexpr Duration longestPoll = std::chrono::seconds(1);
 } // namespace
 
 /// What each action does to the cluster.
-struct Run::Effects
+struct SystemRun::ActionApplier
 {
-    Run& run;
+    SystemRun& run;
     EventId act;
 
     void operator()(const sim::Request& request) const { run.m_clients->request(request, act); }
@@ -42,7 +42,7 @@ struct Run::Effects
             run.m_processes->readOutput(crash.node, run.m_loop.now(), *run.m_report.output);
             run.m_processes->kill(crash.node);
         }
-        run.lose(crash.node, act, trace::CrashReason::Hand);
+        run.recordCrash(crash.node, act, trace::CrashReason::Hand);
     }
 
     void operator()(const sim::Pause& pause) const
@@ -59,8 +59,8 @@ struct Run::Effects
         if (run.serviceOf(resume.node) == nullptr) {
             run.m_processes->resume(resume.node);
         }
-        run.m_clients->review();
-        run.m_proxies->review();
+        run.m_clients->onLifeChanged();
+        run.m_proxies->reapplyFaults();
     }
 
     template <std::convertible_to<faults::network::NetworkFault> Fault>
@@ -74,10 +74,10 @@ struct Run::Effects
         }
         for (const auto& change : changes) {
             if (change.releases != 0) {
-                run.m_proxies->review(change.releases);
+                run.m_proxies->reapplyFaults(change.releases);
             }
         }
-        run.m_proxies->review();
+        run.m_proxies->reapplyFaults();
     }
 
     template <class Other>
@@ -87,22 +87,22 @@ struct Run::Effects
     }
 };
 
-bool Report::good() const
+bool RunReport::passed() const
 {
-    return began && problem.empty() && !unexpected
+    return began && problem.empty() && !hasUnexpectedViolation
         && std::ranges::count(lines, scenario::interpreter::LineReport::Is::Failed,
                               &scenario::interpreter::LineReport::is)
         == 0;
 }
 
-Run::Run(PlanPtr plan)
+SystemRun::SystemRun(PlanPtr plan)
     : m_plan(std::move(plan))
     , m_recorder(*m_plan->system, about(), [this] { return m_loop.now(); })
     , m_network(m_plan->bound->setup->ids(), m_plan->bound->settings.link(), Dice(about().seed))
     , m_pollers(about().members.size())
     , m_faults(
           m_loop, m_plan->faults, m_plan->bound->setup->ids(), Dice(about().seed).fork(0xFA17),
-          [this](const sim::Action& fault) { return cause(fault, {}).has_value(); },
+          [this](const sim::Action& fault) { return applyAction(fault, {}).has_value(); },
           [this](const std::string& name) {
               m_procedure = m_plan->system->procedure(m_processes->layout(), name);
           })
@@ -121,9 +121,9 @@ Run::Run(PlanPtr plan)
     m_recorder.log()->clients({}, std::move(clients));
 }
 
-Run::~Run() = default;
+SystemRun::~SystemRun() = default;
 
-Result<void> Run::prepare()
+Result<void> SystemRun::prepare()
 {
     const auto ports =
         m_proxies.emplace(m_loop, *m_plan->system, m_network, m_recorder).listen(m_pollers.size());
@@ -133,7 +133,7 @@ Result<void> Run::prepare()
     }
     m_processes = std::move(*processes);
     const auto& layout = m_processes->layout();
-    m_recorder.attend(layout);
+    m_recorder.startChecking(layout);
     m_proxies->serve(layout,
                      [this](auto from, auto to) { return m_processes->diallerOf(from, to); });
     const auto& system = *m_plan->system;
@@ -153,13 +153,13 @@ Result<void> Run::prepare()
     return {};
 }
 
-ServiceRunner* Run::serviceOf(NodeId id)
+ServiceRunner* SystemRun::serviceOf(NodeId id)
 {
     const auto found = m_services.find(id);
     return found != m_services.end() ? &found->second : nullptr;
 }
 
-void Run::start()
+void SystemRun::start()
 {
     if (const auto done = prepare(); !done) {
         stop(done.error().message);
@@ -171,19 +171,19 @@ void Run::start()
     tick();
 }
 
-void Run::boot(NodeId id, EventId cause)
+void SystemRun::boot(NodeId id, EventId cause)
 {
     const auto& layout = m_processes->layout();
     auto* service = serviceOf(id);
     if (auto launch =
-            cause ? m_plan->system->relaunch(layout, id, m_recorder.freshStates()) : std::nullopt) {
-        m_processes->relaunch(id, std::move(*launch));
+            cause ? m_plan->system->restartSpec(layout, id, m_recorder.freshStates()) : std::nullopt) {
+        m_processes->setLaunchSpec(id, std::move(*launch));
     }
     m_recorder.add({cause, {}, id, {}, cause ? Kind::Restart : Kind::Start});
-    m_proxies->review();
+    m_proxies->reapplyFaults();
     if (const auto done = service != nullptr ? service->start() : m_processes->start(id); !done) {
         m_report.problem = done.error().message;
-        lose(id, {}, trace::CrashReason::Stopped);
+        recordCrash(id, {}, trace::CrashReason::Stopped);
         return;
     }
     auto& member = m_report.members[id.value - 1];
@@ -191,21 +191,21 @@ void Run::boot(NodeId id, EventId cause)
         member.ready = true;
         return;
     }
-    member.address = {"127.0.0.1", layout.of(id).clientPort};
+    member.address = {"127.0.0.1", layout.siteOf(id).clientPort};
     m_pollers[id.value - 1] = {m_plan->system->probeAt(
         m_loop, layout, id, [this](auto name) { return m_processes->resolve(name); })};
 }
 
 /// The member's process is gone.
-void Run::lose(NodeId id, EventId cause, trace::CrashReason reason)
+void SystemRun::recordCrash(NodeId id, EventId cause, trace::CrashReason reason)
 {
     m_recorder.add({cause, {}, id, {}, Kind::Crash, static_cast<std::uint8_t>(reason)});
     m_pollers[id.value - 1] = {};
-    m_clients->review();
-    m_proxies->review();
+    m_clients->onLifeChanged();
+    m_proxies->reapplyFaults();
 }
 
-void Run::turn(Duration maximum)
+void SystemRun::runOnce(Duration maximum)
 {
     if (isOver()) {
         return;
@@ -214,7 +214,7 @@ void Run::turn(Duration maximum)
     for (const auto& [id, service] : m_services) {
         due = std::min(due, service.due());
     }
-    m_loop.turn(std::min(maximum, due - m_loop.now()));
+    m_loop.runOnce(std::min(maximum, due - m_loop.now()));
     serveScript();
     stepServices();
     if (m_stops || (!m_report.began && !m_report.problem.empty())) {
@@ -223,7 +223,7 @@ void Run::turn(Duration maximum)
 }
 
 /// The lines see the events of each step before the next one runs.
-void Run::stepServices()
+void SystemRun::stepServices()
 {
     constexpr int maxSteps = 64;
     for (auto& [id, service] : m_services) {
@@ -233,7 +233,7 @@ void Run::stepServices()
     }
 }
 
-void Run::serveScript()
+void SystemRun::serveScript()
 {
     if (!m_report.began || scriptIsOver() || isOver()
         || (m_served == m_recorder.last() && m_script.due() > m_loop.now())) {
@@ -246,7 +246,7 @@ void Run::serveScript()
     }
 }
 
-void Run::endScript()
+void SystemRun::endScript()
 {
     recordVerdicts();
     m_recorder.journal();
@@ -255,13 +255,13 @@ void Run::endScript()
     m_checker.reset();
 }
 
-void Run::tick()
+void SystemRun::tick()
 {
-    m_tick.set(betweenPolls, [this] { tick(); });
-    for (const auto& exit : m_processes->tend(m_loop.now(), *m_report.output)) {
+    m_tick.set(pollInterval, [this] { tick(); });
+    for (const auto& exit : m_processes->collectExits(m_loop.now(), *m_report.output)) {
         const auto text = about().nameOf(exit.node) + " has ended " + exit.how;
         m_report.problem = m_report.problem.empty() ? text : m_report.problem;
-        lose(exit.node, m_recorder.say(Kind::Note, exit.node, {}, text),
+        recordCrash(exit.node, m_recorder.addText(Kind::Note, exit.node, {}, text),
              trace::CrashReason::Stopped);
     }
     m_recorder.tick();
@@ -280,12 +280,12 @@ void Run::tick()
     awaitReadiness();
 }
 
-void Run::stepProcedure()
+void SystemRun::stepProcedure()
 {
     if (!m_procedure) {
         return;
     }
-    std::vector<Procedure::Member> members;
+    std::vector<FaultProcedure::Member> members;
     for (auto& state : m_recorder.freshStates()) {
         const NodeId id(static_cast<std::uint32_t>(members.size() + 1));
         members.push_back({m_recorder.lifeOf(id) == Life::Up, std::move(state)});
@@ -293,7 +293,7 @@ void Run::stepProcedure()
     const auto lines = m_procedure->next(members);
     if (!lines) {
         m_procedure.reset();
-        m_faults.goOn();
+        m_faults.resume();
         return;
     }
     for (const auto& line : *lines) {
@@ -301,43 +301,43 @@ void Run::stepProcedure()
     }
 }
 
-void Run::poll(NodeId id)
+void SystemRun::poll(NodeId id)
 {
     if (auto* service = serviceOf(id)) {
-        service->changed();
+        service->recordState();
     }
     auto& poller = m_pollers[id.value - 1];
     if (!poller.probe || std::exchange(poller.waits, true)) {
         return;
     }
-    m_recorder.asks(id);
+    m_recorder.onPollStarted(id);
     poller.probe->poll(
         longestPoll,
-        [this, id, asked = m_loop.now(), before = m_recorder.last()](Result<Reading> reading) {
+        [this, id, asked = m_loop.now(), before = m_recorder.last()](Result<MemberStatus> status) {
             m_pollers[id.value - 1].waits = false;
             m_pollers[id.value - 1].asked = asked;
             auto& member = m_report.members[id.value - 1];
-            member.silence = reading ? "" : reading.error().message;
-            if (reading) {
-                member.ready = member.ready || reading->ready;
+            member.pollError = status ? "" : status.error().message;
+            if (status) {
+                member.ready = member.ready || status->ready;
                 if (auto* checker = m_recorder.checker()) {
-                    checker->polled(id, *reading, before, m_recorder.last());
+                    checker->onPoll(id, *status, before, m_recorder.last());
                 }
-                m_recorder.polled(id, std::move(reading->state), asked, reading->changes);
+                m_recorder.onPoll(id, std::move(status->state), asked, status->changes);
             }
         });
 }
 
-void Run::awaitReadiness()
+void SystemRun::awaitReadiness()
 {
     if (m_report.began || !m_report.problem.empty()) {
         return;
     }
     const auto& members = m_report.members;
-    const auto late = std::ranges::find(members, false, &Report::Member::ready);
+    const auto late = std::ranges::find(members, false, &RunReport::Member::ready);
     if (late == members.end()) {
         m_report.began = true;
-        m_recorder.say(Kind::Note, {}, {}, "the cluster is ready");
+        m_recorder.addText(Kind::Note, {}, {}, "the cluster is ready");
         m_begin = m_recorder.journal().now();
         m_script.begin();
         m_faults.begin();
@@ -346,11 +346,11 @@ void Run::awaitReadiness()
             "{} is not ready after {}: {}",
             about().members[static_cast<std::size_t>(late - members.begin())].name,
             toText(longestClusterStart),
-            late->silence.empty() ? "the member has not joined its cluster" : late->silence);
+            late->pollError.empty() ? "the member has not joined its cluster" : late->pollError);
     }
 }
 
-void Run::recordVerdicts()
+void SystemRun::recordVerdicts()
 {
     const auto before = std::exchange(m_report.verdicts, m_recorder.verdicts());
     for (std::size_t i = 0; i < m_recorded.size(); ++i) {
@@ -362,18 +362,18 @@ void Run::recordVerdicts()
         m_recorded[i] = verdict.status();
         if (verdict.isViolated()) {
             m_recorder.journal().recordVerdict(verdict, i);
-            m_report.unexpected = m_report.unexpected
+            m_report.hasUnexpectedViolation = m_report.hasUnexpectedViolation
                 || !m_script.script().expectsBroken(about().card.invariants[i].name);
         } else {
             // The doubt may pass, so this is no record of a verdict.
             const auto node = verdict.event ? (*m_recorder.trace())[verdict.event].node : NodeId{};
-            m_recorder.say(Kind::Note, node, verdict.event,
+            m_recorder.addText(Kind::Note, node, verdict.event,
                            analysis::checkers::recordedText(verdict));
         }
     }
 }
 
-void Run::calm()
+void SystemRun::stopFaultsAndLoad()
 {
     m_faults.end();
     m_procedure.reset();
@@ -382,7 +382,7 @@ void Run::calm()
     }
 }
 
-void Run::stop(std::string problem)
+void SystemRun::stop(std::string problem)
 {
     if (isOver()) {
         return;
@@ -402,7 +402,7 @@ void Run::stop(std::string problem)
     }
     m_report = report();
     if (const auto unknown = m_report.traffic.unknownBytes; unknown > 0) {
-        m_recorder.say(Kind::Note, {}, {}, unknownBytesText(unknown));
+        m_recorder.addText(Kind::Note, {}, {}, unknownBytesText(unknown));
     }
     m_report.over = true;
     m_tick.cancel();
@@ -412,11 +412,11 @@ void Run::stop(std::string problem)
     m_services.clear();
     m_shared.reset();
     m_proxies.reset();
-    m_recorder.dismiss();
+    m_recorder.stopChecking();
     m_processes.reset();
 }
 
-Report Run::report() const
+RunReport SystemRun::report() const
 {
     auto report = m_report;
     report.lines = m_script.lines();
@@ -431,7 +431,7 @@ Report Run::report() const
     return report;
 }
 
-Result<void> Run::perform(const scenario::parser::Statement& statement)
+Result<void> SystemRun::perform(const scenario::parser::Statement& statement)
 {
     if (isOver() || m_stops) {
         return fail("the cluster has ended");
@@ -451,11 +451,11 @@ Result<void> Run::perform(const scenario::parser::Statement& statement)
     if (!action) {
         return action.error();
     }
-    return cause(*action, std::holds_alternative<scenario::parser::Load>(act) ? toText(act) : "");
+    return applyAction(*action, std::holds_alternative<scenario::parser::Load>(act) ? toText(act) : "");
 }
 
 /// line: empty if it follows from the action.
-Result<void> Run::cause(const sim::Action& action, std::string line)
+Result<void> SystemRun::applyAction(const sim::Action& action, std::string line)
 {
     if (isOver()) {
         return fail("the cluster has ended");
@@ -473,15 +473,15 @@ Result<void> Run::cause(const sim::Action& action, std::string line)
         line = sim::toLine(action, about().names(), {});
     }
     m_report.acts.push_back({m_loop.now() - m_begin, line});
-    std::visit(Effects{*this, m_recorder.say(Kind::Act, {}, {}, std::move(line))}, action);
+    std::visit(ActionApplier{*this, m_recorder.addText(Kind::Act, {}, {}, std::move(line))}, action);
     return {};
 }
 
 /// The links count from the next event on.
-void Run::logNetwork()
+void SystemRun::logNetwork()
 {
     const std::string words =
-        m_plan->system->traits().cuts == Cuts::Lose ? "loses messages" : "holds bytes back";
+        m_plan->system->traits().cuts == CutBehaviour::Lose ? "loses messages" : "holds bytes back";
     auto links = m_network.links();
     for (auto& link : links) {
         if (link.cut) {
@@ -492,7 +492,7 @@ void Run::logNetwork()
                               support::hosting::ruleLinesOf(m_network, about().names()));
 }
 
-bool Run::knowsWritesUpTo(Instant time) const
+bool SystemRun::knowsWritesUpTo(Instant time) const
 {
     return isOver() || std::ranges::none_of(about().members, [&](const node::Member& member) {
                return m_recorder.mayHideWrites(member.id)
@@ -501,7 +501,7 @@ bool Run::knowsWritesUpTo(Instant time) const
 }
 
 /// Another thread judges, because the proxies cannot wait.
-std::optional<analysis::checkers::Verdict> Run::checkHistory(EventId last)
+std::optional<analysis::checkers::Verdict> SystemRun::checkHistory(EventId last)
 {
     if (!m_checker) {
         if (last && !knowsWritesUpTo((*m_recorder.trace())[last].at)) {
@@ -517,7 +517,7 @@ std::optional<analysis::checkers::Verdict> Run::checkHistory(EventId last)
     return m_report.history->verdict;
 }
 
-bool Run::Lines::isBroken(const scenario::parser::PlannedLine& line)
+bool SystemRun::Script::isBroken(const scenario::parser::PlannedLine& line)
 {
     const auto& recorded = m_run.m_recorded;
     return line.invariant ? recorded[*line.invariant] == VerdictStatus::Violated
@@ -529,25 +529,25 @@ std::string unknownBytesText(std::uint64_t bytes)
     return fmt::format("{} bytes were not understood, and have passed unchanged", bytes);
 }
 
-Report runToEnd(const PlanPtr& plan, const std::function<bool()>& stopped)
+RunReport runToEnd(const PlanPtr& plan, const std::function<bool()>& stopped)
 {
     constexpr std::chrono::milliseconds moment(20);
-    Run run(plan);
+    SystemRun run(plan);
     run.start();
     while (!run.isOver() && !stopped() && !run.scriptIsOver()) {
-        run.turn(moment);
+        run.runOnce(moment);
     }
-    run.calm();
+    run.stopFaultsAndLoad();
     while (!run.isOver() && !stopped() && run.hasOpenRequests()) {
-        run.turn(moment);
+        run.runOnce(moment);
     }
     for (const auto end = run.loop().now(); !stopped() && !run.knowsWritesUpTo(end);) {
-        run.turn(moment);
+        run.runOnce(moment);
     }
     run.stop(stopped() ? "the run was stopped early" : "");
     const EventId last(run.states()->trace()->size());
     while (!stopped() && !run.checkHistory(last)) {
-        run.loop().turn(moment);
+        run.loop().runOnce(moment);
     }
     auto report = run.report();
     report.history = stopped() ? nullptr : report.history;

@@ -19,13 +19,13 @@
 namespace lightcone::real::systems {
 
 /// What is known of a run besides its events.
-struct Report
+struct RunReport
 {
     struct Member
     {
         trace::Life life = trace::Life::NotStarted;
         Address address{}; ///< for clients
-        std::string silence{}; ///< why its last poll has failed; empty if it has not
+        std::string pollError{}; ///< why its last poll has failed; empty if it has not
         bool ready = false; ///< once
         friend bool operator==(const Member&, const Member&) = default;
     };
@@ -46,42 +46,42 @@ struct Report
     std::vector<PerformedAct> acts{}; ///< all acts, with the nodes that they have met
     EventId scriptEnd{}; ///< the last event when the lines had ended
     std::vector<analysis::checkers::Verdict> verdicts{}; ///< by the card's invariants
-    bool unexpected = false; ///< an invariant is broken, and no line expects that
+    bool hasUnexpectedViolation = false; ///< an invariant is broken, and no line expects that
     RequestCounts requests{};
-    Traffic traffic{};
+    TrafficCounts traffic{};
     session::LinearizabilityPtr history{}; ///< of the whole run, from runToEnd()
     std::shared_ptr<session::ProgramOutput> output = std::make_shared<session::ProgramOutput>();
 
-    [[nodiscard]] bool good() const;
+    [[nodiscard]] bool passed() const;
 };
 
 /// A cluster of a real system, from the start of its processes to their end. One thread makes all
 /// calls from start() on, and must live until the run is over; any thread may post to the loop.
-class Run final
+class SystemRun final
 {
 public:
-    explicit Run(PlanPtr);
-    Run(const Run&) = delete;
-    Run& operator=(const Run&) = delete;
-    ~Run();
+    explicit SystemRun(PlanPtr);
+    SystemRun(const SystemRun&) = delete;
+    SystemRun& operator=(const SystemRun&) = delete;
+    ~SystemRun();
 
     void start();
 
     /// Waits at most that long, and does what is due.
-    void turn(Duration maximum);
+    void runOnce(Duration maximum);
 
     /// The lines of the scenario have ended. The cluster goes on until stop().
     [[nodiscard]] bool scriptIsOver() const { return static_cast<bool>(m_report.scriptEnd); }
 
     /// Ends the random faults and the load.
-    void calm();
+    void stopFaultsAndLoad();
 
     /// Records the last verdicts, and ends the processes. problem: why it is too early.
     void stop(std::string problem = {});
     [[nodiscard]] bool isOver() const { return m_report.over; }
 
-    [[nodiscard]] Report report() const;
-    [[nodiscard]] Loop& loop() { return m_loop; }
+    [[nodiscard]] RunReport report() const;
+    [[nodiscard]] IoLoop& loop() { return m_loop; }
 
     Result<void> perform(const scenario::parser::Statement&);
     [[nodiscard]] const std::shared_ptr<const trace::LoggedStates>& states() const
@@ -103,12 +103,12 @@ private:
         bool waits = false;
         Instant asked{}; ///< the beginning of its newest poll that has ended
     };
-    struct Effects;
+    struct ActionApplier;
 
-    class Lines final : public support::hosting::RealTimeScript
+    class Script final : public support::hosting::RealTimeScript
     {
     public:
-        explicit Lines(Run& run)
+        explicit Script(SystemRun& run)
             : RealTimeScript(run.m_plan->bound->lines, run.m_recorder.journal())
             , m_run(run)
         {
@@ -116,7 +116,7 @@ private:
 
         [[nodiscard]] std::size_t openRequests() const override
         {
-            return m_run.m_clients ? m_run.m_clients->open() : 0;
+            return m_run.m_clients ? m_run.m_clients->pendingCount() : 0;
         }
         [[nodiscard]] const faults::network::Network* network() const override
         {
@@ -136,12 +136,12 @@ private:
     private:
         const trace::LoggedStates& states() override { return *m_run.m_queried; }
 
-        Run& m_run;
+        SystemRun& m_run;
     };
 
     Result<void> prepare();
     void boot(NodeId, EventId cause);
-    void lose(NodeId, EventId cause, trace::CrashReason);
+    void recordCrash(NodeId, EventId cause, trace::CrashReason);
     void tick();
     void stepProcedure();
     void stepServices();
@@ -152,12 +152,12 @@ private:
     void endScript();
     void recordVerdicts();
 
-    Result<void> cause(const sim::Action&, std::string line);
+    Result<void> applyAction(const sim::Action&, std::string line);
     void logNetwork();
     [[nodiscard]] const trace::About& about() const { return m_plan->bound->about; }
 
     PlanPtr m_plan;
-    Loop m_loop;
+    IoLoop m_loop;
     std::unique_ptr<Processes> m_processes; ///< its layout outlives those who read it
     Recorder m_recorder;
     faults::network::Network m_network;
@@ -166,11 +166,11 @@ private:
     std::map<NodeId, ServiceRunner> m_services;
     std::optional<ClientPool> m_clients;
     std::vector<Poller> m_pollers;
-    FaultDrawer m_faults;
-    std::unique_ptr<Procedure> m_procedure;
-    Lines m_script;
-    Alarm m_tick;
-    Report m_report;
+    RandomFaultInjector m_faults;
+    std::unique_ptr<FaultProcedure> m_procedure;
+    Script m_script;
+    OneShotTimer m_tick;
+    RunReport m_report;
     std::shared_ptr<const trace::LoggedStates>
         m_queried; ///< our own, so that it never waits for a reader
     std::unique_ptr<session::LinearizabilityChecker> m_checker;
@@ -186,6 +186,6 @@ std::string unknownBytesText(std::uint64_t bytes);
 
 /// Runs the lines of the scenario, waits for the open requests, and judges the history. It ends
 /// early when stopped() says so.
-Report runToEnd(const PlanPtr&, const std::function<bool()>& stopped);
+RunReport runToEnd(const PlanPtr&, const std::function<bool()>& stopped);
 
 } // namespace lightcone::real::systems

@@ -16,38 +16,38 @@ public:
     }
     ~Caller() override { m_runner.m_callers.erase(this); }
 
-    void ask(const node::Payload& request, Duration timeout, Done done) override
+    void sendRequest(const node::Payload& request, Duration timeout, Done done) override
     {
         m_open = std::make_shared<Done>(std::move(done));
         if (!m_runner.m_service) {
-            giveUp({}, node::Answer::Refused, "is down");
+            abandonRequest({}, node::Answer::Refused, "is down");
             return;
         }
-        giveUp(timeout, node::Answer::Unknown, "has not answered within " + toText(timeout));
+        abandonRequest(timeout, node::Answer::Unknown, "has not answered within " + toText(timeout));
         auto reply = [this, open = std::weak_ptr(m_open)](node::Answer how, node::PayloadPtr what) {
             if (!open.expired()) {
                 end(how, std::move(what));
             }
         };
-        m_runner.after({},
+        m_runner.scheduleStep({},
                        [&runner = m_runner, &request, id = m_request, reply = std::move(reply)] {
                            runner.m_request = id;
-                           runner.m_service->ask(request, reply);
+                           runner.m_service->handleRequest(request, reply);
                        });
     }
 
-    void identify(RequestId request) override { m_request = request; }
+    void setNextRequestId(RequestId request) override { m_request = request; }
 
     void serviceHasCrashed()
     {
         if (m_open) {
             m_open = std::make_shared<Done>(std::move(*m_open)); // the service cannot answer now
-            giveUp({}, node::Answer::Unknown, "has crashed");
+            abandonRequest({}, node::Answer::Unknown, "has crashed");
         }
     }
 
 private:
-    void giveUp(Duration after, node::Answer answer, std::string why)
+    void abandonRequest(Duration after, node::Answer answer, std::string why)
     {
         m_alarm.set(after, [this, answer, why = std::move(why)] {
             end(answer, node::makePayload(node::Refusal{m_runner.site().member.name + " " + why}));
@@ -62,13 +62,13 @@ private:
     }
 
     ServiceRunner& m_runner;
-    Alarm m_alarm;
+    OneShotTimer m_alarm;
     RequestId m_request{};
     std::shared_ptr<Done> m_open;
 };
 
 ServiceRunner::ServiceRunner(const Dependencies& around, NodeId id)
-    : m_around(around)
+    : m_dependencies(around)
     , m_id(id)
 {
 }
@@ -80,13 +80,13 @@ ServiceRunner::~ServiceRunner()
 
 Result<void> ServiceRunner::start()
 {
-    auto service = m_around.system.service(*this);
+    auto service = m_dependencies.system.service(*this);
     if (!service) {
         m_steps.clear();
         return service.error();
     }
     m_service = std::move(*service);
-    changed();
+    recordState();
     return {};
 }
 
@@ -102,7 +102,7 @@ void ServiceRunner::crash()
 
 Instant ServiceRunner::due() const
 {
-    const bool runs = m_service && m_around.recorder.lifeOf(m_id) == trace::Life::Up;
+    const bool runs = m_service && m_dependencies.recorder.lifeOf(m_id) == trace::Life::Up;
     return runs && !m_steps.empty() ? m_steps.begin()->first : Instant::max();
 }
 
@@ -122,40 +122,40 @@ std::unique_ptr<Client> ServiceRunner::client()
 
 std::uint16_t ServiceRunner::portTo(NodeId other)
 {
-    return m_around.proxies.portBetween(m_id, other);
+    return m_dependencies.proxies.portBetween(m_id, other);
 }
 
-void ServiceRunner::after(Duration delay, std::function<void()> step)
+void ServiceRunner::scheduleStep(Duration delay, std::function<void()> step)
 {
     constexpr Duration longest = std::chrono::hours(24 * 365);
     m_steps.emplace(loop().now() + std::min(delay, longest), std::move(step));
 }
 
-void ServiceRunner::changed()
+void ServiceRunner::recordState()
 {
-    if (m_service && m_around.recorder.lifeOf(m_id) == trace::Life::Up) {
-        m_around.recorder.polled(m_id, m_service->state(), loop().now());
+    if (m_service && m_dependencies.recorder.lifeOf(m_id) == trace::Life::Up) {
+        m_dependencies.recorder.onPoll(m_id, m_service->state(), loop().now());
     }
 }
 
 void ServiceRunner::wrote(node::PayloadPtr record, node::Sync sync)
 {
-    m_around.recorder.wrote(m_id, std::move(record), sync);
+    m_dependencies.recorder.recordWrite(m_id, std::move(record), sync);
 }
 
 void ServiceRunner::missed(RequestId request, NodeId peer)
 {
-    m_around.recorder.add({.node = m_id,
+    m_dependencies.recorder.add({.node = m_id,
                            .peer = peer,
                            .kind = trace::Kind::Note,
                            .request = request,
                            .payload = node::makePayload(node::Text{
-                               "gets no answer from " + layout().of(peer).member.name})});
+                               "gets no answer from " + layout().siteOf(peer).member.name})});
 }
 
 void ServiceRunner::log(std::string_view line)
 {
-    m_around.output.add(m_id, loop().now(), line);
+    m_dependencies.output.add(m_id, loop().now(), line);
 }
 
 } // namespace lightcone::real::systems

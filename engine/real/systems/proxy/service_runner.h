@@ -16,9 +16,9 @@ public:
     /// All must outlive it.
     struct Dependencies
     {
-        Loop& loop;
+        IoLoop& loop;
         const System& system;
-        const Layout& layout;
+        const ClusterLayout& layout;
         Proxies& proxies;
         Recorder& recorder;
         session::ProgramOutput& output;
@@ -40,13 +40,13 @@ public:
     /// It must not outlive this object.
     [[nodiscard]] std::unique_ptr<Client> client();
 
-    [[nodiscard]] Loop& loop() override { return m_around.loop; }
-    [[nodiscard]] const Layout& layout() const override { return m_around.layout; }
-    [[nodiscard]] const Site& site() const override { return layout().of(m_id); }
-    [[nodiscard]] std::any& shared() override { return m_around.shared; }
+    [[nodiscard]] IoLoop& loop() override { return m_dependencies.loop; }
+    [[nodiscard]] const ClusterLayout& layout() const override { return m_dependencies.layout; }
+    [[nodiscard]] const MemberSite& site() const override { return layout().siteOf(m_id); }
+    [[nodiscard]] std::any& shared() override { return m_dependencies.shared; }
     [[nodiscard]] std::uint16_t portTo(NodeId) override;
-    void after(Duration, std::function<void()>) override;
-    void changed() override;
+    void scheduleStep(Duration, std::function<void()>) override;
+    void recordState() override;
     void wrote(node::PayloadPtr, node::Sync) override;
     [[nodiscard]] RequestId request() const override { return m_request; }
     void missed(RequestId, NodeId) override;
@@ -55,7 +55,7 @@ public:
 private:
     class Caller;
 
-    Dependencies m_around;
+    Dependencies m_dependencies;
     NodeId m_id;
     RequestId m_request{};
     std::multimap<Instant, std::function<void()>> m_steps;

@@ -31,22 +31,22 @@ Bytes commandFor(const Request& request)
 }
 
 /// None if the answer fits no request of that kind.
-std::optional<kv::Result> resultFor(const Request& request, Resp answer)
+std::optional<kv::Result> resultFor(const Request& request, RespValue answer)
 {
     using kv::Outcome;
     const bool reads = kv::isRead(request);
     const bool swaps = std::holds_alternative<kv::Cas>(request);
-    if (answer.kind == Resp::Kind::Null && (reads || swaps)) {
+    if (answer.kind == RespValue::Kind::Null && (reads || swaps)) {
         return kv::Result{Outcome::NotFound};
     }
-    if (answer.kind == Resp::Kind::Text && (reads || swaps)
+    if (answer.kind == RespValue::Kind::Text && (reads || swaps)
         && std::cmp_equal(answer.number, answer.text.size())) {
         return kv::Result{reads ? Outcome::Found : Outcome::Mismatch, std::move(answer.text)};
     }
     if (std::holds_alternative<kv::Put>(request)) {
         return answer.is("OK") ? std::optional(kv::Result{}) : std::nullopt;
     }
-    if (answer.kind == Resp::Kind::Integer && !reads) {
+    if (answer.kind == RespValue::Kind::Integer && !reads) {
         return kv::Result{answer.number == 1 ? Outcome::Done : Outcome::NotFound};
     }
     return std::nullopt;
@@ -63,23 +63,23 @@ std::string refusalFor(const std::string& code)
 class KeyValueClient final : public Client
 {
 public:
-    KeyValueClient(Loop& loop, const Contact& contact)
+    KeyValueClient(IoLoop& loop, const ConnectionConfig& contact)
         : m_connection(loop, contact)
     {
     }
 
-    void ask(const node::Payload& payload, Duration timeout, Done done) override
+    void sendRequest(const node::Payload& payload, Duration timeout, Done done) override
     {
         const auto& request = node::payloadAs<Request>(payload);
         m_connection.call(
             commandFor(request), 1, timeout,
-            [this, &request, done = std::move(done)](Result<CommandConnection::Answers> answers) {
+            [this, &request, done = std::move(done)](Result<CommandConnection::Responses> answers) {
                 conclude(request, std::move(answers), done);
             });
     }
 
 private:
-    void conclude(const Request& request, Result<CommandConnection::Answers> answers,
+    void conclude(const Request& request, Result<CommandConnection::Responses> answers,
                   const Done& done) const
     {
         using node::Answer;
@@ -89,7 +89,7 @@ private:
         if (!answers) {
             without(m_connection.mayHaveArrived() ? Answer::Unknown : Answer::Refused,
                     answers.error().message);
-        } else if (answers->front().kind == Resp::Kind::Error) {
+        } else if (answers->front().kind == RespValue::Kind::Error) {
             without(Answer::Refused, refusalFor(errorCodeOf(answers->front().text)));
         } else if (auto result = resultFor(request, std::move(answers->front()))) {
             done(Answer::Done, node::makePayloadOf<Reply>(std::move(*result)));
@@ -103,7 +103,7 @@ private:
 
 } // namespace
 
-std::unique_ptr<Client> clientOf(Loop& loop, const Contact& contact)
+std::unique_ptr<Client> makeClient(IoLoop& loop, const ConnectionConfig& contact)
 {
     return std::make_unique<KeyValueClient>(loop, contact);
 }

@@ -4,7 +4,7 @@
 
 namespace lightcone::real::systems::redis {
 
-CommandConnection::CommandConnection(Loop& loop, Contact contact)
+CommandConnection::CommandConnection(IoLoop& loop, ConnectionConfig contact)
     : m_loop(loop)
     , m_contact(std::move(contact))
 {
@@ -17,7 +17,7 @@ void CommandConnection::call(BytesView commands, std::size_t count, Duration tim
     }
     m_count = count;
     m_done = std::move(done);
-    m_connection->expect(timeout);
+    m_connection->setDeadline(timeout);
     m_connection->send(commands);
 }
 
@@ -46,37 +46,37 @@ void CommandConnection::receive(BytesView bytes)
         if (std::exchange(m_logsIn, false)) {
             continue;
         }
-        if (answer->kind == Resp::Kind::Error && answer->text.starts_with("NOAUTH")) {
+        if (answer->kind == RespValue::Kind::Error && answer->text.starts_with("NOAUTH")) {
             wrong(m_contact.password.empty() ? "wants a password"
                                              : "does not accept the user or the password");
             return;
         }
-        m_answers.push_back(std::move(*answer));
-        if (!m_done || (m_answers.size() == m_count && !bytes.empty())) {
+        m_responses.push_back(std::move(*answer));
+        if (!m_done || (m_responses.size() == m_count && !bytes.empty())) {
             wrong("says more than it was asked: expected Redis");
             return;
         }
-        if (m_answers.size() == m_count) {
-            m_connection->relax();
-            finish(std::exchange(m_answers, {}));
+        if (m_responses.size() == m_count) {
+            m_connection->clearDeadline();
+            finish(std::exchange(m_responses, {}));
             return;
         }
     }
-    if (m_reader.isBroken()) {
+    if (m_reader.hasFailed()) {
         wrong("answers in another protocol: expected Redis");
     }
 }
 
 void CommandConnection::end(const Error& error)
 {
-    Result<Answers> result = error; // The error may belong to the connection.
+    Result<Responses> result = error; // The error may belong to the connection.
     m_mayHaveArrived = m_connection->wasOpen();
     m_connection.reset();
-    m_answers.clear();
+    m_responses.clear();
     finish(std::move(result));
 }
 
-void CommandConnection::finish(Result<Answers> result)
+void CommandConnection::finish(Result<Responses> result)
 {
     if (const auto done = std::exchange(m_done, {})) {
         done(std::move(result));

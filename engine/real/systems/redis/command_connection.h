@@ -14,12 +14,12 @@ namespace lightcone::real::systems::redis {
 class CommandConnection
 {
 public:
-    using Answers = std::vector<Resp>;
+    using Responses = std::vector<RespValue>;
 
     /// It may destroy the caller, or call again.
-    using Done = std::function<void(Result<Answers>)>;
+    using Done = std::function<void(Result<Responses>)>;
 
-    CommandConnection(Loop&, Contact);
+    CommandConnection(IoLoop&, ConnectionConfig);
 
     /// `commands` are `count` commands in RESP. One call at a time.
     void call(BytesView commands, std::size_t count, Duration timeout, Done);
@@ -33,16 +33,16 @@ private:
     void connect();
     void receive(BytesView);
     void end(const Error&);
-    void finish(Result<Answers>);
+    void finish(Result<Responses>);
 
-    Loop& m_loop;
-    Contact m_contact;
+    IoLoop& m_loop;
+    ConnectionConfig m_contact;
     std::unique_ptr<Connection> m_connection;
     RespReader m_reader;
     bool m_logsIn = false; ///< the next answer is that to AUTH
     bool m_mayHaveArrived = false;
     std::size_t m_count = 0;
-    Answers m_answers;
+    Responses m_responses;
     Done m_done;
 };
 

@@ -17,22 +17,22 @@ constexpr std::size_t maxOpenCommands = 4096; // Sentinel stops at 100
 constexpr RespLimits limitsOfMembers{.text = 65'536, .texts = 131'072, .elements = 64};
 
 /// What the answer to a command will be.
-struct Awaited
+struct ExpectedReply
 {
-    enum class Is : std::uint8_t { Plain, Pong, Info, Sync, Opinion, Vote, Obeyed };
+    enum class Kind : std::uint8_t { Plain, Pong, Info, Sync, Opinion, Vote, Obeyed };
 
-    Is is = Is::Plain;
+    Kind kind = Kind::Plain;
     NodeId primary{}; ///< that the command has named
     std::uint64_t number = 0; ///< the offset of a Sync, the epoch of a Vote
 };
 
-class Conversation final : public Decoder
+class ConnectionDecoder final : public Decoder
 {
 public:
-    Conversation(const Layout& layout, NodeId dialler, NodeId listener)
+    ConnectionDecoder(const ClusterLayout& layout, NodeId dialler, NodeId listener)
         : m_layout(layout)
         , m_dialler(dialler)
-        , m_amongSentinels(layout.of(listener).member.role == sentinelRole)
+        , m_amongSentinels(layout.siteOf(listener).member.role == sentinelRole)
         , m_chatter(parametersOf(layout).chatter)
     {
     }
@@ -65,19 +65,19 @@ private:
     /// RESP has no marks at which a reader could find its place again.
     [[nodiscard]] bool isLost(StreamDirection direction) const
     {
-        if (direction == StreamDirection::Forth) {
-            return m_commands.isBroken();
+        if (direction == StreamDirection::FromDialler) {
+            return m_commands.hasFailed();
         }
-        return m_answersAreLost || m_answers.isBroken() || (m_stream && m_stream->isBroken());
+        return m_answersAreLost || m_answers.hasFailed() || (m_stream && m_stream->hasFailed());
     }
 
     std::optional<Message> next(StreamDirection direction, BytesView& bytes)
     {
-        if (direction == StreamDirection::Back && m_stream) {
+        if (direction == StreamDirection::ToDialler && m_stream) {
             return m_stream->read(bytes);
         }
-        auto& reader = direction == StreamDirection::Forth ? m_commands : m_answers;
-        if (!reader.isInside() && bytes.front() == '\n') { // a keep-alive during a sync
+        auto& reader = direction == StreamDirection::FromDialler ? m_commands : m_answers;
+        if (!reader.hasPartialValue() && bytes.front() == '\n') { // a keep-alive during a sync
             bytes.remove_prefix(1);
             return std::nullopt;
         }
@@ -85,10 +85,10 @@ private:
         if (!value) {
             return std::nullopt;
         }
-        return direction == StreamDirection::Forth ? command(*value) : answer(*value);
+        return direction == StreamDirection::FromDialler ? command(*value) : answer(*value);
     }
 
-    std::optional<Message> command(const Resp& words)
+    std::optional<Message> command(const RespValue& words)
     {
         const auto name = commandNameOf(words);
         if (name == "REPLCONF" && words[1].is("ACK")) { // It gets no answer.
@@ -97,7 +97,7 @@ private:
             const auto before = std::exchange(m_acknowledged, offset);
             return Ack{offset, before < written && before < offset};
         }
-        Awaited awaited;
+        ExpectedReply awaited;
         auto message = name == "SENTINEL" ? question(words, awaited) : order(name, words, awaited);
         if (m_awaited.size() < maxOpenCommands) {
             m_awaited.push_back(awaited);
@@ -107,16 +107,16 @@ private:
         return message;
     }
 
-    std::optional<Message> order(const std::string& name, const Resp& words, Awaited& awaited)
+    std::optional<Message> order(const std::string& name, const RespValue& words, ExpectedReply& awaited)
     {
-        using Is = Awaited::Is;
+        using Is = ExpectedReply::Kind;
         if (name == "PING") {
             const bool shown = m_chatter || !m_amongSentinels;
-            awaited.is = shown ? Is::Pong : Is::Plain;
+            awaited.kind = shown ? Is::Pong : Is::Plain;
             return shown ? std::optional<Message>(Ping{}) : std::nullopt;
         }
         if (name == "INFO") {
-            awaited.is = Is::Info;
+            awaited.kind = Is::Info;
             return AskInfo{};
         }
         if (name == "AUTH") {
@@ -132,7 +132,7 @@ private:
         }
         if (name == "PSYNC") { // It names the first byte that the replica lacks.
             awaited = {Is::Sync, {}, std::max<std::uint64_t>(countIn(words[2].text), 1) - 1};
-            return AskSync{historyIn(words[1].text), awaited.number};
+            return AskSync{shortReplicationId(words[1].text), awaited.number};
         }
         if (name == "MULTI" || name == "SLAVEOF" || name == "REPLICAOF" || name == "EXEC") {
             return change(name, words, awaited);
@@ -142,7 +142,7 @@ private:
     }
 
     /// A change of the role. In a transaction it counts when EXEC is sent.
-    std::optional<Message> change(const std::string& name, const Resp& words, Awaited& awaited)
+    std::optional<Message> change(const std::string& name, const RespValue& words, ExpectedReply& awaited)
     {
         if (name == "MULTI" || name == "EXEC") {
             m_inTransaction = name == "MULTI";
@@ -154,17 +154,17 @@ private:
         if (m_inTransaction || !m_change) {
             return std::nullopt;
         }
-        awaited = {Awaited::Is::Obeyed, {}, std::holds_alternative<Promote>(*m_change) ? 1U : 0U};
+        awaited = {ExpectedReply::Kind::Obeyed, {}, std::holds_alternative<Promote>(*m_change) ? 1U : 0U};
         return std::exchange(m_change, std::nullopt);
     }
 
-    std::optional<Message> question(const Resp& words, Awaited& awaited) const
+    std::optional<Message> question(const RespValue& words, ExpectedReply& awaited) const
     {
         if (!words[1].is("is-master-down-by-addr")) {
             return Command{"SENTINEL"};
         }
         const bool wantsVote = words[5].text != "*";
-        awaited = {wantsVote ? Awaited::Is::Vote : Awaited::Is::Opinion,
+        awaited = {wantsVote ? ExpectedReply::Kind::Vote : ExpectedReply::Kind::Opinion,
                    memberAtPort(m_layout, words[3].text), countIn(words[4].text)};
         if (wantsVote) {
             return RequestVote{awaited.primary, awaited.number};
@@ -188,26 +188,26 @@ private:
         return shown ? std::optional<Message>(message) : std::nullopt;
     }
 
-    std::optional<Message> answer(const Resp& value)
+    std::optional<Message> answer(const RespValue& value)
     {
-        using Is = Awaited::Is;
+        using Is = ExpectedReply::Kind;
         if (value[0].text == "message" && value[1].text == "__sentinel__:hello") {
             return hello(value[2].text);
         }
-        Awaited awaited;
+        ExpectedReply awaited;
         if (!m_awaited.empty()) {
             awaited = m_awaited.front();
             m_awaited.pop_front();
         }
         // A transaction answers with a list, which begins with the answer to REPLICAOF.
         const auto& outcome =
-            awaited.is == Is::Obeyed && !value.elements.empty() ? value[0] : value;
-        if (outcome.kind == Resp::Kind::Error) {
+            awaited.kind == Is::Obeyed && !value.elements.empty() ? value[0] : value;
+        if (outcome.kind == RespValue::Kind::Error) {
             return Refused{errorCodeOf(outcome.text)};
         }
         const auto epoch = static_cast<std::uint64_t>(std::max<std::int64_t>(value[2].number, 0));
-        const auto choice = sentinelWithId(m_layout, awaited.is == Is::Vote ? value[1].text : "");
-        switch (awaited.is) {
+        const auto choice = sentinelWithId(m_layout, awaited.kind == Is::Vote ? value[1].text : "");
+        switch (awaited.kind) {
         case Is::Pong:
             return Pong{};
         case Is::Info:
@@ -233,7 +233,7 @@ private:
     std::optional<Message> sync(std::string_view text, std::uint64_t offset)
     {
         const auto word = takeUntil(text, ' ');
-        auto history = historyIn(takeUntil(text, ' '));
+        auto history = shortReplicationId(takeUntil(text, ' '));
         if (word == "CONTINUE") {
             m_stream.emplace(offset, false, m_chatter);
             return PartialSync{std::move(history), offset};
@@ -246,17 +246,17 @@ private:
         return std::nullopt;
     }
 
-    const Layout& m_layout;
+    const ClusterLayout& m_layout;
     NodeId m_dialler;
     bool m_amongSentinels;
     bool m_chatter;
     RespReader m_commands{limitsOfMembers};
     RespReader m_answers{limitsOfMembers};
-    std::deque<Awaited> m_awaited;
+    std::deque<ExpectedReply> m_awaited;
     bool m_answersAreLost = false;
     bool m_inTransaction = false;
     std::optional<Message> m_change; ///< that waits for its EXEC
-    std::optional<Stream> m_stream;
+    std::optional<ReplicationReader> m_stream;
     std::uint64_t m_acknowledged = 0;
     std::uint64_t m_primaryEpoch = 0; ///< the highest in a hello
 };
@@ -270,21 +270,21 @@ bool shipsRequest(const Ship& ship, const Request& request)
 /// The answers to commands.
 bool isAnswerTo(const Message& asked, const Message& text)
 {
-    return (is<Ping>(asked) && is<Pong>(text)) || (is<AskInfo>(asked) && is<Info>(text))
-        || (is<AskDown>(asked) && is<Opinion>(text)) || (is<RequestVote>(asked) && is<Vote>(text))
-        || (is<Promote, Follow>(asked) && is<Obeyed>(text))
-        || (is<AskSync>(asked) && is<FullSync, PartialSync, Snapshot>(text))
-        || (is<Ping, Login, Handshake, AskSync, Promote, Follow>(asked) && is<Refused>(text));
+    return (isAnyOf<Ping>(asked) && isAnyOf<Pong>(text)) || (isAnyOf<AskInfo>(asked) && isAnyOf<Info>(text))
+        || (isAnyOf<AskDown>(asked) && isAnyOf<Opinion>(text)) || (isAnyOf<RequestVote>(asked) && isAnyOf<Vote>(text))
+        || (isAnyOf<Promote, Follow>(asked) && isAnyOf<Obeyed>(text))
+        || (isAnyOf<AskSync>(asked) && isAnyOf<FullSync, PartialSync, Snapshot>(text))
+        || (isAnyOf<Ping, Login, Handshake, AskSync, Promote, Follow>(asked) && isAnyOf<Refused>(text));
 }
 
 } // namespace
 
-std::unique_ptr<Decoder> decoderOf(const Layout& layout, NodeId dialler, NodeId listener)
+std::unique_ptr<Decoder> makeDecoder(const ClusterLayout& layout, NodeId dialler, NodeId listener)
 {
-    return std::make_unique<Conversation>(layout, dialler, listener);
+    return std::make_unique<ConnectionDecoder>(layout, dialler, listener);
 }
 
-bool follows(const node::Payload& received, const node::Payload& sent, bool back)
+bool mayCauseMessage(const node::Payload& received, const node::Payload& sent, bool back)
 {
     const auto* after = node::payloadIf<Message>(&sent);
     const auto* before = node::payloadIf<Message>(&received);
@@ -306,13 +306,13 @@ bool follows(const node::Payload& received, const node::Payload& sent, bool back
         return opinion->down && candidate != nullptr && candidate->primary == opinion->primary;
     }
     if (const auto* vote = std::get_if<Vote>(before)) {
-        return vote->granted && is<Promote>(*after);
+        return vote->granted && isAnyOf<Promote>(*after);
     }
     if (const auto* obeyed = std::get_if<Obeyed>(before)) {
         const auto* hello = std::get_if<Hello>(after);
-        return obeyed->isPrimary && (is<Follow>(*after) || (hello != nullptr && hello->news));
+        return obeyed->isPrimary && (isAnyOf<Follow>(*after) || (hello != nullptr && hello->news));
     }
-    return back ? isAnswerTo(*before, *after) : is<Follow>(*before) && is<AskSync>(*after);
+    return back ? isAnswerTo(*before, *after) : isAnyOf<Follow>(*before) && isAnyOf<AskSync>(*after);
 }
 
 } // namespace lightcone::real::systems::redis

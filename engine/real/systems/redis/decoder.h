@@ -8,9 +8,9 @@ namespace lightcone::real::systems::redis {
 
 /// Reads any connection between servers and Sentinels. It holds no byte back: a message is in the
 /// frame with its last byte.
-std::unique_ptr<Decoder> decoderOf(const Layout&, NodeId dialler, NodeId listener);
+std::unique_ptr<Decoder> makeDecoder(const ClusterLayout&, NodeId dialler, NodeId listener);
 
 /// See System::mayCause.
-bool follows(const node::Payload& received, const node::Payload& sent, bool back);
+bool mayCauseMessage(const node::Payload& received, const node::Payload& sent, bool back);
 
 } // namespace lightcone::real::systems::redis

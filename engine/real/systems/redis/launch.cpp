@@ -17,7 +17,7 @@ std::string runIdOf(NodeId sentinel)
     return fmt::format("{:08x}{:032x}", sentinel.value, 0);
 }
 
-std::string serverConfiguration(const Layout& layout, const Site& site)
+std::string serverConfiguration(const ClusterLayout& layout, const MemberSite& site)
 {
     const auto set = parametersOf(layout);
     const auto seconds = [](Duration time) {
@@ -43,7 +43,7 @@ std::string serverConfiguration(const Layout& layout, const Site& site)
     return text;
 }
 
-std::string sentinelConfiguration(const Layout& layout, const Site& site)
+std::string sentinelConfiguration(const ClusterLayout& layout, const MemberSite& site)
 {
     const auto set = parametersOf(layout);
     const std::chrono::milliseconds unit(1);
@@ -83,11 +83,11 @@ Result<std::vector<node::Member>> membersOf(const Parameters& set)
     return members;
 }
 
-Launch launchOf(const Layout& layout, NodeId id)
+LaunchSpec launchOf(const ClusterLayout& layout, NodeId id)
 {
-    const auto& site = layout.of(id);
+    const auto& site = layout.siteOf(id);
     const bool isSentinel = site.member.role == sentinelRole;
-    Launch launch{{std::string(serverProgram), "redis.conf"}};
+    LaunchSpec launch{{std::string(serverProgram), "redis.conf"}};
     if (isSentinel) {
         launch.command.emplace_back("--sentinel");
     }
@@ -98,21 +98,21 @@ Launch launchOf(const Layout& layout, NodeId id)
     return launch;
 }
 
-Parameters parametersOf(const Layout& layout)
+Parameters parametersOf(const ClusterLayout& layout)
 {
     return describe::fromValue<Parameters>(layout.parameters).value();
 }
 
-NodeId memberAtPort(const Layout& layout, std::string_view port)
+NodeId memberAtPort(const ClusterLayout& layout, std::string_view port)
 {
-    const auto found = std::ranges::find(layout.sites, countIn(port), &Site::proxyPort);
+    const auto found = std::ranges::find(layout.sites, countIn(port), &MemberSite::proxyPort);
     return found != layout.sites.end() ? found->member.id : NodeId{};
 }
 
-NodeId sentinelWithId(const Layout& layout, std::string_view runId)
+NodeId sentinelWithId(const ClusterLayout& layout, std::string_view runId)
 {
     const auto found = std::ranges::find_if(
-        layout.sites, [runId](const Site& site) { return runIdOf(site.member.id) == runId; });
+        layout.sites, [runId](const MemberSite& site) { return runIdOf(site.member.id) == runId; });
     return found != layout.sites.end() ? found->member.id : NodeId{};
 }
 

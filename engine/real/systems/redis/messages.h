@@ -218,13 +218,13 @@ inline std::optional<Entry> entryOf(const Request& request)
 }
 
 template <class... Types>
-bool is(const Message& message)
+bool isAnyOf(const Message& message)
 {
     return (std::holds_alternative<Types>(message) || ...);
 }
 
 /// The first eight of a replication id's 40 digits; empty for "?" and for Redis' id of zeros.
-inline std::string historyIn(std::string_view id)
+inline std::string shortReplicationId(std::string_view id)
 {
     const bool isId = id.size() == 40 && id.find_first_not_of('0') != std::string_view::npos
         && id.find_first_not_of("0123456789abcdef") == std::string_view::npos;

@@ -24,9 +24,9 @@ constexpr std::string_view storeScript =
     "end "
     "return all";
 
-std::optional<Store> storeIn(const Resp& answer)
+std::optional<Store> storeIn(const RespValue& answer)
 {
-    if (answer.kind != Resp::Kind::List) {
+    if (answer.kind != RespValue::Kind::List) {
         return std::nullopt;
     }
     Store store;
@@ -39,7 +39,7 @@ std::optional<Store> storeIn(const Resp& answer)
 class StatusProbe final : public Probe
 {
 public:
-    StatusProbe(Loop& loop, const Contact& contact, Resolve resolve)
+    StatusProbe(IoLoop& loop, const ConnectionConfig& contact, MemberResolver resolve)
         : m_loop(loop)
         , m_connection(loop, contact)
         , m_resolve(std::move(resolve))
@@ -48,14 +48,14 @@ public:
     {
     }
 
-    void poll(Duration timeout, std::function<void(Result<Reading>)> done) override
+    void poll(Duration timeout, std::function<void(Result<MemberStatus>)> done) override
     {
         m_done = std::move(done);
         m_deadline = m_loop.now() + timeout;
         // A Sentinel runs no script, and says so.
         const auto data = m_readsData ? commandOf({"EVAL", storeScript, "0"}) : Bytes();
         m_connection.call(commandOf({"INFO"}) + data, data.empty() ? 1 : 2, timeout,
-                          [this](const Result<CommandConnection::Answers>& answers) {
+                          [this](const Result<CommandConnection::Responses>& answers) {
                               if (answers) {
                                   informed(*answers);
                               } else {
@@ -65,11 +65,11 @@ public:
     }
 
 private:
-    void informed(const CommandConnection::Answers& answers)
+    void informed(const CommandConnection::Responses& answers)
     {
         const auto& info = answers.front().text;
         m_instance = clipped(infoValue(info, "run_id"));
-        if (answers.front().kind == Resp::Kind::Error) {
+        if (answers.front().kind == RespValue::Kind::Error) {
             refused("INFO", info);
         } else if (!infoValue(info, "sentinel_masters").empty()) {
             m_readsData = false;
@@ -89,7 +89,7 @@ private:
     }
 
     /// Each refusal stands in the server's ACL log, so it is seldom asked for again.
-    void askClusterNode(Status status)
+    void askClusterNode(ParsedStatus status)
     {
         constexpr Duration afterRefusal = std::chrono::minutes(1);
         if (m_loop.now() < m_asksClusterFrom) {
@@ -100,7 +100,7 @@ private:
         m_connection.call(commandOf({"CLUSTER", "INFO"}) + commandOf({"CLUSTER", "NODES"}), 2,
                           m_deadline - m_loop.now(),
                           [this, afterRefusal, status = std::move(status)](
-                              const Result<CommandConnection::Answers>& answers) mutable {
+                              const Result<CommandConnection::Responses>& answers) mutable {
                               if (!answers) {
                                   finish(answers.error());
                                   return;
@@ -128,11 +128,11 @@ private:
             report(sentinelStatus(info, {}, m_resolve));
             return;
         }
-        m_connection.call(questionsAbout(m_group), 4, m_deadline - m_loop.now(),
-                          [this, info](const Result<CommandConnection::Answers>& answers) {
+        m_connection.call(sentinelQueries(m_group), 4, m_deadline - m_loop.now(),
+                          [this, info](const Result<CommandConnection::Responses>& answers) {
                               if (!answers) {
                                   finish(answers.error());
-                              } else if (answers->front().kind == Resp::Kind::Error) {
+                              } else if (answers->front().kind == RespValue::Kind::Error) {
                                   refused("SENTINEL MASTER", answers->front().text);
                               } else {
                                   report(sentinelStatus(info, *answers, m_resolve));
@@ -147,45 +147,45 @@ private:
                     + (code == "NOPERM" ? ": expected a user who may run it" : "")));
     }
 
-    void report(Status status)
+    void report(ParsedStatus status)
     {
         const auto& address = m_connection.address();
         const auto role = status.state.role == Role::Monitor ? sentinelRole : "";
-        Reading reading{describe::toValue(status.state),
+        MemberStatus memberStatus{describe::toValue(status.state),
                         status.ready,
-                        KnownMember{address.text(), "", std::string(role), address},
+                        ReportedMember{address.text(), "", std::string(role), address},
                         std::move(status.others),
                         m_instance,
                         std::move(status.changes)};
         for (const auto& alarm : status.state.alarms) {
-            reading.symptoms.push_back({"alarm", "", alarm, alarm});
+            memberStatus.symptoms.push_back({"alarm", "", alarm, alarm});
         }
         if (status.state.role == Role::Joining) {
-            reading.symptoms.push_back({"joining", "", "", "it is copying the data of its primary",
+            memberStatus.symptoms.push_back({"joining", "", "", "it is copying the data of its primary",
                                         trace::Symptom::Level::Warning});
         } else if (status.state.role == Role::Backup && status.state.link == Link::Down) {
-            reading.symptoms.push_back({"noStream", "", "", "its link to its primary is down"});
+            memberStatus.symptoms.push_back({"noStream", "", "", "its link to its primary is down"});
         }
-        finish(std::move(reading));
+        finish(std::move(memberStatus));
     }
 
-    void finish(Result<Reading> result) { std::exchange(m_done, {})(std::move(result)); }
+    void finish(Result<MemberStatus> result) { std::exchange(m_done, {})(std::move(result)); }
 
-    Loop& m_loop;
+    IoLoop& m_loop;
     CommandConnection m_connection;
-    Resolve m_resolve;
+    MemberResolver m_resolve;
     bool m_readsData;
     std::string m_requestedGroup; ///< the group that the user has named
     std::string m_group = m_requestedGroup;
     std::string m_instance;
     Instant m_deadline{};
     Instant m_asksClusterFrom{};
-    std::function<void(Result<Reading>)> m_done;
+    std::function<void(Result<MemberStatus>)> m_done;
 };
 
 } // namespace
 
-std::unique_ptr<Probe> probeOf(Loop& loop, const Contact& contact, Resolve resolve)
+std::unique_ptr<Probe> makeProbe(IoLoop& loop, const ConnectionConfig& contact, MemberResolver resolve)
 {
     return std::make_unique<StatusProbe>(loop, contact, std::move(resolve));
 }

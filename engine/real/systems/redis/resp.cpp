@@ -27,19 +27,19 @@ std::string_view namedPiece(std::string_view text, char separator, std::string_v
 
 } // namespace
 
-const Resp& Resp::operator[](std::size_t index) const
+const RespValue& RespValue::operator[](std::size_t index) const
 {
-    static const Resp none;
+    static const RespValue none;
     return index < elements.size() ? elements[index] : none;
 }
 
-bool Resp::is(std::string_view word) const
+bool RespValue::is(std::string_view word) const
 {
     const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : +c; };
     return std::ranges::equal(text, word, {}, lower, lower);
 }
 
-std::string_view Resp::valueOf(std::string_view name) const
+std::string_view RespValue::valueOf(std::string_view name) const
 {
     for (std::size_t i = 0; i + 1 < elements.size(); i += 2) {
         if (elements[i].text == name) {
@@ -49,9 +49,9 @@ std::string_view Resp::valueOf(std::string_view name) const
     return {};
 }
 
-std::optional<Resp> RespReader::read(BytesView& bytes)
+std::optional<RespValue> RespReader::read(BytesView& bytes)
 {
-    while (!bytes.empty() && !m_broken) {
+    while (!bytes.empty() && !m_failed) {
         if (auto part = m_text ? readText(bytes) : readLine(bytes)) {
             if (auto whole = addToOpenList(std::move(*part))) {
                 m_keptBytes = 0;
@@ -63,14 +63,14 @@ std::optional<Resp> RespReader::read(BytesView& bytes)
     return std::nullopt;
 }
 
-std::optional<Resp> RespReader::readLine(BytesView& bytes)
+std::optional<RespValue> RespReader::readLine(BytesView& bytes)
 {
     const auto end = bytes.find('\n');
     const auto size = end == BytesView::npos ? bytes.size() : end + 1;
     const char type = m_line.empty() ? bytes.front() : m_line.front();
     if (std::string_view("+-:$*").find(type) == std::string_view::npos
         || m_line.size() + size > longestRespLine) {
-        m_broken = true;
+        m_failed = true;
         return std::nullopt;
     }
     m_line += bytes.substr(0, size);
@@ -80,39 +80,39 @@ std::optional<Resp> RespReader::readLine(BytesView& bytes)
     }
     const auto line = std::exchange(m_line, {});
     if (!line.ends_with("\r\n")) {
-        m_broken = true;
+        m_failed = true;
         return std::nullopt;
     }
     return begin(type, std::string_view(line).substr(1, line.size() - 3));
 }
 
-std::optional<Resp> RespReader::begin(char type, std::string_view rest)
+std::optional<RespValue> RespReader::begin(char type, std::string_view rest)
 {
     if (type == '+' || type == '-') {
         rest = rest.substr(0, std::min(m_limits.text, m_limits.texts - m_keptBytes));
         m_keptBytes += rest.size();
-        return Resp{type == '+' ? Resp::Kind::Status : Resp::Kind::Error, std::string(rest)};
+        return RespValue{type == '+' ? RespValue::Kind::Status : RespValue::Kind::Error, std::string(rest)};
     }
     const auto number = trace::parsedNumber<std::int64_t>(rest);
     if (number && type == ':') {
-        return Resp{Resp::Kind::Integer, {}, *number};
+        return RespValue{RespValue::Kind::Integer, {}, *number};
     }
     if (!number || *number < -1 || *number > largestRespSize
         || (type == '*' && m_lists.size() == deepestRespList)) {
-        m_broken = true;
+        m_failed = true;
     } else if (*number == -1) {
-        return Resp{};
+        return RespValue{};
     } else if (type == '$') {
-        m_text = OpenValue{{Resp::Kind::Text, {}, *number}, *number + 2};
+        m_text = OpenValue{{RespValue::Kind::Text, {}, *number}, *number + 2};
     } else if (*number == 0) {
-        return Resp{Resp::Kind::List};
+        return RespValue{RespValue::Kind::List};
     } else {
-        m_lists.push_back({{Resp::Kind::List, {}, *number}, *number});
+        m_lists.push_back({{RespValue::Kind::List, {}, *number}, *number});
     }
     return std::nullopt;
 }
 
-std::optional<Resp> RespReader::readText(BytesView& bytes)
+std::optional<RespValue> RespReader::readText(BytesView& bytes)
 {
     auto& left = m_text->left;
     if (left > 2) {
@@ -127,7 +127,7 @@ std::optional<Resp> RespReader::readText(BytesView& bytes)
         return std::nullopt;
     }
     if (bytes.front() != (left == 2 ? '\r' : '\n')) {
-        m_broken = true;
+        m_failed = true;
         return std::nullopt;
     }
     bytes.remove_prefix(1);
@@ -139,7 +139,7 @@ std::optional<Resp> RespReader::readText(BytesView& bytes)
     return text;
 }
 
-std::optional<Resp> RespReader::addToOpenList(Resp value)
+std::optional<RespValue> RespReader::addToOpenList(RespValue value)
 {
     while (!m_lists.empty()) {
         auto& list = m_lists.back();

@@ -12,17 +12,17 @@
 /// RESP2, in which Redis' clients, replicas and Sentinels all speak.
 namespace lightcone::real::systems::redis {
 
-struct Resp
+struct RespValue
 {
     enum class Kind : std::uint8_t { Null, Status, Error, Integer, Text, List };
 
     Kind kind = Kind::Null;
     std::string text{}; ///< of a Status, an Error or a Text
     std::int64_t number = 0; ///< an Integer; the true size of a Text or a List
-    std::vector<Resp> elements{};
+    std::vector<RespValue> elements{};
 
     /// Null if there is no such element.
-    [[nodiscard]] const Resp& operator[](std::size_t) const;
+    [[nodiscard]] const RespValue& operator[](std::size_t) const;
 
     /// Whether its text is this word, in either case.
     [[nodiscard]] bool is(std::string_view word) const;
@@ -51,25 +51,25 @@ public:
 
     /// Takes bytes from the front, up to the end of the next value. None: all bytes were taken and
     /// it needs more, or it is broken.
-    std::optional<Resp> read(BytesView& bytes);
+    std::optional<RespValue> read(BytesView& bytes);
 
     /// The bytes were no RESP. It takes nothing more.
-    [[nodiscard]] bool isBroken() const { return m_broken; }
+    [[nodiscard]] bool hasFailed() const { return m_failed; }
 
     /// Whether it has taken a part of a value.
-    [[nodiscard]] bool isInside() const { return !m_line.empty() || m_text || !m_lists.empty(); }
+    [[nodiscard]] bool hasPartialValue() const { return !m_line.empty() || m_text || !m_lists.empty(); }
 
 private:
     struct OpenValue
     {
-        Resp value;
+        RespValue value;
         std::int64_t left = 0; ///< elements; or bytes, with those that end the line
     };
 
-    std::optional<Resp> readLine(BytesView&);
-    std::optional<Resp> readText(BytesView&);
-    std::optional<Resp> begin(char type, std::string_view rest);
-    std::optional<Resp> addToOpenList(Resp);
+    std::optional<RespValue> readLine(BytesView&);
+    std::optional<RespValue> readText(BytesView&);
+    std::optional<RespValue> begin(char type, std::string_view rest);
+    std::optional<RespValue> addToOpenList(RespValue);
 
     RespLimits m_limits;
     std::string m_line;
@@ -77,7 +77,7 @@ private:
     std::vector<OpenValue> m_lists;
     std::size_t m_keptBytes = 0;
     std::size_t m_keptElements = 0;
-    bool m_broken = false;
+    bool m_failed = false;
 };
 
 /// A command as a client sends it.

@@ -17,8 +17,8 @@ constexpr std::size_t maxKnownMembers = 256;
 constexpr std::uint64_t clusterSlots = 16'384;
 
 /// Adds the member at that address to those that the status names.
-NodeId meet(Status& status, std::string_view host, std::string_view port, std::string_view role,
-            const Resolve& resolve)
+NodeId meet(ParsedStatus& status, std::string_view host, std::string_view port, std::string_view role,
+            const MemberResolver& resolve)
 {
     const auto number = countIn(port);
     if (number > std::numeric_limits<std::uint16_t>::max() || host.size() > 255) {
@@ -32,7 +32,7 @@ NodeId meet(Status& status, std::string_view host, std::string_view port, std::s
     auto identity = address->text();
     const auto id = resolve(identity);
     if (status.others.size() < maxKnownMembers
-        && std::ranges::count(status.others, identity, &KnownMember::identity) == 0) {
+        && std::ranges::count(status.others, identity, &ReportedMember::identity) == 0) {
         status.others.push_back({std::move(identity), "", std::string(role), *address});
     }
     return id;
@@ -71,7 +71,7 @@ std::vector<std::string> alarmsIn(std::string_view info)
     return alarms;
 }
 
-void readReplica(Status& status, std::string_view info, const Resolve& resolve)
+void readReplica(ParsedStatus& status, std::string_view info, const MemberResolver& resolve)
 {
     constexpr std::uint64_t longestSilence = 1'000'000'000; // seconds that fit a Duration
     auto& state = status.state;
@@ -96,7 +96,7 @@ bool hasFlag(std::string_view flags, std::string_view flag)
     return false;
 }
 
-bool hasFlag(const Resp& instance, std::string_view flag)
+bool hasFlag(const RespValue& instance, std::string_view flag)
 {
     return hasFlag(instance.valueOf("flags"), flag);
 }
@@ -118,7 +118,7 @@ std::uint32_t slotsIn(std::string_view ranges)
 }
 
 /// "id ip:port@bus,hostname flags primary ping pong epoch link slots…"
-void readClusterNode(Status& status, std::string_view line, const Resolve& resolve)
+void readClusterNode(ParsedStatus& status, std::string_view line, const MemberResolver& resolve)
 {
     std::array<std::string_view, 8> parts;
     for (auto& part : parts) {
@@ -141,7 +141,7 @@ void readClusterNode(Status& status, std::string_view line, const Resolve& resol
     }
 }
 
-std::optional<Failover> failoverIn(const Resp& primary)
+std::optional<Failover> failoverIn(const RespValue& primary)
 {
     const auto step = primary.valueOf("failover-state");
     if (step.empty()) {
@@ -169,14 +169,14 @@ bool isOfShard(const State& own, const State& other)
 
 } // namespace
 
-Status serverStatus(std::string_view info, NodeId self, const Resolve& resolve)
+ParsedStatus serverStatus(std::string_view info, NodeId self, const MemberResolver& resolve)
 {
-    Status status;
+    ParsedStatus status;
     auto& state = status.state;
     state.alarms = alarmsIn(info);
     state.offset = countIn(infoValue(info, "master_repl_offset"));
-    state.history = historyIn(infoValue(info, "master_replid"));
-    state.formerHistory = historyIn(infoValue(info, "master_replid2"));
+    state.history = shortReplicationId(infoValue(info, "master_replid"));
+    state.formerHistory = shortReplicationId(infoValue(info, "master_replid2"));
     state.branchedAt =
         std::max<std::uint64_t>(countIn(infoValue(info, "second_repl_offset")), 1) - 1;
     forNumberedLines(info, "db",
@@ -215,11 +215,11 @@ bool isClusterNode(std::string_view info)
     return infoValue(info, "cluster_enabled") == "1";
 }
 
-void addCluster(Status& status, const Resp& info, const Resp& nodes, const Resolve& resolve)
+void addCluster(ParsedStatus& status, const RespValue& info, const RespValue& nodes, const MemberResolver& resolve)
 {
     auto& state = status.state;
     const auto valueOf = [&info](std::string_view name) {
-        return info.kind == Resp::Kind::Text ? infoValue(info.text, name) : std::string_view();
+        return info.kind == RespValue::Kind::Text ? infoValue(info.text, name) : std::string_view();
     };
     const auto health = valueOf("cluster_state");
     state.cluster = health.empty() ? ClusterHealth::Unknown
@@ -233,14 +233,14 @@ void addCluster(Status& status, const Resp& info, const Resp& nodes, const Resol
                    < clusterSlots) {
         state.alarms.emplace_back("slots are not served"); // cluster-require-full-coverage no
     }
-    auto lines = nodes.kind == Resp::Kind::Text ? std::string_view(nodes.text) : "";
+    auto lines = nodes.kind == RespValue::Kind::Text ? std::string_view(nodes.text) : "";
     while (!lines.empty()) {
         readClusterNode(status, takeUntil(lines, '\n'), resolve);
     }
     std::ranges::sort(state.suspects);
 }
 
-std::string groupIn(std::string_view info, const Resolve& resolve)
+std::string groupIn(std::string_view info, const MemberResolver& resolve)
 {
     std::optional<std::pair<bool, std::string_view>> first;
     forNumberedLines(info, "master", [&](std::string_view line) {
@@ -250,7 +250,7 @@ std::string groupIn(std::string_view info, const Resolve& resolve)
     return first ? std::string(first->second) : std::string();
 }
 
-Bytes questionsAbout(std::string_view group)
+Bytes sentinelQueries(std::string_view group)
 {
     Bytes commands;
     for (const auto* question : {"MASTER", "GET-MASTER-ADDR-BY-NAME", "REPLICAS", "SENTINELS"}) {
@@ -259,9 +259,9 @@ Bytes questionsAbout(std::string_view group)
     return commands;
 }
 
-Status sentinelStatus(std::string_view info, std::span<const Resp> answers, const Resolve& resolve)
+ParsedStatus sentinelStatus(std::string_view info, std::span<const RespValue> answers, const MemberResolver& resolve)
 {
-    Status status;
+    ParsedStatus status;
     auto& state = status.state;
     state.role = Role::Monitor;
     state.alarms = alarmsIn(info);
@@ -280,7 +280,7 @@ Status sentinelStatus(std::string_view info, std::span<const Resp> answers, cons
         : hasFlag(watched, "s_down")                     ? Link::Suspect
                                                          : Link::Up;
     status.ready = true;
-    const auto add = [&](const Resp& each, std::string_view role) {
+    const auto add = [&](const RespValue& each, std::string_view role) {
         const auto id = meet(status, each.valueOf("ip"), each.valueOf("port"), role, resolve);
         const bool suspect = hasFlag(each, "s_down");
         if (id && suspect && std::ranges::count(state.suspects, id) == 0) {
@@ -300,7 +300,7 @@ Status sentinelStatus(std::string_view info, std::span<const Resp> answers, cons
     return status;
 }
 
-void complete(State& state, NodeId self, std::span<const std::optional<State>> newest)
+void completeFromPeers(State& state, NodeId self, std::span<const std::optional<State>> newest)
 {
     if (state.role == Role::Monitor) {
         return;

@@ -13,7 +13,7 @@ constexpr std::size_t entriesPerShip = 64;
 
 } // namespace
 
-std::string commandNameOf(const Resp& command)
+std::string commandNameOf(const RespValue& command)
 {
     auto name = command[0].text;
     for (auto& c : name) {
@@ -24,14 +24,14 @@ std::string commandNameOf(const Resp& command)
     return isName ? name : "?";
 }
 
-Stream::Stream(std::uint64_t offset, bool hasSnapshot, bool chatter)
+ReplicationReader::ReplicationReader(std::uint64_t offset, bool hasSnapshot, bool chatter)
     : m_part(hasSnapshot ? Part::Header : Part::Commands)
     , m_chatter(chatter)
     , m_offset(offset)
 {
 }
 
-std::optional<Message> Stream::read(BytesView& bytes)
+std::optional<Message> ReplicationReader::read(BytesView& bytes)
 {
     if (m_part == Part::Header) {
         readHeader(bytes);
@@ -40,7 +40,7 @@ std::optional<Message> Stream::read(BytesView& bytes)
     return m_part == Part::Snapshot ? readSnapshot(bytes) : readCommands(bytes);
 }
 
-void Stream::readHeader(BytesView& bytes)
+void ReplicationReader::readHeader(BytesView& bytes)
 {
     // Empty lines keep the connection alive while the snapshot is made.
     while (!bytes.empty() && !m_tail.ends_with('\n') && m_tail.size() < longestSnapshotHeader) {
@@ -53,26 +53,26 @@ void Stream::readHeader(BytesView& bytes)
         return;
     }
     if (m_tail.starts_with("$EOF:") && m_tail.size() == longestSnapshotHeader) {
-        m_mark = m_tail.substr(5, snapshotMarkSize);
+        m_eofMarker = m_tail.substr(5, snapshotMarkSize);
     } else if (m_tail.starts_with('$') && m_tail.size() > 3) {
         m_size = countIn(std::string_view(m_tail).substr(1, m_tail.size() - 3));
     }
-    m_broken = !m_tail.ends_with("\r\n") || (m_mark.empty() && m_size == 0);
+    m_failed = !m_tail.ends_with("\r\n") || (m_eofMarker.empty() && m_size == 0);
     m_tail.clear();
     m_part = Part::Snapshot;
 }
 
-std::optional<Message> Stream::readSnapshot(BytesView& bytes)
+std::optional<Message> ReplicationReader::readSnapshot(BytesView& bytes)
 {
     auto size = bytes.size();
     bool ends = false;
-    if (m_mark.empty()) {
+    if (m_eofMarker.empty()) {
         size = std::min<std::uint64_t>(size, m_size - m_received);
         ends = m_received + size == m_size;
     } else {
         const auto before = m_tail.size();
         m_tail += bytes;
-        const auto mark = m_tail.find(m_mark);
+        const auto mark = m_tail.find(m_eofMarker);
         ends = mark != std::string::npos;
         size = ends ? mark + snapshotMarkSize - before : size;
         m_tail = m_tail.substr(m_tail.size() - std::min(m_tail.size(), snapshotMarkSize - 1));
@@ -83,14 +83,14 @@ std::optional<Message> Stream::readSnapshot(BytesView& bytes)
         return std::nullopt;
     }
     m_part = Part::Commands;
-    return Snapshot{m_offset, m_received - m_mark.size()};
+    return Snapshot{m_offset, m_received - m_eofMarker.size()};
 }
 
-std::optional<Message> Stream::readCommands(BytesView& bytes)
+std::optional<Message> ReplicationReader::readCommands(BytesView& bytes)
 {
     Ship ship{{}, m_offset};
     bool tells = false;
-    while (!bytes.empty() && !isBroken() && ship.entries.size() < entriesPerShip) {
+    while (!bytes.empty() && !hasFailed() && ship.entries.size() < entriesPerShip) {
         auto rest = bytes;
         const auto command = m_reader.read(rest);
         m_begun += bytes.size() - rest.size();
@@ -105,7 +105,7 @@ std::optional<Message> Stream::readCommands(BytesView& bytes)
 }
 
 /// Returns whether the command is worth a message.
-bool Stream::add(const Resp& command, Ship& ship)
+bool ReplicationReader::add(const RespValue& command, Ship& ship)
 {
     const auto name = commandNameOf(command);
     if (name == "PING" || name == "REPLCONF") {

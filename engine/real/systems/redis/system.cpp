@@ -22,7 +22,7 @@ public:
     Redis()
         : System(redisCard(), typesOf<Parameters, State, Message, Request, Reply>(),
                  {{{std::string(serverProgram), "redis-server", {"valkey-server"}}},
-                  Cuts::HoldBack,
+                  CutBehaviour::HoldBack,
                   true,
                   6379,
                   {.scheme = "redis",
@@ -39,34 +39,34 @@ public:
         return membersOf(describe::fromValue<Parameters>(parameters).value());
     }
 
-    [[nodiscard]] Launch launch(const Layout& layout, NodeId id) const override
+    [[nodiscard]] LaunchSpec launchSpec(const ClusterLayout& layout, NodeId id) const override
     {
         return launchOf(layout, id);
     }
 
-    [[nodiscard]] std::unique_ptr<Decoder> decoder(const Layout& layout, NodeId dialler,
+    [[nodiscard]] std::unique_ptr<Decoder> decoder(const ClusterLayout& layout, NodeId dialler,
                                                    NodeId listener) const override
     {
-        return decoderOf(layout, dialler, listener);
+        return makeDecoder(layout, dialler, listener);
     }
 
-    [[nodiscard]] std::unique_ptr<Client> client(Loop& loop, const Contact& contact) const override
+    [[nodiscard]] std::unique_ptr<Client> client(IoLoop& loop, const ConnectionConfig& contact) const override
     {
-        return clientOf(loop, contact);
+        return makeClient(loop, contact);
     }
 
-    [[nodiscard]] std::unique_ptr<Probe> probe(Loop& loop, const Contact& contact,
-                                               Resolve resolve) const override
+    [[nodiscard]] std::unique_ptr<Probe> probe(IoLoop& loop, const ConnectionConfig& contact,
+                                               MemberResolver resolve) const override
     {
-        return probeOf(loop, contact, std::move(resolve));
+        return makeProbe(loop, contact, std::move(resolve));
     }
 
-    [[nodiscard]] std::unique_ptr<Checker> checker(const Layout& layout) const override
+    [[nodiscard]] std::unique_ptr<Checker> checker(const ClusterLayout& layout) const override
     {
         return std::make_unique<WriteTracker>(layout);
     }
 
-    [[nodiscard]] describe::Value among(const describe::Value& state, NodeId self,
+    [[nodiscard]] describe::Value completeState(const describe::Value& state, NodeId self,
                                         std::span<const describe::Value> newest) const override
     {
         if (hasRole(state, "monitor")) {
@@ -79,7 +79,7 @@ public:
             }
         }
         auto own = describe::fromValue<State>(state).value();
-        complete(own, self, all);
+        completeFromPeers(own, self, all);
         return describe::toValue(own);
     }
 
@@ -110,7 +110,7 @@ public:
         };
     }
 
-    [[nodiscard]] bool serves(const describe::Value& state) const override
+    [[nodiscard]] bool acceptsRequests(const describe::Value& state) const override
     {
         return hasRole(state, "primary");
     }
@@ -118,7 +118,7 @@ public:
     [[nodiscard]] bool mayCause(const node::Payload& received, const node::Payload& sent,
                                 bool back) const override
     {
-        return follows(received, sent, back);
+        return mayCauseMessage(received, sent, back);
     }
 };
 

@@ -22,26 +22,26 @@ std::pair<std::string, std::optional<std::string>> effectOf(const Entry& entry)
 
 } // namespace
 
-WriteTracker::WriteTracker(const Layout& layout)
+WriteTracker::WriteTracker(const ClusterLayout& layout)
     : m_layout(layout)
     , m_keepsData(parametersOf(layout).appendOnly)
 {
 }
 
-void WriteTracker::see(EventId id, const trace::Event& event)
+void WriteTracker::onEvent(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     const auto* message = node::payloadIf<Message>(event.payload.get());
     if (event.kind == Kind::Request) {
-        asked(id, event);
+        onRequest(id, event);
     } else if (event.kind == Kind::Reply) {
-        seeAnswer(id, event);
+        onResponse(id, event);
     } else if (event.kind == Kind::Send && message != nullptr) {
-        sent(id, event, *message);
+        onSend(id, event, *message);
     } else if (event.kind == Kind::Deliver || event.kind == Kind::Drop) {
         const auto found = m_inFlight.extract(event.cause);
         if (found && event.kind == Kind::Deliver) {
-            delivered(event, node::payloadAs<Message>(*found.mapped()));
+            onDeliver(event, node::payloadAs<Message>(*found.mapped()));
         }
     } else if (analysis::checkers::isOutsideWrite(event)) {
         m_othersWrite = true;
@@ -53,7 +53,7 @@ void WriteTracker::see(EventId id, const trace::Event& event)
     }
 }
 
-void WriteTracker::asked(EventId id, const trace::Event& event)
+void WriteTracker::onRequest(EventId id, const trace::Event& event)
 {
     const auto* request = node::payloadIf<Request>(event.payload.get());
     if (request == nullptr) {
@@ -68,7 +68,7 @@ void WriteTracker::asked(EventId id, const trace::Event& event)
     }
 }
 
-void WriteTracker::seeAnswer(EventId id, const trace::Event& event)
+void WriteTracker::onResponse(EventId id, const trace::Event& event)
 {
     const auto open = m_open.extract(event.cause);
     const auto answer = static_cast<node::Answer>(event.detail);
@@ -128,39 +128,39 @@ void WriteTracker::checkRead(EventId id, const trace::Event& event, const std::s
         return;
     }
     const auto value = seen ? describe::asWord(*seen) : "none";
-    lose(id, 1,
+    reportLoss(id, 1,
          fmt::format("{}; then {} read {}={} at {}", describeLoss(write), nameOf(event.node),
                      describe::asWord(key), value, nameOf(reader)));
     write.isOver = true;
     m_doubts.erase(*newest);
 }
 
-void WriteTracker::sent(EventId id, const trace::Event& event, const Message& message)
+void WriteTracker::onSend(EventId id, const trace::Event& event, const Message& message)
 {
     const auto* ship = std::get_if<Ship>(&message);
     const auto* obeyed = std::get_if<Obeyed>(&message);
     const auto copy = m_copies.find(event.node);
-    if ((ship != nullptr && !ship->entries.empty()) || is<Snapshot>(message)) {
+    if ((ship != nullptr && !ship->entries.empty()) || isAnyOf<Snapshot>(message)) {
         m_inFlight[id] = event.payload;
-    } else if (is<FullSync>(message)) {
+    } else if (isAnyOf<FullSync>(message)) {
         m_copies[event.peer] = {event.node, id};
     } else if (obeyed != nullptr && obeyed->isPrimary) {
         promote({event.node, event.peer, id, event.at});
-    } else if (is<AskSync>(message)) {
+    } else if (isAnyOf<AskSync>(message)) {
         m_copies.erase(event.node);
-    } else if (is<Ack>(message) && copy != m_copies.end() && copy->second.arrived
+    } else if (isAnyOf<Ack>(message) && copy != m_copies.end() && copy->second.arrived
                && copy->second.source == event.peer) {
         m_copies.erase(copy);
         discard(id, event.node, event.peer);
     }
 }
 
-void WriteTracker::delivered(const trace::Event& event, const Message& message)
+void WriteTracker::onDeliver(const trace::Event& event, const Message& message)
 {
     if (const auto* ship = std::get_if<Ship>(&message)) {
         for (const auto& entry : ship->entries) {
             if (!std::holds_alternative<Command>(entry)) {
-                hold(entry, event.peer, event.node);
+                addHolder(entry, event.peer, event.node);
             }
         }
         return;
@@ -182,7 +182,7 @@ void WriteTracker::delivered(const trace::Event& event, const Message& message)
 }
 
 /// The stream does not say which of several equal writes it carries, so it counts for all.
-void WriteTracker::hold(const Entry& entry, NodeId sender, NodeId receiver)
+void WriteTracker::addHolder(const Entry& entry, NodeId sender, NodeId receiver)
 {
     const auto equal = m_equal.find(effectOf(entry));
     if (equal == m_equal.end()) {
@@ -245,10 +245,10 @@ void WriteTracker::discard(EventId id, NodeId server, NodeId source)
     if (count > 1) {
         how += fmt::format("; writes lost with it: {}", count - 1);
     }
-    lose(id, count, std::move(how));
+    reportLoss(id, count, std::move(how));
 }
 
-void WriteTracker::lose(EventId id, std::size_t writes, std::string how)
+void WriteTracker::reportLoss(EventId id, std::size_t writes, std::string how)
 {
     m_lost += writes;
     if (m_lost > writes) {
@@ -277,7 +277,7 @@ std::string WriteTracker::describeLoss(const Write& write) const
 
 std::string WriteTracker::nameOf(NodeId id) const
 {
-    return isClient(id) ? fmt::format("c{}", id.value - firstClient) : m_layout.of(id).member.name;
+    return isClient(id) ? fmt::format("c{}", id.value - firstClient) : m_layout.siteOf(id).member.name;
 }
 
 std::vector<analysis::checkers::Verdict> WriteTracker::verdicts() const

@@ -19,9 +19,9 @@ namespace lightcone::real::systems::redis {
 class WriteTracker final : public Checker
 {
 public:
-    explicit WriteTracker(const Layout&);
+    explicit WriteTracker(const ClusterLayout&);
 
-    void see(EventId, const trace::Event&) override;
+    void onEvent(EventId, const trace::Event&) override;
     [[nodiscard]] std::vector<analysis::checkers::Verdict> verdicts() const override;
 
 private:
@@ -49,36 +49,36 @@ private:
     };
 
     /// A snapshot on its way to a replica.
-    struct Copy
+    struct SnapshotTransfer
     {
         NodeId source{};
         EventId taken{};
         bool arrived = false;
     };
 
-    void asked(EventId, const trace::Event&);
-    void seeAnswer(EventId, const trace::Event&);
+    void onRequest(EventId, const trace::Event&);
+    void onResponse(EventId, const trace::Event&);
     void acknowledge(EventId, const trace::Event&, Write&);
     void checkRead(EventId, const trace::Event&, const std::string& key, const kv::Result&);
-    void sent(EventId, const trace::Event&, const Message&);
-    void delivered(const trace::Event&, const Message&);
-    void hold(const Entry&, NodeId sender, NodeId receiver);
+    void onSend(EventId, const trace::Event&, const Message&);
+    void onDeliver(const trace::Event&, const Message&);
+    void addHolder(const Entry&, NodeId sender, NodeId receiver);
     void promote(const Promotion&);
 
     /// The server has given up all writes that `source` lacks; all if there is no source.
     void discard(EventId, NodeId server, NodeId source);
-    void lose(EventId, std::size_t writes, std::string how);
+    void reportLoss(EventId, std::size_t writes, std::string how);
     [[nodiscard]] std::string describeLoss(const Write&) const;
     [[nodiscard]] std::string nameOf(NodeId) const;
 
-    const Layout& m_layout;
+    const ClusterLayout& m_layout;
     bool m_keepsData;
     std::vector<Write> m_writes;
     std::map<std::string, std::vector<std::size_t>> m_byKey;
     std::map<std::pair<std::string, std::optional<std::string>>, std::vector<std::size_t>> m_equal;
     std::map<EventId, std::pair<node::PayloadPtr, std::size_t>> m_open; ///< requests; their writes
     std::map<EventId, node::PayloadPtr> m_inFlight; ///< messages that carry writes
-    std::map<NodeId, Copy> m_copies; ///< by replica
+    std::map<NodeId, SnapshotTransfer> m_copies; ///< by replica
     std::vector<Promotion> m_promotions;
     std::map<std::size_t, EventId> m_doubts; ///< acknowledged writes that were passed over
     analysis::checkers::Verdict m_loss; ///< the newest

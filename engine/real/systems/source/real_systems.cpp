@@ -37,12 +37,12 @@ std::vector<std::string> countsOf(const System& system)
 
 } // namespace
 
-std::vector<SystemOffer> offeredSystems()
+std::vector<SupportedSystem> supportedSystems()
 {
-    std::vector<SystemOffer> offers;
-    for (const auto* system : all()) {
+    std::vector<SupportedSystem> offers;
+    for (const auto* system : allSystems()) {
         offers.push_back({&system->card(), missingPackages(*system),
-                          system->traits().cuts == Cuts::Lose, countsOf(*system)});
+                          system->traits().cuts == CutBehaviour::Lose, countsOf(*system)});
     }
     return offers;
 }
@@ -71,10 +71,10 @@ Result<std::unique_ptr<session::Session>> recordSystem(const SystemPlan& plan,
                                                        const Progress& progress)
 {
     using Is = scenario::interpreter::LineReport::Is;
-    Run run(plan.plan);
+    SystemRun run(plan.plan);
     run.start();
     while (!run.isOver() && !run.scriptIsOver() && !progress.cancelled()) {
-        run.turn(std::chrono::milliseconds(20));
+        run.runOnce(std::chrono::milliseconds(20));
         const auto lines = run.report().lines;
         const auto ahead =
             std::ranges::count(lines, Is::Ahead, &scenario::interpreter::LineReport::is);

@@ -10,21 +10,21 @@
 #include <vector>
 
 namespace lightcone::real::systems {
-struct Plan;
+struct RunPlan;
 } // namespace lightcone::real::systems
 
 namespace lightcone::real::systems {
 
 /// A real system that this build can start.
-struct SystemOffer
+struct SupportedSystem
 {
     const node::Card* card = nullptr; ///< its id is the word of the cluster line
-    std::vector<std::string> missing{}; ///< the Debian packages that it needs and lacks
-    bool cutsLose = false; ///< a cut loses messages; otherwise it holds their bytes back
+    std::vector<std::string> missingPackages{}; ///< the Debian packages that it needs and lacks
+    bool cutsDropMessages = false; ///< a cut loses messages; otherwise it holds their bytes back
     std::vector<std::string> counts{}; ///< the parameters that say how many members there are
 };
 
-std::vector<SystemOffer> offeredSystems();
+std::vector<SupportedSystem> supportedSystems();
 
 /// A run of a real system that has been checked, but not started.
 struct SystemPlan
@@ -32,7 +32,7 @@ struct SystemPlan
     std::string title; ///< "etcd"
     std::vector<std::string> files; ///< the programs, as they were found
     std::uint32_t nodes = 0;
-    std::shared_ptr<const Plan> plan;
+    std::shared_ptr<const RunPlan> plan;
 };
 
 /// For a scenario for which scenario::parser::isRealSystem() holds. Starts nothing. If a program is

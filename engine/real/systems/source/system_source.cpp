@@ -21,11 +21,11 @@ SystemSource::SystemSource(PlanPtr plan)
                        .repeat = false})
     , m_plan(std::move(plan))
     , m_run(m_plan)
-    , m_published{std::make_shared<const Report>(m_run.report())}
+    , m_published{std::make_shared<const RunReport>(m_run.report())}
     , m_known(m_published)
     , m_checks(m_plan->bound->about)
 {
-    m_thread = std::thread([this] { work(); });
+    m_thread = std::thread([this] { threadMain(); });
 }
 
 SystemSource::~SystemSource()
@@ -42,11 +42,11 @@ void SystemSource::close()
     }
 }
 
-void SystemSource::work()
+void SystemSource::threadMain()
 {
     m_run.start();
     for (Instant next{}; !m_closing && !m_run.isOver();) {
-        m_run.turn(systemMoment);
+        m_run.runOnce(systemMoment);
         if (m_run.loop().now() >= next) {
             next = m_run.loop().now() + systemMoment;
             publish();
@@ -58,14 +58,14 @@ void SystemSource::work()
 
 void SystemSource::publish()
 {
-    auto report = std::make_shared<const Report>(m_run.report());
+    auto report = std::make_shared<const RunReport>(m_run.report());
     const EventId last(report->states->trace()->size());
     const std::lock_guard lock(m_mutex);
     m_published = {std::move(report), last};
 }
 
 /// Takes what the run's thread has published.
-void SystemSource::listen()
+void SystemSource::fetchPublished()
 {
     std::unique_lock lock(m_mutex);
     const auto before = std::exchange(m_known, m_published).report;
@@ -82,14 +82,14 @@ void SystemSource::listen()
     for (auto& refusal : refusals) {
         if (refusal.empty()) {
             pendingUpdate().acted = m_acted = true;
-            show(m_known.last);
+            moveHeadTo(m_known.last);
         } else {
             pendingUpdate().problem = std::move(refusal);
         }
     }
 }
 
-void SystemSource::show(EventId head)
+void SystemSource::moveHeadTo(EventId head)
 {
     if (head <= m_head) {
         return;
@@ -120,13 +120,13 @@ void SystemSource::halt(const session::Playback&, Halt why)
 
 Duration SystemSource::advance(session::Playback& playback)
 {
-    listen();
+    fetchPublished();
     Duration rest = systemMoment;
     if (m_follows) {
         // Each view is drawn, which takes processor time from a cluster under load.
         constexpr std::uint64_t manyEvents = 200;
         rest = m_known.last.value > m_head.value + manyEvents ? 5 * systemMoment : systemMoment;
-        show(m_known.last);
+        moveHeadTo(m_known.last);
         // Time passes without events too, or a request that hangs would never be told.
         if (const auto now = m_run.loop().now() - systemMoment;
             !m_known.report->over && now - m_now > 10 * systemMoment) {
@@ -134,7 +134,7 @@ Duration SystemSource::advance(session::Playback& playback)
             invalidate();
         }
     } else if (playback.running()) {
-        rest = walk(playback);
+        rest = advancePlayback(playback);
     }
     if (m_known.report->over && m_head == m_known.last && (m_follows || playback.running())) {
         m_follows = false;
@@ -145,7 +145,7 @@ Duration SystemSource::advance(session::Playback& playback)
 }
 
 /// Moves the head towards a step, a time or a breakpoint. Returns how long no event is due.
-Duration SystemSource::walk(session::Playback& playback)
+Duration SystemSource::advancePlayback(session::Playback& playback)
 {
     constexpr int eventsAtOnce = 32;
     for (int count = 0; count < eventsAtOnce && playback.running(); ++count) {
@@ -159,7 +159,7 @@ Duration SystemSource::walk(session::Playback& playback)
             playback.stop(session::Status::Kind::Paused);
             break;
         }
-        show(next);
+        moveHeadTo(next);
         if (playback.goal().query) {
             const auto state =
                 playback.asksStates() ? m_known.report->states->at(next) : trace::ClusterState{};

@@ -37,36 +37,36 @@ public:
 
     // system_view.cpp
     [[nodiscard]] session::SourceViewPtr view(const session::Playback*) override;
-    void describe(session::Snapshot&) const override;
+    void fillSnapshot(session::Snapshot&) const override;
 
 private:
-    using ReportPtr = std::shared_ptr<const Report>;
+    using ReportPtr = std::shared_ptr<const RunReport>;
 
     /// What the run's thread has published.
-    struct Published
+    struct PublishedReport
     {
         ReportPtr report;
         EventId last{}; ///< the report knows all events up to here
     };
 
-    void work();
+    void threadMain();
     void publish();
-    void listen();
-    void show(EventId);
-    Duration walk(session::Playback&);
+    void fetchPublished();
+    void moveHeadTo(EventId);
+    Duration advancePlayback(session::Playback&);
     [[nodiscard]] const trace::TracePtr& trace() const { return m_known.report->states->trace(); }
     [[nodiscard]] std::vector<analysis::checkers::Check> checks() const;
     [[nodiscard]] session::Status status(const session::Snapshot&) const;
 
     PlanPtr m_plan;
-    Run m_run; ///< only for its thread, but for its loop
+    SystemRun m_run; ///< only for its thread, but for its loop
 
     std::mutex m_mutex;
-    Published m_published;
+    PublishedReport m_published;
     std::vector<std::string> m_refusals; ///< of acts; empty for one that was done
     std::atomic<bool> m_closing = false;
 
-    Published m_known;
+    PublishedReport m_known;
     EventId m_head{};
     Instant m_now{};
     bool m_follows = true;

@@ -13,7 +13,7 @@ namespace {
 struct SystemView final : session::SourceView
 {
     PlanPtr real;
-    std::shared_ptr<const Report> report;
+    std::shared_ptr<const RunReport> report;
 
     [[nodiscard]] Result<std::string> read(std::string_view line) const override
     {
@@ -85,7 +85,7 @@ struct SystemView final : session::SourceView
     std::vector<analysis::checkers::Check> checks;
 };
 
-session::LiveNode liveNodeOfSystem(const node::Member& member, const Report& report)
+session::LiveNode liveNodeOfSystem(const node::Member& member, const RunReport& report)
 {
     using State = session::LiveNode::State;
     const auto& known = report.members[member.id.value - 1];
@@ -95,8 +95,8 @@ session::LiveNode liveNodeOfSystem(const node::Member& member, const Report& rep
         node.state = State::Ended;
         node.why = "its process has ended";
     } else if (known.ready) {
-        node.state = known.silence.empty() ? State::Connected : State::Silent;
-        node.why = known.silence;
+        node.state = known.pollError.empty() ? State::Connected : State::Silent;
+        node.why = known.pollError;
     }
     return node;
 }
@@ -146,7 +146,7 @@ session::Status SystemSource::status(const session::Snapshot& snapshot) const
     const auto& report = *m_known.report;
     if (snapshot.finished) {
         return report.problem.empty()
-            ? session::Status{report.good() ? Kind::Over : Kind::OverWithFailure}
+            ? session::Status{report.passed() ? Kind::Over : Kind::OverWithFailure}
             : session::Status{Kind::Stopped, report.problem};
     }
     if (m_follows) {
@@ -157,7 +157,7 @@ session::Status SystemSource::status(const session::Snapshot& snapshot) const
     return stands ? session::Status{Kind::PausedWhileRecording} : snapshot.status;
 }
 
-void SystemSource::describe(session::Snapshot& snapshot) const
+void SystemSource::fillSnapshot(session::Snapshot& snapshot) const
 {
     const auto& report = *m_known.report;
     snapshot.finished = report.over && m_head == m_known.last;

@@ -33,9 +33,9 @@ std::vector<Credentials> credentialsToTry(std::vector<Credentials> tries, const 
 
 /// The credentials of an address, completed by those of the plan.
 std::vector<Credentials> loginsOf(Credentials own, const Credentials& usual,
-                                  Discovery::Logins logins)
+                                  Discovery::LoginPolicy logins)
 {
-    const bool isOnly = logins == Discovery::Logins::One;
+    const bool isOnly = logins == Discovery::LoginPolicy::One;
     if (isOnly && own.user.empty()) {
         own.user = usual.user;
     }
@@ -61,7 +61,7 @@ std::string wordOfName(std::string_view name)
 
 } // namespace
 
-Discovery::Discovery(Loop& loop, WatchPlan plan, std::vector<node::Member> models,
+Discovery::Discovery(IoLoop& loop, WatchPlan plan, std::vector<node::Member> models,
                      MakeProbe makeProbe)
     : m_loop(loop)
     , m_plan(std::move(plan))
@@ -71,22 +71,22 @@ Discovery::Discovery(Loop& loop, WatchPlan plan, std::vector<node::Member> model
 {
 }
 
-Result<void> Discovery::begin(const std::vector<Endpoint>& endpoints, Logins logins)
+Result<void> Discovery::begin(const std::vector<Endpoint>& endpoints, LoginPolicy logins)
 {
     m_logins = logins;
     auto tls = loadTls(
-        {m_plan.authority, m_plan.certificate, m_plan.key, m_plan.passphrase, m_plan.serverName});
+        {m_plan.caCertificate, m_plan.certificate, m_plan.key, m_plan.passphrase, m_plan.serverName});
     if (!tls) {
         return tls.error();
     }
     m_tls = std::move(*tls);
-    const bool usually = !m_plan.authority.empty() || !m_plan.certificate.empty()
+    const bool usually = !m_plan.caCertificate.empty() || !m_plan.certificate.empty()
         || !m_plan.serverName.empty()
         || std::ranges::any_of(endpoints, [](const auto& each) { return each.tls == true; });
     for (const auto& each : endpoints) {
         const bool secure = each.tls.value_or(usually);
         m_insistsOnTls = m_insistsOnTls || secure;
-        Contact contact{.address = {each.host, each.port},
+        ConnectionConfig contact{.address = {each.host, each.port},
                         .tls = secure ? m_tls : nullptr,
                         .scheme = each.scheme,
                         .resource = each.resource,
@@ -97,24 +97,24 @@ Result<void> Discovery::begin(const std::vector<Endpoint>& endpoints, Logins log
     return {};
 }
 
-Discovery::Line& Discovery::dial(Contact contact, std::vector<Credentials> first)
+Discovery::PolledAddress& Discovery::dial(ConnectionConfig contact, std::vector<Credentials> first)
 {
-    auto tries = m_logins == Logins::One ? std::vector{first.back()}
+    auto tries = m_logins == LoginPolicy::One ? std::vector{first.back()}
                                          : credentialsToTry(std::move(first), m_plan);
-    auto& line = m_lines.emplace_back();
-    const auto makeProbe = [this](const Contact& withLogin) {
+    auto& line = m_addresses.emplace_back();
+    const auto makeProbe = [this](const ConnectionConfig& withLogin) {
         return m_makeProbe(withLogin, [this](std::string_view identity) {
-            const auto* known = knownAs(identity);
+            const auto* known = findByIdentity(identity);
             return known != nullptr ? known->member.id : NodeId();
         });
     };
-    Poller::Handlers handlers{[this, &line](Reading reading, Instant asked) {
-                                  answered(line, std::move(reading), asked);
+    Poller::Handlers handlers{[this, &line](MemberStatus status, Instant asked) {
+                                  onResponse(line, std::move(status), asked);
                               },
-                              [this, &line](const std::string& why) { failed(line, why); },
+                              [this, &line](const std::string& why) { onFailure(line, why); },
                               [this, &line] {
-                                  if (line.known != nullptr && line.known->answers) {
-                                      tell(PollResult::Kind::Overdue, *line.known);
+                                  if (line.known != nullptr && line.known->responds) {
+                                      emitResult(PollResult::Kind::Overdue, *line.known);
                                       ageReportsOf(*line.known);
                                   }
                               }};
@@ -123,107 +123,107 @@ Discovery::Line& Discovery::dial(Contact contact, std::vector<Credentials> first
     return line;
 }
 
-void Discovery::close(Line& line)
+void Discovery::close(PolledAddress& line)
 {
     line.closed = true;
     line.known = nullptr;
-    m_sweep.set({}, [this] { m_lines.remove_if([](const Line& each) { return each.closed; }); });
+    m_sweep.set({}, [this] { m_addresses.remove_if([](const PolledAddress& each) { return each.closed; }); });
 }
 
 bool Discovery::isSettled() const
 {
-    return std::ranges::all_of(m_lines, &Line::settled);
+    return std::ranges::all_of(m_addresses, &PolledAddress::settled);
 }
 
-bool Discovery::anyAnswers() const
+bool Discovery::anyResponds() const
 {
-    return std::ranges::any_of(m_known, &Known::answers);
+    return std::ranges::any_of(m_known, &TrackedMember::responds);
 }
 
-Discovery::Known* Discovery::knownAs(std::string_view identity) const
+Discovery::TrackedMember* Discovery::findByIdentity(std::string_view identity) const
 {
     const auto found = m_identities.find(identity);
     return found != m_identities.end() ? found->second : nullptr;
 }
 
-Discovery::Line* Discovery::lineOf(const Known& known)
+Discovery::PolledAddress* Discovery::polledAddressOf(const TrackedMember& member)
 {
-    const auto found = std::ranges::find(m_lines, &known, &Line::known);
-    return found != m_lines.end() ? &*found : nullptr;
+    const auto found = std::ranges::find(m_addresses, &member, &PolledAddress::known);
+    return found != m_addresses.end() ? &*found : nullptr;
 }
 
-void Discovery::answered(Line& line, Reading reading, Instant asked)
+void Discovery::onResponse(PolledAddress& line, MemberStatus status, Instant asked)
 {
     if (line.closed) {
         return;
     }
     line.settled = true;
     line.why.clear();
-    auto* known = identify(reading);
+    auto* known = identify(status);
     if (auto* before = line.known; before != nullptr && before != known) {
         line.known = nullptr;
-        silence(*before, "another member answers at its address");
+        setUnreachable(*before, "another member answers at its address");
     }
     if (known == nullptr) {
         line.why = "there are too many members";
         return;
     }
     const auto expected = std::exchange(line.expected, std::nullopt);
-    if (expected && knownAs(expected->identity) == nullptr) {
+    if (expected && findByIdentity(expected->identity) == nullptr) {
         if (auto* absent = add(*expected)) {
-            silence(*absent, "another member answers at its address");
+            setUnreachable(*absent, "another member answers at its address");
         }
     }
     if (!assign(line, *known)) {
         return;
     }
-    reading.others.resize(std::min(reading.others.size(), maxIdentities));
-    known->instance = std::move(reading.instance);
-    known->state = std::move(reading.state);
-    known->symptoms = std::move(reading.symptoms);
+    status.others.resize(std::min(status.others.size(), maxIdentities));
+    known->instance = std::move(status.instance);
+    known->state = std::move(status.state);
+    known->symptoms = std::move(status.symptoms);
     known->asked = asked;
-    known->answers = true;
+    known->responds = true;
     known->reporter = nullptr;
     known->left = false;
     known->why.clear();
     known->named.clear();
-    tell(PollResult::Kind::Answer, *known, line.poller->address().text());
-    for (const auto& other : reading.others) {
+    emitResult(PollResult::Kind::Responded, *known, line.poller->address().text());
+    for (const auto& other : status.others) {
         known->named.insert(other.identity);
         if (other.state.exists()) {
             takeReport(other, *known);
         } else {
-            hearOf(other, line);
+            discoverMember(other, line);
         }
     }
-    silenceUnreported();
-    if (reading.tellsMembers) {
+    expireUnreported();
+    if (status.listsMembers) {
         findLeavers();
     }
 }
 
 /// One process may be known by several addresses, such as localhost and 127.0.0.1.
-Discovery::Known* Discovery::identify(const Reading& reading)
+Discovery::TrackedMember* Discovery::identify(const MemberStatus& status)
 {
-    if (auto* known = knownAs(reading.self.identity)) {
+    if (auto* known = findByIdentity(status.self.identity)) {
         return known;
     }
-    const auto same = std::ranges::find(m_known, reading.instance, &Known::instance);
-    if (reading.instance.empty() || same == m_known.end()) {
-        return add(reading.self);
+    const auto same = std::ranges::find(m_known, status.instance, &TrackedMember::instance);
+    if (status.instance.empty() || same == m_known.end()) {
+        return add(status.self);
     }
     if (m_identities.size() < maxIdentities) {
-        m_identities.emplace(reading.self.identity, &*same);
+        m_identities.emplace(status.self.identity, &*same);
     }
     return &*same;
 }
 
 /// A member has one line: one that works, and rather a given one. Returns whether it is this one.
-bool Discovery::assign(Line& line, Known& known)
+bool Discovery::assign(PolledAddress& line, TrackedMember& member)
 {
-    auto* other = lineOf(known);
+    auto* other = polledAddressOf(member);
     if (other != nullptr && other != &line) {
-        if (known.answers && (other->isFromUser || !line.isFromUser)) {
+        if (member.responds && (other->isFromUser || !line.isFromUser)) {
             close(line);
             return false;
         }
@@ -232,11 +232,11 @@ bool Discovery::assign(Line& line, Known& known)
             close(*other);
         }
     }
-    line.known = &known;
+    line.known = &member;
     return true;
 }
 
-void Discovery::failed(Line& line, const std::string& why)
+void Discovery::onFailure(PolledAddress& line, const std::string& why)
 {
     if (line.closed) {
         return;
@@ -244,79 +244,79 @@ void Discovery::failed(Line& line, const std::string& why)
     line.settled = true;
     line.why = why;
     if (const auto expected = std::exchange(line.expected, std::nullopt)) {
-        auto* known = knownAs(expected->identity);
+        auto* known = findByIdentity(expected->identity);
         known = known != nullptr ? known : add(*expected);
-        if (known != nullptr && lineOf(*known) == nullptr) {
+        if (known != nullptr && polledAddressOf(*known) == nullptr) {
             line.known = known;
         } else if (!line.isFromUser) {
             close(line);
         }
     }
     if (line.known != nullptr) {
-        silence(*line.known, why);
+        setUnreachable(*line.known, why);
         ageReportsOf(*line.known);
     }
 }
 
 /// Its address is never dialled. If the user has given it, its own answers count instead.
-void Discovery::takeReport(const KnownMember& other, const Known& reporter)
+void Discovery::takeReport(const ReportedMember& other, const TrackedMember& reporter)
 {
-    auto* known = knownAs(other.identity);
+    auto* known = findByIdentity(other.identity);
     known = known != nullptr ? known : add(other);
-    if (known == nullptr || lineOf(*known) != nullptr) {
+    if (known == nullptr || polledAddressOf(*known) != nullptr) {
         return;
     }
-    known->as.address = other.address;
+    known->firstReport.address = other.address;
     known->state = other.state;
     known->asked = reporter.asked;
-    known->answers = true;
+    known->responds = true;
     known->reporter = &reporter;
     known->left = false;
     known->why.clear();
-    tell(PollResult::Kind::Answer, *known, {}, reporter.member.name);
+    emitResult(PollResult::Kind::Responded, *known, {}, reporter.member.name);
 }
 
 /// That a member is silent says nothing of those for which it speaks. Their states only get older.
-void Discovery::ageReportsOf(const Known& reporter) const
+void Discovery::ageReportsOf(const TrackedMember& reporter) const
 {
     for (const auto& known : m_known) {
         if (known.reporter == &reporter) {
-            tell(PollResult::Kind::Overdue, known);
+            emitResult(PollResult::Kind::Overdue, known);
         }
     }
 }
 
-void Discovery::silenceUnreported()
+void Discovery::expireUnreported()
 {
-    const auto spokenOf = named();
+    const auto spokenOf = referencedMembers();
     for (auto& known : m_known) {
-        if (known.reporter != nullptr && known.reporter->answers && known.answers
+        if (known.reporter != nullptr && known.reporter->responds && known.responds
             && !spokenOf.contains(&known)) {
-            silence(known, "it is no longer reported");
+            setUnreachable(known, "it is no longer reported");
         }
     }
 }
 
 /// A member that is new gets a line first. It becomes known with the answer or the failure, because
 /// it may turn out to be an old one.
-void Discovery::hearOf(const KnownMember& other, const Line& from)
+void Discovery::discoverMember(const ReportedMember& other, const PolledAddress& from)
 {
-    auto* known = knownAs(other.identity);
-    auto* own = known != nullptr ? lineOf(*known) : nullptr;
-    const auto isExpected = [&](const Line& line) {
+    auto* known = findByIdentity(other.identity);
+    auto* own = known != nullptr ? polledAddressOf(*known) : nullptr;
+    const auto isExpected = [&](const PolledAddress& line) {
         return line.expected && line.expected->identity == other.identity;
     };
-    if ((known != nullptr && known->answers) || (own != nullptr && own->isFromUser)
-        || std::ranges::any_of(m_lines, isExpected)) {
+    if ((known != nullptr && known->responds) || (own != nullptr && own->isFromUser)
+        || std::ranges::any_of(m_addresses, isExpected)) {
         return;
     }
-    const auto there = std::ranges::find_if(m_lines, [&](const Line& line) {
+    const auto there = std::ranges::find_if(m_addresses, [&](const PolledAddress& line) {
         return !line.closed && line.poller->address() == other.address;
     });
-    if (there != m_lines.end() && there->known == nullptr && !there->expected) {
+    if (there != m_addresses.end() && there->known == nullptr && !there->expected) {
         there->expected = other;
-    } else if (there == m_lines.end() && m_plan.findsMembers && other.address.port != 0) {
-        const auto waiting = std::ranges::count(m_lines, false, &Line::settled);
+    } else if (there == m_addresses.end() && m_plan.findsMembers && other.address.port != 0) {
+        const auto waiting = std::ranges::count(m_addresses, false, &PolledAddress::settled);
         if (known == nullptr && m_known.size() + static_cast<std::size_t>(waiting) >= maxMembers) {
             m_full = m_full || waiting == 0;
             return;
@@ -326,7 +326,7 @@ void Discovery::hearOf(const KnownMember& other, const Line& from)
         }
         // A wrong password stands in the member's log, so the likeliest comes first.
         std::vector<Credentials> first{from.poller->credentials()};
-        if (other.role != from.known->as.role && !m_plan.credentials.password.empty()) {
+        if (other.role != from.known->firstReport.role && !m_plan.credentials.password.empty()) {
             first.insert(first.begin(), m_plan.credentials);
         }
         auto contact = from.poller->contact();
@@ -334,39 +334,39 @@ void Discovery::hearOf(const KnownMember& other, const Line& from)
         contact.tls = other.tls || m_insistsOnTls ? m_tls : nullptr;
         dial(std::move(contact), std::move(first)).expected = other;
     } else if (auto* absent = known == nullptr ? add(other) : nullptr) {
-        silence(*absent,
+        setUnreachable(*absent,
                 m_plan.findsMembers ? "it has no address of its own"
                                     : std::string(trace::noAddressReason));
     }
 }
 
-Discovery::Known* Discovery::add(const KnownMember& as)
+Discovery::TrackedMember* Discovery::add(const ReportedMember& as)
 {
     if (m_known.size() == maxMembers) {
         m_full = true;
         return nullptr;
     }
-    auto& known = m_known.emplace_back(Known{as});
+    auto& known = m_known.emplace_back(TrackedMember{as});
     m_identities[as.identity] = &known;
-    if (m_tell) {
-        number(known);
+    if (m_onResult) {
+        assignId(known);
     }
     return &known;
 }
 
 /// Members that call themselves the same are told apart by their hosts, or else their ports.
-std::string Discovery::distinctName(const Known& known) const
+std::string Discovery::distinctName(const TrackedMember& member) const
 {
     constexpr std::size_t longestStem = 20;
-    const auto& address = known.as.address;
+    const auto& address = member.firstReport.address;
     bool sharesHost = false;
     bool hasOtherHost = false;
     for (const auto& other : m_known) {
-        if (other.as.name == known.as.name && other.as.address != address && !other.left) {
-            (other.as.address.host == address.host ? sharesHost : hasOtherHost) = true;
+        if (other.firstReport.name == member.firstReport.name && other.firstReport.address != address && !other.left) {
+            (other.firstReport.address.host == address.host ? sharesHost : hasOtherHost) = true;
         }
     }
-    auto name = wordOfName(known.as.name);
+    auto name = wordOfName(member.firstReport.name);
     if (name.empty() || (!sharesHost && !hasOtherHost)) {
         return name;
     }
@@ -374,71 +374,71 @@ std::string Discovery::distinctName(const Known& known) const
         + (sharesHost ? fmt::format("_{}", address.port) : "");
 }
 
-void Discovery::number(Known& known)
+void Discovery::assignId(TrackedMember& trackedMember)
 {
-    const auto model = std::ranges::find(m_models, known.as.role, &node::Member::role);
+    const auto model = std::ranges::find(m_models, trackedMember.firstReport.role, &node::Member::role);
     auto member = model != m_models.end() ? *model : node::Member{{}, "n", {}};
     const auto isFree = [this](const std::string& name) {
-        return !name.empty() && std::ranges::none_of(m_known, [&](const Known& each) {
+        return !name.empty() && std::ranges::none_of(m_known, [&](const TrackedMember& each) {
             return each.member.name == name;
         });
     };
     const auto stem = member.name.substr(0, member.name.find_first_of("0123456789"));
-    member.name = distinctName(known);
+    member.name = distinctName(trackedMember);
     for (int count = 1; !isFree(member.name); ++count) {
         member.name = fmt::format("{}{}", stem, count);
     }
     member.id = NodeId(++m_numbered);
     member.takesRequests = false;
-    known.member = std::move(member);
+    trackedMember.member = std::move(member);
 }
 
-std::vector<node::Member> Discovery::open()
+std::vector<node::Member> Discovery::numberMembers()
 {
-    m_known.sort([](const Known& a, const Known& b) {
-        return std::tie(a.as.role, a.as.name, a.as.address.host, a.as.address.port)
-            < std::tie(b.as.role, b.as.name, b.as.address.host, b.as.address.port);
+    m_known.sort([](const TrackedMember& a, const TrackedMember& b) {
+        return std::tie(a.firstReport.role, a.firstReport.name, a.firstReport.address.host, a.firstReport.address.port)
+            < std::tie(b.firstReport.role, b.firstReport.name, b.firstReport.address.host, b.firstReport.address.port);
     });
     std::vector<node::Member> members;
     for (auto& known : m_known) {
-        number(known);
+        assignId(known);
         members.push_back(known.member);
         known.state = {}; // it names no members, because they had no numbers
     }
     return members;
 }
 
-void Discovery::report(std::function<void(const PollResult&)> receiver)
+void Discovery::startReporting(std::function<void(const PollResult&)> receiver)
 {
-    m_tell = std::move(receiver);
+    m_onResult = std::move(receiver);
     for (const auto& known : m_known) {
-        if (!known.answers) {
-            tell(PollResult::Kind::Silence, known, known.why);
+        if (!known.responds) {
+            emitResult(PollResult::Kind::Unreachable, known, known.why);
         }
     }
-    for (const auto& line : m_lines) {
-        line.poller->hurry();
+    for (const auto& line : m_addresses) {
+        line.poller->pollNow();
     }
 }
 
-void Discovery::silence(Known& known, const std::string& why)
+void Discovery::setUnreachable(TrackedMember& member, const std::string& why)
 {
-    known.answers = false;
-    known.state = {};
-    known.symptoms.clear();
-    known.named.clear();
-    if (std::exchange(known.why, why) != why) {
-        tell(PollResult::Kind::Silence, known, why);
+    member.responds = false;
+    member.state = {};
+    member.symptoms.clear();
+    member.named.clear();
+    if (std::exchange(member.why, why) != why) {
+        emitResult(PollResult::Kind::Unreachable, member, why);
     }
 }
 
 /// By the members that answer.
-std::set<const Discovery::Known*> Discovery::named() const
+std::set<const Discovery::TrackedMember*> Discovery::referencedMembers() const
 {
-    std::set<const Known*> all;
+    std::set<const TrackedMember*> all;
     for (const auto& known : m_known) {
         for (const auto& identity : known.named) {
-            all.insert(knownAs(identity));
+            all.insert(findByIdentity(identity));
         }
     }
     return all;
@@ -447,24 +447,24 @@ std::set<const Discovery::Known*> Discovery::named() const
 /// The address of a member that has left may soon be somebody else's, who must get no password.
 void Discovery::findLeavers()
 {
-    const auto spokenOf = named();
+    const auto spokenOf = referencedMembers();
     for (auto& known : m_known) {
-        const bool left = !known.answers && !spokenOf.contains(&known);
+        const bool left = !known.responds && !spokenOf.contains(&known);
         if (!std::exchange(known.left, left) && left) {
-            tell(PollResult::Kind::Left, known);
+            emitResult(PollResult::Kind::Left, known);
         }
-        if (auto* line = left ? lineOf(known) : nullptr; line != nullptr && !line->isFromUser) {
+        if (auto* line = left ? polledAddressOf(known) : nullptr; line != nullptr && !line->isFromUser) {
             close(*line);
         }
     }
 }
 
-void Discovery::tell(PollResult::Kind kind, const Known& known, std::string text,
+void Discovery::emitResult(PollResult::Kind kind, const TrackedMember& member, std::string text,
                      std::string reporter) const
 {
-    if (m_tell && (kind != PollResult::Kind::Overdue || known.state.exists())) {
+    if (m_onResult && (kind != PollResult::Kind::Overdue || member.state.exists())) {
         const auto now = m_loop.now();
-        m_tell({kind, now, known.member, known.state, now - known.asked, std::move(text),
+        m_onResult({kind, now, member.member, member.state, now - member.asked, std::move(text),
                 std::move(reporter)});
     }
 }
@@ -474,12 +474,12 @@ std::vector<trace::Symptom> Discovery::symptoms() const
     std::vector<trace::Symptom> all;
     for (const auto& known : m_known) {
         const auto& name = known.member.name;
-        if (!known.answers && !known.left && known.why != trace::noAddressReason) {
+        if (!known.responds && !known.left && known.why != trace::noAddressReason) {
             all.push_back(
                 {trace::unreachedSymptom, name, "", name + " is not reached: " + known.why});
         }
         for (const auto& each : known.symptoms) {
-            const auto* peer = knownAs(each.peer);
+            const auto* peer = findByIdentity(each.peer);
             all.push_back({each.name, name, peer != nullptr ? peer->member.name : each.peer,
                            name + ": " + each.text, each.level});
         }
@@ -496,18 +496,18 @@ std::vector<session::LiveNode> Discovery::nodes() const
     using State = session::LiveNode::State;
     std::vector<session::LiveNode> nodes;
     for (const auto& known : m_known) {
-        const auto line = std::ranges::find(m_lines, &known, &Line::known);
-        const auto& address = line != m_lines.end() ? line->poller->address() : known.as.address;
+        const auto line = std::ranges::find(m_addresses, &known, &PolledAddress::known);
+        const auto& address = line != m_addresses.end() ? line->poller->address() : known.firstReport.address;
         const bool overdue = m_loop.now() - known.asked > 2 * m_plan.interval;
         const auto state = known.left ? State::Ended
-            : !known.answers          ? State::Unreachable
+            : !known.responds          ? State::Unreachable
             : overdue                 ? State::Silent
                                       : State::Connected;
         nodes.push_back({known.member.id, known.member.name,
                          address.port != 0 || address.isPath() ? address.text() : std::string(),
                          state, known.why});
     }
-    for (const auto& line : m_lines) {
+    for (const auto& line : m_addresses) {
         if (line.known == nullptr && line.isFromUser && !line.closed) {
             nodes.push_back({{},
                              "?",

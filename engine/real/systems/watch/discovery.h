@@ -14,12 +14,12 @@ namespace lightcone::real::systems {
 struct PollResult
 {
     enum class Kind : std::uint8_t {
-        Answer,
+        Responded,
         Overdue, ///< its state is the last one, which gets older
-        Silence, ///< only when it begins, and when it has another reason
+        Unreachable, ///< only when it begins, and when it has another reason
         Left, ///< it is silent, and no member names it any longer
     };
-    Kind kind = Kind::Answer;
+    Kind kind = Kind::Responded;
     Instant at{};
     node::Member member{};
     describe::Value state{};
@@ -32,33 +32,33 @@ struct PollResult
 class Discovery
 {
 public:
-    using MakeProbe = std::function<std::unique_ptr<Probe>(const Contact&, Resolve)>;
+    using MakeProbe = std::function<std::unique_ptr<Probe>(const ConnectionConfig&, MemberResolver)>;
 
     /// models: members of a usual cluster; the first of each role gives names and tiers.
-    Discovery(Loop&, WatchPlan, std::vector<node::Member> models, MakeProbe);
+    Discovery(IoLoop&, WatchPlan, std::vector<node::Member> models, MakeProbe);
     Discovery(const Discovery&) = delete;
     Discovery& operator=(const Discovery&) = delete;
     ~Discovery() = default;
 
     /// Which credentials an address gets.
-    enum class Logins : std::uint8_t {
+    enum class LoginPolicy : std::uint8_t {
         Several, ///< its own, those of the plan, and then none: members differ in what they want
         One, ///< its own, completed by the plan: any other login would be another user
     };
 
     /// The error is about a file for TLS.
-    Result<void> begin(const std::vector<Endpoint>&, Logins = Logins::Several);
+    Result<void> begin(const std::vector<Endpoint>&, LoginPolicy = LoginPolicy::Several);
 
     /// Whether each address has answered or failed.
     [[nodiscard]] bool isSettled() const;
-    [[nodiscard]] bool anyAnswers() const;
+    [[nodiscard]] bool anyResponds() const;
 
     /// Numbers the members that are known so far in the order of their names, and returns them.
-    std::vector<node::Member> open();
+    std::vector<node::Member> numberMembers();
 
     /// Reports the members that are silent, asks all again, and reports all that is seen from now
     /// on. Call open() first.
-    void report(std::function<void(const PollResult&)>);
+    void startReporting(std::function<void(const PollResult&)>);
 
     /// The members, then the addresses whose member is not known.
     [[nodiscard]] std::vector<session::LiveNode> nodes() const;
@@ -71,67 +71,67 @@ public:
     static constexpr std::size_t maxMembers = 64;
 
 private:
-    struct Known
+    struct TrackedMember
     {
-        KnownMember as; ///< when it was first heard of
+        ReportedMember firstReport; ///< when it was first heard of
         node::Member member{}; ///< without an id until the survey is open
         std::string instance{};
         std::set<std::string> named{}; ///< the identities in its last answer
         describe::Value state{};
         Instant asked{};
-        bool answers = false;
-        const Known* reporter = nullptr; ///< its state is what that member has said of it
+        bool responds = false;
+        const TrackedMember* reporter = nullptr; ///< its state is what that member has said of it
         bool left = false;
         std::string why{}; ///< it is silent
         std::vector<trace::Symptom> symptoms{};
     };
 
-    struct Line
+    struct PolledAddress
     {
         bool isFromUser = false; ///< by the user
-        Known* known = nullptr;
-        std::optional<KnownMember> expected{};
+        TrackedMember* known = nullptr;
+        std::optional<ReportedMember> expected{};
         bool settled = false;
         bool closed = false; ///< it is removed in the next turn
         std::string why{};
         std::unique_ptr<Poller> poller{};
     };
 
-    Line& dial(Contact, std::vector<Credentials> first);
-    void close(Line&);
-    void answered(Line&, Reading, Instant asked);
-    void failed(Line&, const std::string& why);
-    Known* identify(const Reading&);
-    bool assign(Line&, Known&);
-    void hearOf(const KnownMember&, const Line& from);
-    void takeReport(const KnownMember&, const Known& reporter);
-    void ageReportsOf(const Known& reporter) const;
-    void silenceUnreported();
-    Known* add(const KnownMember&);
-    [[nodiscard]] std::string distinctName(const Known&) const;
-    void number(Known&);
-    void silence(Known&, const std::string& why);
-    [[nodiscard]] std::set<const Known*> named() const;
+    PolledAddress& dial(ConnectionConfig, std::vector<Credentials> first);
+    void close(PolledAddress&);
+    void onResponse(PolledAddress&, MemberStatus, Instant asked);
+    void onFailure(PolledAddress&, const std::string& why);
+    TrackedMember* identify(const MemberStatus&);
+    bool assign(PolledAddress&, TrackedMember&);
+    void discoverMember(const ReportedMember&, const PolledAddress& from);
+    void takeReport(const ReportedMember&, const TrackedMember& reporter);
+    void ageReportsOf(const TrackedMember& reporter) const;
+    void expireUnreported();
+    TrackedMember* add(const ReportedMember&);
+    [[nodiscard]] std::string distinctName(const TrackedMember&) const;
+    void assignId(TrackedMember&);
+    void setUnreachable(TrackedMember&, const std::string& why);
+    [[nodiscard]] std::set<const TrackedMember*> referencedMembers() const;
     void findLeavers();
-    void tell(PollResult::Kind, const Known&, std::string text = {},
+    void emitResult(PollResult::Kind, const TrackedMember&, std::string text = {},
               std::string reporter = {}) const;
-    Line* lineOf(const Known&);
-    [[nodiscard]] Known* knownAs(std::string_view identity) const;
+    PolledAddress* polledAddressOf(const TrackedMember&);
+    [[nodiscard]] TrackedMember* findByIdentity(std::string_view identity) const;
 
-    Loop& m_loop;
+    IoLoop& m_loop;
     WatchPlan m_plan;
     std::vector<node::Member> m_models;
     MakeProbe m_makeProbe;
-    Logins m_logins = Logins::Several;
+    LoginPolicy m_logins = LoginPolicy::Several;
     TlsPtr m_tls;
     bool m_insistsOnTls = false; ///< a given address has it, so no found one may do without
-    std::list<Known> m_known;
-    std::map<std::string, Known*, std::less<>> m_identities;
+    std::list<TrackedMember> m_known;
+    std::map<std::string, TrackedMember*, std::less<>> m_identities;
     std::uint32_t m_numbered = 0;
     bool m_full = false;
-    std::function<void(const PollResult&)> m_tell;
-    std::list<Line> m_lines;
-    Alarm m_sweep;
+    std::function<void(const PollResult&)> m_onResult;
+    std::list<PolledAddress> m_addresses;
+    OneShotTimer m_sweep;
 };
 
 } // namespace lightcone::real::systems

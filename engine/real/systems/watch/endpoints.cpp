@@ -43,7 +43,7 @@ std::string_view takeUpTo(std::string_view& text, char separator)
 class EndpointReader
 {
 public:
-    explicit EndpointReader(const Traits& traits)
+    explicit EndpointReader(const SystemTraits& traits)
         : m_traits(traits)
         , m_conventions(traits.conventions)
     {
@@ -53,7 +53,7 @@ public:
     {
         if (text.starts_with('/') && m_conventions.hasSockets) {
             const auto address = addressIn(text);
-            return Endpoint{.host = address->host, .port = address->port, .shown = address->text()};
+            return Endpoint{.host = address->host, .port = address->port, .displayText = address->text()};
         }
         auto done = takeScheme(text);
         done = done ? takeCredentials(text) : done;
@@ -68,7 +68,7 @@ private:
     [[nodiscard]] Error noAddress() const
     {
         return fail(
-            fmt::format("expected a host and a port, such as 127.0.0.1:{}", m_traits.usualPort));
+            fmt::format("expected a host and a port, such as 127.0.0.1:{}", m_traits.defaultPort));
     }
 
     Result<void> takeScheme(std::string_view& text)
@@ -149,7 +149,7 @@ private:
             return numbered ? Address{std::string(text.substr(0, colon)), numbered->port}
                             : Address{std::string(text)};
         }
-        const auto address = readAddress(text, m_traits.usualPort);
+        const auto address = readAddress(text, m_traits.defaultPort);
         return address && address->host.find_first_of("?=#") == std::string::npos ? address
                                                                                   : noAddress();
     }
@@ -163,17 +163,17 @@ private:
         auto endpoint = m_endpoint;
         endpoint.host = address->host;
         endpoint.port = address->port;
-        endpoint.shown = (endpoint.scheme.empty() ? "" : endpoint.scheme + "://") + address->text()
+        endpoint.displayText = (endpoint.scheme.empty() ? "" : endpoint.scheme + "://") + address->text()
             + (endpoint.resource.empty() ? "" : "/" + endpoint.resource);
         return endpoint;
     }
 
-    const Traits& m_traits;
+    const SystemTraits& m_traits;
     const ClientConventions& m_conventions;
     Endpoint m_endpoint{};
 };
 
-Result<std::vector<Endpoint>> readEachEndpoint(const Traits& traits, std::string_view text)
+Result<std::vector<Endpoint>> readEachEndpoint(const SystemTraits& traits, std::string_view text)
 {
     constexpr std::string_view between = ", \t\r\n";
     std::vector<Endpoint> endpoints;
@@ -189,11 +189,11 @@ Result<std::vector<Endpoint>> readEachEndpoint(const Traits& traits, std::string
     return endpoints;
 }
 
-Watchable watchableOf(const System& system, const Environment& environment)
+WatchableSystem watchableOf(const System& system, const Environment& environment)
 {
     const auto& conventions = system.traits().conventions;
-    Watchable made{system.card().id, system.card().title,
-                   fmt::format("{}://127.0.0.1:{}", conventions.scheme, system.traits().usualPort)};
+    WatchableSystem made{system.card().id, system.card().title,
+                   fmt::format("{}://127.0.0.1:{}", conventions.scheme, system.traits().defaultPort)};
     made.example = conventions.example.empty() ? made.example : conventions.example;
     made.group = {conventions.group, conventions.groupHint};
     made.namesMembers = conventions.namesMembers;
@@ -222,7 +222,7 @@ Watchable watchableOf(const System& system, const Environment& environment)
     plan.system = made.id;
     plan.addresses = conventions.addressesIn != nullptr ? conventions.addressesIn(readNamed)
                                                         : read(&ClientConventions::addresses);
-    plan.authority = read(&ClientConventions::authority);
+    plan.caCertificate = read(&ClientConventions::caCertificate);
     plan.certificate = read(&ClientConventions::certificate);
     plan.key = read(&ClientConventions::key);
     auto& [user, password] = plan.credentials;
@@ -237,10 +237,10 @@ Watchable watchableOf(const System& system, const Environment& environment)
 
 } // namespace
 
-std::vector<Watchable> watchableSystems(const Environment& environment)
+std::vector<WatchableSystem> watchableSystems(const Environment& environment)
 {
-    std::vector<Watchable> systems;
-    for (const auto* system : all()) {
+    std::vector<WatchableSystem> systems;
+    for (const auto* system : allSystems()) {
         if (!system->traits().conventions.scheme.empty()) {
             systems.push_back(watchableOf(*system, environment));
         }
@@ -250,7 +250,7 @@ std::vector<Watchable> watchableSystems(const Environment& environment)
 
 Result<std::vector<Endpoint>> readEndpoints(std::string_view system, std::string_view text)
 {
-    const auto* found = named(system);
+    const auto* found = findSystem(system);
     if (found == nullptr) {
         return fail(fmt::format("this build cannot watch '{}'", system));
     }

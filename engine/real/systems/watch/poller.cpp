@@ -28,7 +28,7 @@ std::string withoutSecrets(std::string text, const std::vector<Credentials>& all
     return text;
 }
 
-Poller::Poller(Loop& loop, const WatchPlan& plan, Contact contact, std::vector<Credentials> tries,
+Poller::Poller(IoLoop& loop, const WatchPlan& plan, ConnectionConfig contact, std::vector<Credentials> tries,
                MakeProbe makeProbe, Handlers handlers)
     : m_loop(loop)
     , m_interval(plan.interval)
@@ -41,10 +41,10 @@ Poller::Poller(Loop& loop, const WatchPlan& plan, Contact contact, std::vector<C
     , m_retry(loop)
 {
     m_contact.group = plan.group;
-    hurry();
+    pollNow();
 }
 
-void Poller::hurry()
+void Poller::pollNow()
 {
     m_next.set({}, [this] { tick(); });
 }
@@ -68,21 +68,21 @@ void Poller::poll()
         m_contact.password = credentials().password;
         m_probe = m_makeProbe(m_contact);
     }
-    m_probe->poll(m_timeout, [this, asked = m_loop.now()](Result<Reading> reading) {
-        take(std::move(reading), asked);
+    m_probe->poll(m_timeout, [this, asked = m_loop.now()](Result<MemberStatus> status) {
+        handleResult(std::move(status), asked);
     });
 }
 
-void Poller::take(Result<Reading> reading, Instant asked)
+void Poller::handleResult(Result<MemberStatus> status, Instant asked)
 {
     constexpr std::size_t longestReason = 300;
     m_waits = false;
-    if (reading) {
+    if (status) {
         m_hasAnswered = true;
-        m_handlers.answered(std::move(*reading), asked);
+        m_handlers.answered(std::move(*status), asked);
         return;
     }
-    const auto why = withoutSecrets(reading.error().message, m_tries).substr(0, longestReason);
+    const auto why = withoutSecrets(status.error().message, m_tries).substr(0, longestReason);
     if (m_hasAnswered || m_try == 0) {
         m_errors = why;
     } else if (!credentials().password.empty() && m_errors.find(why) == std::string::npos) {

@@ -18,36 +18,36 @@ std::string withoutSecrets(std::string text, const std::vector<Credentials>&);
 class Poller
 {
 public:
-    using MakeProbe = std::function<std::unique_ptr<Probe>(const Contact&)>;
+    using MakeProbe = std::function<std::unique_ptr<Probe>(const ConnectionConfig&)>;
 
     /// They must not destroy the poller.
     struct Handlers
     {
         /// asked: when the poll began.
-        std::function<void(Reading, Instant asked)> answered;
+        std::function<void(MemberStatus, Instant asked)> answered;
         std::function<void(const std::string& why)> failed;
         std::function<void()> overdue; ///< the next poll is due, and the last one has no answer yet
     };
 
     /// tries: are tried in turn, until a poll succeeds. The first poll begins in the next turn.
-    Poller(Loop&, const WatchPlan&, Contact, std::vector<Credentials> tries, MakeProbe, Handlers);
+    Poller(IoLoop&, const WatchPlan&, ConnectionConfig, std::vector<Credentials> tries, MakeProbe, Handlers);
 
     /// The next poll is due now.
-    void hurry();
+    void pollNow();
 
-    [[nodiscard]] const Contact& contact() const { return m_contact; }
+    [[nodiscard]] const ConnectionConfig& contact() const { return m_contact; }
     [[nodiscard]] const Address& address() const { return m_contact.address; }
     [[nodiscard]] const Credentials& credentials() const { return m_tries[m_try]; }
 
 private:
     void tick();
     void poll();
-    void take(Result<Reading>, Instant asked);
+    void handleResult(Result<MemberStatus>, Instant asked);
 
-    Loop& m_loop;
+    IoLoop& m_loop;
     Duration m_interval;
     Duration m_timeout;
-    Contact m_contact;
+    ConnectionConfig m_contact;
     std::vector<Credentials> m_tries;
     MakeProbe m_makeProbe;
     Handlers m_handlers;
@@ -57,8 +57,8 @@ private:
     std::optional<std::size_t> m_probeTry; ///< the credentials that m_probe has
     bool m_hasAnswered = false;
     std::unique_ptr<Probe> m_probe;
-    Alarm m_next;
-    Alarm m_retry;
+    OneShotTimer m_next;
+    OneShotTimer m_retry;
 };
 
 } // namespace lightcone::real::systems

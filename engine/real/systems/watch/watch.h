@@ -31,7 +31,7 @@ struct Endpoint
     std::uint16_t port = 0;
     std::optional<bool> tls{}; ///< as its scheme says; nothing if it has none
     Credentials credentials{};
-    std::string shown{}; ///< without the credentials, for titles and for the settings
+    std::string displayText{}; ///< without the credentials, for titles and for the settings
     std::string scheme{};
     std::string resource{}; ///< what follows the address and a slash: a database, a page
     std::map<std::string, std::string> options{}; ///< what follows a '?', without the credentials
@@ -42,7 +42,7 @@ struct WatchPlan
 {
     std::string system{}; ///< "etcd"
     std::string addresses{}; ///< for readEndpoints()
-    std::string authority{}; ///< PEM files
+    std::string caCertificate{}; ///< PEM files
     std::string certificate{};
     std::string key{};
     std::string passphrase{};
@@ -60,7 +60,7 @@ struct WatchPlan
 };
 
 /// A system that can be watched.
-struct Watchable
+struct WatchableSystem
 {
     std::string id;
     std::string title;
@@ -84,7 +84,7 @@ struct Watchable
 /// The value of an environment variable; empty if it has none.
 using Environment = std::function<std::string(const std::string& name)>;
 
-std::vector<Watchable> watchableSystems(const Environment&);
+std::vector<WatchableSystem> watchableSystems(const Environment&);
 
 /// Addresses between commas or blanks: "host", "host:port" or "scheme://user:password@host:port".
 /// Some systems also take a path, or "/resource?option=value" after that.

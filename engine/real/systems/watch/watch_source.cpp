@@ -25,9 +25,9 @@ constexpr session::Abilities watchAbilities{
 /// Serves the probes while the session's thread sleeps.
 struct WatchLoop final : session::EventLoop
 {
-    Loop loop;
+    IoLoop loop;
 
-    void sleep(Duration maximum) override { loop.turn(maximum); }
+    void sleep(Duration maximum) override { loop.runOnce(maximum); }
     void wake() override
     {
         loop.post([] {});
@@ -77,12 +77,12 @@ public:
         , m_loop(std::move(loop))
         , m_discovery(std::move(discovery))
         , m_interval(plan.interval)
-        , m_record(aboutWatched(system, m_discovery->open()),
+        , m_record(aboutWatched(system, m_discovery->numberMembers()),
                    std::chrono::system_clock::now() - realTime().time_since_epoch(), realTime(),
                    plan.watch)
     {
         m_record.take({.at = realTime(), .notes = {onlyReads}});
-        m_discovery->report([this](const PollResult& sighting) { see(sighting); });
+        m_discovery->startReporting([this](const PollResult& sighting) { see(sighting); });
         m_record.tend(attention());
     }
 
@@ -124,7 +124,7 @@ public:
         return view;
     }
 
-    void describe(session::Snapshot& snapshot) const override
+    void fillSnapshot(session::Snapshot& snapshot) const override
     {
         snapshot.symptoms = m_symptoms.present();
         m_record.describe(snapshot);
@@ -142,8 +142,8 @@ private:
         constexpr Duration step = std::chrono::milliseconds(100); // of an age
         Poll poll{sighting.at, sighting.member};
         switch (sighting.kind) {
-        case PollResult::Kind::Answer: {
-            auto state = m_system.among(sighting.state, sighting.member.id, m_newest);
+        case PollResult::Kind::Responded: {
+            auto state = m_system.completeState(sighting.state, sighting.member.id, m_newest);
             poll.notes = describeStateChanges(run().trace()->about(), newest, state);
             if (!newest.exists()) {
                 poll.notes.insert(poll.notes.begin(),
@@ -155,10 +155,10 @@ private:
             [[fallthrough]];
         }
         case PollResult::Kind::Overdue:
-            poll.state = m_system.aged(
+            poll.state = m_system.withAge(
                 newest, sighting.age < m_interval ? Duration{} : sighting.age / step * step);
             break;
-        case PollResult::Kind::Silence:
+        case PollResult::Kind::Unreachable:
             newest = {};
             poll.silence = trace::pollGapText(sighting.text);
             break;
@@ -173,13 +173,13 @@ private:
     {
         auto found = m_discovery->symptoms();
         for (const auto& member : run().trace()->about().members) {
-            if (const auto text = m_system.unwatched(member.id, m_newest); !text.empty()) {
+            if (const auto text = m_system.unwatchedPeers(member.id, m_newest); !text.empty()) {
                 found.push_back({"unwatchedPeers", member.name, "", member.name + ": " + text,
                                  trace::Symptom::Level::Unwatched});
             }
         }
         for (const auto& note :
-             m_symptoms.update(std::move(found), m_discovery->anyAnswers(), realTime())) {
+             m_symptoms.update(std::move(found), m_discovery->anyResponds(), realTime())) {
             m_record.take({.at = realTime(), .notes = {note}});
         }
     }
@@ -219,7 +219,7 @@ private:
 };
 
 /// Waits for the first answer, and a little longer for the members that it names.
-Result<void> awaitMembers(Loop& loop, const Discovery& discovery, const Progress& progress)
+Result<void> awaitMembers(IoLoop& loop, const Discovery& discovery, const Progress& progress)
 {
     constexpr Duration slice = std::chrono::milliseconds(20);
     constexpr Duration forTheOthers = std::chrono::milliseconds(700);
@@ -228,10 +228,10 @@ Result<void> awaitMembers(Loop& loop, const Discovery& discovery, const Progress
         if (progress.cancelled()) {
             return fail("cancelled");
         }
-        loop.turn(slice);
-        silentAt = discovery.anyAnswers() ? silentAt : loop.now();
+        loop.runOnce(slice);
+        silentAt = discovery.anyResponds() ? silentAt : loop.now();
     }
-    if (discovery.anyAnswers()) {
+    if (discovery.anyResponds()) {
         return {};
     }
     std::string why = "no member reports its status";
@@ -252,7 +252,7 @@ Result<std::unique_ptr<session::Session>> watchSystem(const WatchPlan& given,
     if (!endpoints) {
         return endpoints.error();
     }
-    const auto& system = *named(plan.system);
+    const auto& system = *findSystem(plan.system);
     if (const auto complete = system.traits().conventions.complete) {
         if (const auto done = complete(plan, *endpoints); !done) {
             return done.error();
@@ -261,13 +261,13 @@ Result<std::unique_ptr<session::Session>> watchSystem(const WatchPlan& given,
     const auto loop = std::make_shared<WatchLoop>();
     auto discovery = std::make_unique<Discovery>(
         loop->loop, plan, system.members(node::Parameters(system.card()).value()).value(),
-        [&system, &sockets = loop->loop](const Contact& contact, Resolve resolve) {
+        [&system, &sockets = loop->loop](const ConnectionConfig& contact, MemberResolver resolve) {
             return system.probe(sockets, contact, std::move(resolve));
         });
     auto found =
         discovery->begin(*endpoints,
-                         system.traits().conventions.hasResource ? Discovery::Logins::One
-                                                                 : Discovery::Logins::Several);
+                         system.traits().conventions.hasResource ? Discovery::LoginPolicy::One
+                                                                 : Discovery::LoginPolicy::Several);
     found = found ? awaitMembers(loop->loop, *discovery, progress) : found;
     if (!found) {
         return found.error();

@@ -210,7 +210,7 @@ public:
             std::make_unique<SimulatedSource>(std::move(*simulation), inherited, true));
     }
 
-    void describe(Snapshot& snapshot) const override
+    void fillSnapshot(Snapshot& snapshot) const override
     {
         snapshot.finished = true;
         snapshot.checks = m_checks;

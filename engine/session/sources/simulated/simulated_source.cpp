@@ -221,7 +221,7 @@ SourcePtr SimulatedSource::beforeLastAct() const
         m_inherited);
 }
 
-void SimulatedSource::describe(Snapshot& snapshot) const
+void SimulatedSource::fillSnapshot(Snapshot& snapshot) const
 {
     snapshot.finished = !m_simulation->nextAt();
     m_evidence.readEvents(*m_simulation->trace(), last());

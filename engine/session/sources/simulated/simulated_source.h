@@ -63,7 +63,7 @@ public:
     Result<void> runAhead(const Progress&) override;
 
     [[nodiscard]] SourceViewPtr view(const Playback*) override;
-    void describe(Snapshot&) const override;
+    void fillSnapshot(Snapshot&) const override;
 
 private:
     [[nodiscard]] const Runner& run() const { return m_simulation->run(); }

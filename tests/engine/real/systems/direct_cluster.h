@@ -18,17 +18,17 @@ public:
             site.proxyPort = site.peerPort;
         }
         for (const auto& site : layout.sites) {
-            processes->relaunch(site.member.id, m_plan->system->launch(layout, site.member.id));
+            processes->setLaunchSpec(site.member.id, m_plan->system->launchSpec(layout, site.member.id));
             processes->start(site.member.id).value();
         }
     }
 
     void turn()
     {
-        loop.turn(std::chrono::milliseconds(10));
+        loop.runOnce(std::chrono::milliseconds(10));
         if (loop.now() > m_tended + std::chrono::milliseconds(100)) {
             m_tended = loop.now();
-            for (const auto& exit : processes->tend(m_tended, m_output)) {
+            for (const auto& exit : processes->collectExits(m_tended, m_output)) {
                 throw fail("a member has ended " + exit.how);
             }
         }
@@ -47,16 +47,16 @@ public:
                 check(loop.now() < end, "a member that gets ready");
                 turn();
             }
-            if (m_plan->system->serves(reading->state)) {
+            if (m_plan->system->acceptsRequests(reading->state)) {
                 servers.push_back(site.member.id);
             }
         }
         return servers;
     }
 
-    Result<Reading> poll(Probe& probe)
+    Result<MemberStatus> poll(Probe& probe)
     {
-        std::optional<Result<Reading>> reading;
+        std::optional<Result<MemberStatus>> reading;
         probe.poll(std::chrono::seconds(30), [&](auto answer) { reading = std::move(answer); });
         while (!reading) {
             turn();
@@ -64,8 +64,8 @@ public:
         return std::move(*reading);
     }
 
-    Loop loop;
-    Layout layout;
+    IoLoop loop;
+    ClusterLayout layout;
     std::unique_ptr<Processes> processes;
 
 private:

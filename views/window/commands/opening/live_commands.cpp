@@ -215,7 +215,7 @@ void LiveCommands::askStartCluster()
     const auto module = modules::load<real::systems::Module>();
     auto* dialog = new dialogs::connect::StartDialog(
         m_shared.theme, m_shared.services.offers, m_shared.settings.cluster(), &m_window,
-        module ? (*module)->offeredSystems() : std::vector<real::systems::SystemOffer>());
+        module ? (*module)->supportedSystems() : std::vector<real::systems::SupportedSystem>());
     connect(dialog, &dialogs::connect::StartDialog::systemRequested, this,
             [this](const real::systems::SystemPlan& plan, const QString& line) {
                 m_shared.settings.started({.system = line});

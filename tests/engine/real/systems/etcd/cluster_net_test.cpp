@@ -9,7 +9,7 @@
 namespace lightcone::real::systems {
 namespace {
 
-Report runOnEtcd(const std::string& text)
+RunReport runOnEtcd(const std::string& text)
 {
     const auto plan = planOf(scenario::parser::parseScenario(text).value()).value();
     auto report = runToEnd(plan, [] { return false; });

@@ -68,7 +68,7 @@ protected:
     /// Starts it with the words of the system, and waits until it leads.
     void start(const std::vector<std::string>& more = {})
     {
-        Site site{.member = {NodeId(1), "n1", ""}, .folder = folder};
+        MemberSite site{.member = {NodeId(1), "n1", ""}, .folder = folder};
         {
             const auto one = Acceptor::open(loop, 0, {}).value();
             const auto other = Acceptor::open(loop, 0, {}).value();
@@ -76,7 +76,7 @@ protected:
             site.peerPort = site.proxyPort = other->port();
         }
         const Parameters quick{.nodes = 1, .electionTimeout = std::chrono::milliseconds(500)};
-        auto launch = etcdSystem().launch({{site}, describe::toValue(quick)}, NodeId(1));
+        auto launch = etcdSystem().launchSpec({{site}, describe::toValue(quick)}, NodeId(1));
         identity = launch.identities.at(0);
         for (auto& word : launch.command) {
             if (contact.tls && word.find("client-urls") != std::string::npos) {
@@ -99,17 +99,17 @@ protected:
     T await(std::optional<T>& result)
     {
         while (!result) {
-            loop.turn(etcdTimeout);
+            loop.runOnce(etcdTimeout);
         }
         return std::move(*result);
     }
 
-    Result<Reading> poll(Duration timeout = etcdTimeout)
+    Result<MemberStatus> poll(Duration timeout = etcdTimeout)
     {
-        std::optional<Result<Reading>> result;
+        std::optional<Result<MemberStatus>> result;
         const auto probe = etcdSystem().probe(
             loop, contact, [this](std::string_view id) { return NodeId(id == identity ? 1 : 0); });
-        probe->poll(timeout, [&result](Result<Reading> read) { result = std::move(read); });
+        probe->poll(timeout, [&result](Result<MemberStatus> read) { result = std::move(read); });
         return await(result);
     }
 
@@ -120,7 +120,7 @@ protected:
         client = client ? std::move(client) : etcdSystem().client(loop, contact);
         const auto payload = node::makePayload(std::move(request));
         std::optional<std::string> text;
-        client->ask(*payload, timeout, [&text](node::Answer answer, const node::PayloadPtr& body) {
+        client->sendRequest(*payload, timeout, [&text](node::Answer answer, const node::PayloadPtr& body) {
             text = describe::toText(describe::toValue(answer)) + " "
                 + describe::brief(body->describe());
         });
@@ -152,9 +152,9 @@ protected:
                            body);
     }
 
-    Loop loop;
+    IoLoop loop;
     std::filesystem::path folder;
-    Contact contact{{"127.0.0.1", 0}};
+    ConnectionConfig contact{{"127.0.0.1", 0}};
     std::string identity;
     std::unique_ptr<support::process::Process> member;
     std::unique_ptr<Client> client;
@@ -278,7 +278,7 @@ TEST_F(EtcdMember, IsReadWithoutAQuorumAndByAnyUser)
                            state.withheld);
     };
     EXPECT_EQ(known(), "term 7, 0 members, no alarms and members");
-    EXPECT_FALSE(poll().value().tellsMembers);
+    EXPECT_FALSE(poll().value().listsMembers);
     EXPECT_EQ(logins, 0);
     leader = "1";
     EXPECT_EQ(known(), "term 7, 0 members, no alarms and members");
@@ -307,10 +307,10 @@ TEST_F(EtcdMember, AWithheldStatusEndsNoAlarm)
     contact.user = "ann";
     const auto same = etcdSystem().probe(loop, contact, [](std::string_view) { return NodeId(); });
     for (bool isWithheld = false; !isWithheld;) {
-        std::optional<Result<Reading>> read;
-        same->poll(etcdTimeout, [&](Result<Reading> result) { read = std::move(result); });
+        std::optional<Result<MemberStatus>> read;
+        same->poll(etcdTimeout, [&](Result<MemberStatus> result) { read = std::move(result); });
         while (!read) {
-            loop.turn(std::chrono::milliseconds(10));
+            loop.runOnce(std::chrono::milliseconds(10));
         }
         ASSERT_THAT(read->value().symptoms,
                     testing::ElementsAre(testing::Field(&trace::Symptom::text, "NOSPACE")));

@@ -103,8 +103,8 @@ Passed passAnswer(std::string_view kind, const Bytes& answer, std::size_t piece 
                   std::size_t lost = 0)
 {
     const auto decoder = rafthttpDecoder();
-    EXPECT_EQ(pass(*decoder, StreamDirection::Forth, streamRequest(kind)).out, streamRequest(kind));
-    return pass(*decoder, StreamDirection::Back, answer, piece, lost);
+    EXPECT_EQ(pass(*decoder, StreamDirection::FromDialler, streamRequest(kind)).out, streamRequest(kind));
+    return pass(*decoder, StreamDirection::ToDialler, answer, piece, lost);
 }
 
 Bytes bodyOf(BytesView answer)
@@ -175,13 +175,13 @@ TEST(EtcdDecoder, ReadsPostedMessagesAndSnapshots)
         + chunkOf(snapshot.substr(0, 11)) + chunkOf(snapshot.substr(11) + "data") + chunkOf("base")
         + "0\r\n\r\n" + post;
     for (const std::size_t piece : {1U, 13U, 1000U}) {
-        const auto passed = pass(*rafthttpDecoder(), StreamDirection::Forth, requests, piece);
+        const auto passed = pass(*rafthttpDecoder(), StreamDirection::FromDialler, requests, piece);
         ASSERT_EQ(passed.messages.size(), 3U);
         EXPECT_EQ(passed.messages[1], "InstallSnapshot{term 4, lastIndex 5609, lastTerm 2}");
         EXPECT_EQ(passed.out, requests);
         EXPECT_EQ(passed.unknown, 0U);
     }
-    EXPECT_TRUE(pass(*rafthttpDecoder(), StreamDirection::Forth, post, 1, 1).reset);
+    EXPECT_TRUE(pass(*rafthttpDecoder(), StreamDirection::FromDialler, post, 1, 1).reset);
 }
 
 TEST(EtcdDecoder, PassesAndCountsWhatItDoesNotUnderstand)
@@ -192,7 +192,7 @@ TEST(EtcdDecoder, PassesAndCountsWhatItDoesNotUnderstand)
           Bytes("POST /raft HTTP/1.1\r\nContent-Length: 2\r\n\r\n\xff\xff"),
           Bytes("POST /raft HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\nmore"),
           Bytes(HttpFramer::longestHead + 1, 'A')}) {
-        const auto passed = pass(*rafthttpDecoder(), StreamDirection::Forth, bytes, 5);
+        const auto passed = pass(*rafthttpDecoder(), StreamDirection::FromDialler, bytes, 5);
         EXPECT_EQ(passed.out, bytes);
         EXPECT_EQ(passed.unknown, bytes.size());
         EXPECT_THAT(passed.messages, IsEmpty());

@@ -36,8 +36,8 @@ protected:
                                  .peer = NodeId(peer),
                                  .kind = kind,
                                  .payload = std::move(payload)};
-        checker->see(EventId(++events), event);
-        return observer->see(event);
+        checker->onEvent(EventId(++events), event);
+        return observer->onEvent(event);
     }
 
     /// By default each link has one stream. Returns whether the sender's state is recorded.
@@ -79,12 +79,12 @@ protected:
     void poll(std::uint32_t node, const State& text, Duration ago = {})
     {
         now += std::chrono::microseconds(10);
-        observer->polled(NodeId(node), describe::toValue(text), now - ago);
+        observer->onPoll(NodeId(node), describe::toValue(text), now - ago);
     }
 
-    Layout layout;
+    ClusterLayout layout;
     std::unique_ptr<Checker> checker;
-    std::unique_ptr<Observer> observer;
+    std::unique_ptr<MessageObserver> observer;
     std::uint64_t events = 0;
     Instant now{};
 };
@@ -296,8 +296,8 @@ TEST(EtcdCauses, FollowAWriteAndAnElection)
 
 TEST(EtcdSystem, SetsWhatDiffersByVersionAndKnowsItsLimits)
 {
-    Layout layout{{{{NodeId(1), "n1", ""}, 1, 2, 12381}}, describe::toValue(Parameters{1, false})};
-    EXPECT_THAT(etcdSystem().launch(layout, NodeId(1)).command,
+    ClusterLayout layout{{{{NodeId(1), "n1", ""}, 1, 2, 12381}}, describe::toValue(Parameters{1, false})};
+    EXPECT_THAT(etcdSystem().launchSpec(layout, NodeId(1)).command,
                 testing::Contains("--pre-vote=false"));
     const auto hasty = etcdSystem().setup(
         describe::toValue(Parameters{.electionTimeout = std::chrono::milliseconds(200)}));
@@ -310,7 +310,7 @@ TEST(EtcdSystem, TellsHowFarAMemberIsBehindTheOthers)
     const std::array newest{describe::toValue(State{.commitIndex = 90}), describe::Value(),
                             describe::Value()};
     const auto own = describe::toValue(State{.commitIndex = 70, .lastApplied = 60});
-    EXPECT_EQ(etcdSystem().among(own, NodeId(2), newest).find("lag")->asUInt(), 30U);
+    EXPECT_EQ(etcdSystem().completeState(own, NodeId(2), newest).find("lag")->asUInt(), 30U);
 }
 
 } // namespace

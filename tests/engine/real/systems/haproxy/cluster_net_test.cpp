@@ -10,7 +10,7 @@
 namespace lightcone::real::systems::haproxy {
 namespace {
 
-Report runOnHaproxy(const std::string& text)
+RunReport runOnHaproxy(const std::string& text)
 {
     const auto plan = planOf(scenario::parser::parseScenario(text).value()).value();
     auto report = runToEnd(plan, [] { return false; });
@@ -32,7 +32,7 @@ std::string haproxyLesson(const std::string& name)
         .value();
 }
 
-std::string logOf(const Report& report, NodeId node)
+std::string logOf(const RunReport& report, NodeId node)
 {
     std::string text;
     for (const auto& line : report.output->linesOf(node)) {

@@ -26,28 +26,28 @@ Message messageOf(Decoder& decoder, StreamDirection direction, const std::string
 
 TEST(HaproxyDecoder, AResponseBelongsToTheRequestBeforeIt)
 {
-    const auto decoder = decoderOf();
+    const auto decoder = makeDecoder();
     const RequestId id{clientId(2), 7};
     const auto forward =
-        std::get<Forward>(messageOf(*decoder, StreamDirection::Forth,
+        std::get<Forward>(messageOf(*decoder, StreamDirection::FromDialler,
                                     "POST " + targetOf("a b") + " HTTP/1.1\r\n" + requestHeader(id)
                                         + "content-length: 2\r\n\r\n{}"));
     EXPECT_EQ(std::tie(forward.request, forward.key, forward.writes),
               std::tuple(id, "a%20b", true));
     const auto response =
-        std::get<Response>(messageOf(*decoder, StreamDirection::Back, responseText({{}, 200, 3, 12ms})));
+        std::get<Response>(messageOf(*decoder, StreamDirection::ToDialler, responseText({{}, 200, 3, 12ms})));
     EXPECT_EQ(std::tie(response.request, response.value, response.waited),
               std::tuple(id, 3U, 12ms));
 
-    messageOf(*decoder, StreamDirection::Forth, "OPTIONS / HTTP/1.0\r\n\r\n");
+    messageOf(*decoder, StreamDirection::FromDialler, "OPTIONS / HTTP/1.0\r\n\r\n");
     EXPECT_FALSE(
-        std::get<CheckAnswer>(messageOf(*decoder, StreamDirection::Back, responseText({{}, 503}))).passed);
+        std::get<CheckAnswer>(messageOf(*decoder, StreamDirection::ToDialler, responseText({{}, 503}))).passed);
 }
 
 TEST(HaproxyDecoder, OtherBytesPassAsUnknown)
 {
     std::vector<Frame> frames;
-    decoderOf()->read(StreamDirection::Forth, "\x16\x03hello", frames);
+    makeDecoder()->read(StreamDirection::FromDialler, "\x16\x03hello", frames);
     ASSERT_EQ(frames.size(), 1U);
     EXPECT_FALSE(frames[0].understood);
     EXPECT_EQ(frames[0].bytes, "\x16\x03hello");

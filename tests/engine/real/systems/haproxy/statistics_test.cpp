@@ -27,14 +27,14 @@ TEST(HaproxyStatistics, AreReadByTheNamesOfTheirColumns)
     const auto& servers = read.servers;
     ASSERT_EQ(servers.size(), 3U);
     EXPECT_EQ(servers[2].identity(), "web/s1") << "maintenance comes last";
-    const auto& late = servers[0].figures;
+    const auto& late = servers[0].metrics;
     EXPECT_EQ(late.standing, Standing::Suspect);
     EXPECT_EQ(late.check, "L7STS 503");
     EXPECT_EQ(late.peakTime, 250ms);
     EXPECT_THAT((std::array{late.queued, late.inFlight, late.chosen, late.weight}),
                 testing::ElementsAre(1, 2, 30, 5));
-    EXPECT_EQ(servers[1].figures.standing, Standing::Down);
-    EXPECT_EQ(servers[1].figures.check, "");
+    EXPECT_EQ(servers[1].metrics.standing, Standing::Down);
+    EXPECT_EQ(servers[1].metrics.check, "");
     EXPECT_THAT((std::array{balancer.queue, balancer.requests, balancer.failed, balancer.retries}),
                 testing::ElementsAre(4, 40, 13, 2));
     EXPECT_THAT(balancer.alarms, testing::ElementsAre("api has no server"));
@@ -60,7 +60,7 @@ TEST(HaproxyStatistics, CallNoServerHealthyThatIsNotChecked)
           std::pair("MAINT(via)", Standing::Maintenance), std::pair("", Standing::Unchecked)}) {
         const auto csv =
             fmt::format("# pxname,svname,type,status,check_status\r\na,b,2,{}\r\n", status);
-        EXPECT_EQ(readStatistics(csv).value().servers.at(0).figures.standing, verdictStatus) << status;
+        EXPECT_EQ(readStatistics(csv).value().servers.at(0).metrics.standing, verdictStatus) << status;
     }
 }
 
@@ -68,10 +68,10 @@ TEST(HaproxyStatistics, SharesForgetOldRequestsAndSurviveAReload)
 {
     RecentShares shares;
     const auto shareOfFirst = [&](std::uint64_t first, std::uint64_t second) {
-        std::vector<Server> servers{{"web", "a", "", {.chosen = first}},
+        std::vector<ServerStatistics> servers{{"web", "a", "", {.chosen = first}},
                                     {"web", "b", "", {.chosen = second}}};
-        shares.fillIn(servers);
-        return servers[0].figures.share;
+        shares.updateShares(servers);
+        return servers[0].metrics.share;
     };
     EXPECT_EQ(shareOfFirst(0, 0), 0);
     EXPECT_EQ(shareOfFirst(500, 500), 0.5);

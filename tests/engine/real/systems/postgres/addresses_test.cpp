@@ -38,7 +38,7 @@ protected:
         std::string all;
         const auto endpoints = readEndpoints("postgres", text).value();
         for (const auto& each : endpoints) {
-            all += each.shown + ", ";
+            all += each.displayText + ", ";
         }
         return all;
     }
@@ -99,10 +99,10 @@ TEST_F(PostgresAddresses, FieldsForTlsAreNotSwitchedOffByAVariable)
         return resolved(text, plan).at(0).options.at("sslmode");
     };
     EXPECT_EQ(modeOf("a", {}), "disable");
-    EXPECT_EQ(modeOf("a", {.authority = "ca"}), "verify-full");
+    EXPECT_EQ(modeOf("a", {.caCertificate = "ca"}), "verify-full");
     EXPECT_EQ(modeOf("a", {.serverName = "db"}), "verify-full");
     EXPECT_EQ(modeOf("a", {.certificate = "own", .key = "own"}), "require");
-    EXPECT_EQ(modeOf("a?sslmode=allow", {.authority = "ca"}), "allow");
+    EXPECT_EQ(modeOf("a?sslmode=allow", {.caCertificate = "ca"}), "allow");
     const Variables stricter("PGSSLMODE=verify-full");
     EXPECT_EQ(modeOf("a", {.certificate = "own", .key = "own"}), "verify-full");
 }
@@ -110,18 +110,18 @@ TEST_F(PostgresAddresses, FieldsForTlsAreNotSwitchedOffByAVariable)
 TEST_F(PostgresAddresses, AFoundMemberHasItsOwnHostAndNoWayAroundTls)
 {
     const Variables set("PGHOSTADDR=127.0.0.1");
-    Contact contact{.address = {"127.0.0.1", 1},
+    ConnectionConfig contact{.address = {"127.0.0.1", 1},
                     .options = resolved("host=a sslmode=verify-full").at(0).options};
     EXPECT_EQ(keywordsOf(contact).at("host"), "a");
-    EXPECT_TRUE(mayFollow(contact, {"b", 1}));
+    EXPECT_TRUE(mayReuseLogin(contact, {"b", 1}));
     for (const auto* host : {"/run", "@abstract", "b,/run"}) {
-        EXPECT_FALSE(mayFollow(contact, {host, 1})) << host;
+        EXPECT_FALSE(mayReuseLogin(contact, {host, 1})) << host;
     }
-    EXPECT_TRUE(mayFollow({.address = contact.address}, {"/run", 1}));
+    EXPECT_TRUE(mayReuseLogin({.address = contact.address}, {"/run", 1}));
     contact.address.host = "b";
     EXPECT_EQ(keywordsOf(contact).at("host"), "b");
     EXPECT_EQ(keywordsOf(contact).at("hostaddr"), "");
-    EXPECT_FALSE(mayFollow(contact, {"localhost", 1}));
+    EXPECT_FALSE(mayReuseLogin(contact, {"localhost", 1}));
 }
 
 } // namespace

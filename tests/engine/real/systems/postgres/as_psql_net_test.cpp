@@ -131,8 +131,8 @@ protected:
         const auto& layout = cluster->layout;
         SqlConnection connection(cluster->loop,
                                  contactAt(layout, layout.sites[server].clientPort, superuser));
-        std::optional<SqlAnswer> answer;
-        connection.call(sql, std::chrono::seconds(30), [&](auto got) { answer = std::move(got); });
+        std::optional<SqlResult> answer;
+        connection.execute(sql, std::chrono::seconds(30), [&](auto got) { answer = std::move(got); });
         until([&] { return answer.has_value(); });
         EXPECT_EQ(answer.value().error, "");
         return answer->cell();

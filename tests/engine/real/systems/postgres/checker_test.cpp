@@ -14,9 +14,9 @@ namespace {
 
 using analysis::checkers::VerdictStatus;
 
-Layout sampleLayout(const Parameters& parameters)
+ClusterLayout sampleLayout(const Parameters& parameters)
 {
-    Layout layout{{}, describe::toValue(parameters)};
+    ClusterLayout layout{{}, describe::toValue(parameters)};
     const auto members = membersOf(parameters).value();
     for (const auto& member : members) {
         layout.sites.push_back({member});
@@ -34,7 +34,7 @@ protected:
     void see(trace::Kind kind, NodeId node, NodeId peer, node::PayloadPtr payload)
     {
         ++last.value;
-        checker->see(last,
+        checker->onEvent(last,
                      {.node = node, .peer = peer, .kind = kind, .payload = std::move(payload)});
     }
 
@@ -42,7 +42,7 @@ protected:
     {
         see(trace::Kind::Request, clientId(1), p1, node::makePayloadOf<Request>(kv::Put{"x", "1"}));
         see(trace::Kind::Reply, clientId(1), p1, node::makePayloadOf<Reply>(kv::Result{}));
-        checker->answered(last, receipt);
+        checker->onResponse(last, receipt);
     }
 
     void transfer(TransactionId number)
@@ -56,7 +56,7 @@ protected:
     void poll(NodeId id, std::any evidence, EventId asked = {})
     {
         ++last.value;
-        checker->polled(id, {.state = {}, .evidence = std::move(evidence)}, asked ? asked : last,
+        checker->onPoll(id, {.state = {}, .evidence = std::move(evidence)}, asked ? asked : last,
                         last);
     }
 
@@ -65,7 +65,7 @@ protected:
         return checker->verdicts()[rule].status();
     }
 
-    Layout layout = sampleLayout({.shards = 2});
+    ClusterLayout layout = sampleLayout({.shards = 2});
     std::unique_ptr<Checker> checker = tableChecker(layout);
     EventId last{1};
 };
@@ -124,10 +124,10 @@ TEST(PostgresFailover, PromotesTheStandbyWithTheMostWalWhenNoMoreCanArrive)
     const auto layout = sampleLayout({});
     const auto procedure = postgresSystem().procedure(layout, "failover");
     const auto standby = [](Link link, std::uint64_t received) {
-        return Procedure::Member{true,
+        return FaultProcedure::Member{true,
                                  describe::toValue(State{.link = link, .received = received})};
     };
-    const auto linesOfRounds = [&](const std::vector<Procedure::Member>& members) {
+    const auto linesOfRounds = [&](const std::vector<FaultProcedure::Member>& members) {
         std::vector<std::string> all;
         for (int round = 0; round < 10; ++round) {
             const auto lines = procedure->next(members).value();
@@ -135,7 +135,7 @@ TEST(PostgresFailover, PromotesTheStandbyWithTheMostWalWhenNoMoreCanArrive)
         }
         return all;
     };
-    const Procedure::Member primary{true, describe::toValue(State{.role = Role::Primary})};
+    const FaultProcedure::Member primary{true, describe::toValue(State{.role = Role::Primary})};
     EXPECT_THAT(linesOfRounds({primary, standby(Link::Up, 5), {}}), testing::IsEmpty());
     EXPECT_THAT(linesOfRounds({primary, standby(Link::Up, 5), standby(Link::Up, 4)}),
                 testing::ElementsAre("crash n1"));
@@ -152,7 +152,7 @@ TEST(PostgresState, AStandbyStraysOnlyBeyondTheFork)
     const std::array newest{describe::toValue(
         State{.role = Role::Primary, .epoch = 2, .offset = 900, .forks = {{1, 500}}})};
     const auto completed = [&](State state) {
-        complete(state, newest);
+        completeFromPeers(state, newest);
         return std::pair(state.strays, state.lagBytes);
     };
     EXPECT_THAT(completed({.epoch = 1, .offset = 500}), testing::Pair(false, 400U));

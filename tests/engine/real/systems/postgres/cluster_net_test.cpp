@@ -28,7 +28,7 @@ std::string episodesIn(const std::shared_ptr<const trace::StateSource>& states,
                                      trace->about());
 }
 
-std::string episodesIn(const Report& report)
+std::string episodesIn(const RunReport& report)
 {
     return episodesIn(report.states, report.states->trace(), report.states->trace()->size());
 }
@@ -48,12 +48,12 @@ protected:
         return planOf(scenario::parser::parseScenario(text).value()).value();
     }
 
-    static Report run(const std::string& text)
+    static RunReport run(const std::string& text)
     {
         using Is = scenario::interpreter::LineReport::Is;
         auto report = runToEnd(plan(text), [] { return false; });
         EXPECT_EQ(report.problem, "");
-        EXPECT_FALSE(report.unexpected);
+        EXPECT_FALSE(report.hasUnexpectedViolation);
         for (const auto& line : report.lines) {
             EXPECT_THAT(line.is, testing::AnyOf(Is::Done, Is::Held))
                 << line.text << ": " << line.verdict.sentence();
@@ -62,20 +62,20 @@ protected:
         return report;
     }
 
-    static Report runLesson(const std::string& name)
+    static RunReport runLesson(const std::string& name)
     {
         return run(session::scenarioTextOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios/postgres/"
                                            + name + ".scenario")
                        .value());
     }
 
-    static SqlAnswer execute(DirectCluster& cluster, const std::string& sql, std::size_t place = 0)
+    static SqlResult execute(DirectCluster& cluster, const std::string& sql, std::size_t place = 0)
     {
         const auto& layout = cluster.layout;
         SqlConnection connection(cluster.loop,
                                  contactAt(layout, layout.sites[place].clientPort, superuser));
-        std::optional<SqlAnswer> answer;
-        connection.call(sql, std::chrono::seconds(30), [&](auto got) { answer = std::move(got); });
+        std::optional<SqlResult> answer;
+        connection.execute(sql, std::chrono::seconds(30), [&](auto got) { answer = std::move(got); });
         while (!answer) {
             cluster.turn();
         }
@@ -191,7 +191,7 @@ TEST_F(PostgresCluster, IsWatchedWithARoleThatCanOnlyMonitor)
     execute(cluster, "SELECT pg_create_physical_replication_slot('forgotten', true)");
     execute(cluster, "BEGIN; INSERT INTO kv VALUES ('x', 'private'); PREPARE TRANSACTION 'order'");
     const auto pollAs = [&](std::size_t place, const std::string& password) {
-        const Contact contact{.address = {"127.0.0.1", cluster.layout.sites[place].clientPort},
+        const ConnectionConfig contact{.address = {"127.0.0.1", cluster.layout.sites[place].clientPort},
                               .user = "watcher",
                               .password = password};
         return cluster.poll(
@@ -261,10 +261,10 @@ TEST_F(PostgresCluster, IsWatchedOverTlsAndTellsItsSlotsAndPreparedTransactions)
     EXPECT_THAT(watchSystem(watch, {}).error().message,
                 ContainsRegex(": password authentication failed.*; no pg_hba.conf entry"));
     watch.addresses = urlWith("sesame");
-    watch.authority = foreign.path("other.pem");
+    watch.caCertificate = foreign.path("other.pem");
     EXPECT_THAT(watchSystem(watch, {}).error().message, HasSubstr("certificate verify failed"));
 
-    watch.authority = foreign.path("own.pem");
+    watch.caCertificate = foreign.path("own.pem");
     const auto watched = watchSystem(watch, {}).value();
     std::string reported;
     for (const auto end = cluster.loop.now() + std::chrono::seconds(60);

@@ -92,16 +92,16 @@ protected:
 
     void logIn()
     {
-        feed(StreamDirection::Forth, packet("", networkOrder(196608, 4) + "user\0sesame\0\0"s));
-        feed(StreamDirection::Forth, packet("p", "open sesame"));
-        feed(StreamDirection::Back, packet("Z", "I"));
+        feed(StreamDirection::FromDialler, packet("", networkOrder(196608, 4) + "user\0sesame\0\0"s));
+        feed(StreamDirection::FromDialler, packet("p", "open sesame"));
+        feed(StreamDirection::ToDialler, packet("Z", "I"));
         ASSERT_THAT(std::exchange(names, {}), ElementsAre("Login", "Ready"));
     }
 
     void exchange(const std::string& sql, const Bytes& answer)
     {
-        feed(StreamDirection::Forth, packet("Q", sql + '\0'));
-        feed(StreamDirection::Back, answer + packet("Z", "I"));
+        feed(StreamDirection::FromDialler, packet("Q", sql + '\0'));
+        feed(StreamDirection::ToDialler, answer + packet("Z", "I"));
     }
 
     std::unique_ptr<Decoder> decoder = wireDecoder();
@@ -139,19 +139,19 @@ TEST_F(PostgresWire, KeepsNoSecret)
 {
     logIn();
     exchange("ALTER ROLE x PASSWORD 'sesame'", errorPacket("ERROR", "42501"));
-    feed(StreamDirection::Back, errorPacket("FATAL", "57P01"));
+    feed(StreamDirection::ToDialler, errorPacket("FATAL", "57P01"));
     EXPECT_THAT(names, ElementsAre("Query", "Refused", "Refused"));
     EXPECT_THAT(text, testing::Not(testing::HasSubstr("sesame")));
 }
 
 TEST_F(PostgresWire, PassesEncryptedBytesUnread)
 {
-    feed(StreamDirection::Forth, packet("", networkOrder(80877104, 4)));
-    feed(StreamDirection::Back, "N");
-    feed(StreamDirection::Forth, packet("", networkOrder(80877103, 4)));
+    feed(StreamDirection::FromDialler, packet("", networkOrder(80877104, 4)));
+    feed(StreamDirection::ToDialler, "N");
+    feed(StreamDirection::FromDialler, packet("", networkOrder(80877103, 4)));
     EXPECT_EQ(unknown, 0);
-    feed(StreamDirection::Back, "S");
-    feed(StreamDirection::Forth, "\x16\3\1");
+    feed(StreamDirection::ToDialler, "S");
+    feed(StreamDirection::FromDialler, "\x16\3\1");
     EXPECT_EQ(unknown, 4);
     EXPECT_THAT(names, testing::IsEmpty());
 }
@@ -159,17 +159,17 @@ TEST_F(PostgresWire, PassesEncryptedBytesUnread)
 TEST_F(PostgresWire, AnAcknowledgementIsNewsOnlyAfterACommit)
 {
     logIn();
-    feed(StreamDirection::Forth, packet("Q", "START_REPLICATION 1/A00000 TIMELINE 3\0"s));
+    feed(StreamDirection::FromDialler, packet("Q", "START_REPLICATION 1/A00000 TIMELINE 3\0"s));
     EXPECT_EQ(std::get<AskStream>(messages.back()).offset, 0x100A00000U);
     EXPECT_EQ(std::get<AskStream>(messages.back()).epoch, 3U);
     const auto wal = walPages({insertRecord('x', '1'), walRecord(1, 0, {})});
-    feed(StreamDirection::Back, packet("d", "w" + Bytes(24, '\0') + wal));
+    feed(StreamDirection::ToDialler, packet("d", "w" + Bytes(24, '\0') + wal));
     const auto ship = std::get<Ship>(messages.back());
     EXPECT_THAT(ship.entries, ElementsAre(Entry(kv::Put{"x", "1"})));
     EXPECT_EQ(ship.commits, 1U);
     for (const bool news : {true, false}) {
         const auto end = networkOrder(wal.size(), 8);
-        feed(StreamDirection::Forth, packet("d", fmt::format("r{0}{0}{1}", end, Bytes(17, '\0'))));
+        feed(StreamDirection::FromDialler, packet("d", fmt::format("r{0}{0}{1}", end, Bytes(17, '\0'))));
         EXPECT_EQ(std::get<Ack>(messages.back()).flushed, ship.offset);
         EXPECT_EQ(std::get<Ack>(messages.back()).news, news);
     }

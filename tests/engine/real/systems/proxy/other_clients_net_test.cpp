@@ -31,13 +31,13 @@ protected:
         const auto end = run->loop().now() + std::chrono::seconds(60);
         while (!done()) {
             ASSERT_TRUE(!run->isOver() && run->loop().now() < end) << run->report().problem;
-            run->turn(std::chrono::milliseconds(10));
+            run->runOnce(std::chrono::milliseconds(10));
         }
     }
 
     [[nodiscard]] const trace::Trace& events() const { return *run->states()->trace(); }
     [[nodiscard]] EventId last() const { return EventId(events().size()); }
-    [[nodiscard]] Contact first() const { return {run->report().members.front().address}; }
+    [[nodiscard]] ConnectionConfig first() const { return {run->report().members.front().address}; }
 
     void sees(const std::string& text)
     {
@@ -84,7 +84,7 @@ protected:
         return verdict.value_or(analysis::checkers::Verdict()).status();
     }
 
-    std::optional<systems::Run> run;
+    std::optional<systems::SystemRun> run;
 };
 
 struct HandWrite

@@ -14,7 +14,7 @@ class OutsideWriteDetection : public testing::Test
 protected:
     EventId ask(Request request)
     {
-        detector.see(EventId(++events),
+        detector.onEvent(EventId(++events),
                      {.node = clientId(1),
                       .peer = one,
                       .kind = trace::Kind::Request,
@@ -24,7 +24,7 @@ protected:
 
     void answer(EventId request, Answer how, kv::Outcome outcome = kv::Outcome::Done)
     {
-        detector.see(EventId(++events),
+        detector.onEvent(EventId(++events),
                      {.cause = request,
                       .kind = trace::Kind::Reply,
                       .detail = static_cast<std::uint8_t>(how),
@@ -36,7 +36,7 @@ protected:
     /// The key that is found; "any" or "none".
     std::string append(Index index, Command command)
     {
-        const auto found = detector.see(
+        const auto found = detector.onEvent(
             EventId(++events),
             {.node = one,
              .kind = trace::Kind::Send,
@@ -46,8 +46,8 @@ protected:
 
     bool finds(std::uint64_t changes, std::string series = {})
     {
-        detector.asks(one, EventId(events));
-        return detector.polled(one, ChangeCount{changes, std::move(series)}).has_value();
+        detector.onPollStarted(one, EventId(events));
+        return detector.onPoll(one, ChangeCount{changes, std::move(series)}).has_value();
     }
 
     const NodeId one{1};
@@ -87,9 +87,9 @@ TEST_F(OutsideWriteDetection, ACountAllowsForEachWriteThatMayHaveActed)
 TEST_F(OutsideWriteDetection, AWriteThatIsDoneDuringAPollIsOurs)
 {
     const auto open = ask(kv::Put{"x", "1"});
-    detector.asks(one, EventId(events));
+    detector.onPollStarted(one, EventId(events));
     answer(open, Answer::Done);
-    EXPECT_FALSE(detector.polled(one, ChangeCount{0}));
+    EXPECT_FALSE(detector.onPoll(one, ChangeCount{0}));
     EXPECT_FALSE(finds(1));
     EXPECT_FALSE(finds(90, "another series"));
     EXPECT_TRUE(finds(91, "another series"));

@@ -94,7 +94,7 @@ node::Card cardOfLines()
 class LineSystem final : public System
 {
 public:
-    explicit LineSystem(Cuts cuts)
+    explicit LineSystem(CutBehaviour cuts)
         : System(cardOfLines(),
                  typesOf<Parameters, State, Message, kv::Operation, std::variant<kv::Result>>(),
                  {.programs = {}, .cuts = cuts})
@@ -105,13 +105,13 @@ public:
     {
         return std::vector<node::Member>{{NodeId(1), "n1", ""}, {NodeId(2), "n2", ""}};
     }
-    Launch launch(const Layout&, NodeId) const override { return {}; }
-    std::unique_ptr<Decoder> decoder(const Layout&, NodeId, NodeId) const override
+    LaunchSpec launchSpec(const ClusterLayout&, NodeId) const override { return {}; }
+    std::unique_ptr<Decoder> decoder(const ClusterLayout&, NodeId, NodeId) const override
     {
         return std::make_unique<LineDecoder>();
     }
-    std::unique_ptr<Client> client(Loop&, const Contact&) const override { return nullptr; }
-    std::unique_ptr<Probe> probe(Loop&, const Contact&, Resolve) const override { return nullptr; }
+    std::unique_ptr<Client> client(IoLoop&, const ConnectionConfig&) const override { return nullptr; }
+    std::unique_ptr<Probe> probe(IoLoop&, const ConnectionConfig&, MemberResolver) const override { return nullptr; }
     bool mayCause(const node::Payload& received, const node::Payload& sent,
                   bool back) const override
     {
@@ -142,7 +142,7 @@ struct End
 };
 
 /// n1 dials n2.
-template <Cuts HowItCuts>
+template <CutBehaviour HowItCuts>
 class ProxyOfLines : public testing::Test
 {
 protected:
@@ -165,7 +165,7 @@ protected:
         near = {};
         far = {};
         near.connection = std::make_unique<Connection>(
-            loop, Contact{{"127.0.0.1", layout.of(two).proxyPort}}, near.handlers());
+            loop, ConnectionConfig{{"127.0.0.1", layout.siteOf(two).proxyPort}}, near.handlers());
     }
     void connect()
     {
@@ -177,7 +177,7 @@ protected:
     void await(Condition condition)
     {
         for (const auto end = loop.now() + 60s; !condition() && loop.now() < end;) {
-            loop.turn(1s);
+            loop.runOnce(1s);
         }
         EXPECT_TRUE(condition());
     }
@@ -194,12 +194,12 @@ protected:
     void cause(const faults::network::NetworkFault& fault)
     {
         const auto changes = network.apply(fault);
-        proxies.review(changes.empty() ? 0 : changes.front().releases);
+        proxies.reapplyFaults(changes.empty() ? 0 : changes.front().releases);
     }
     void live(NodeId node, Kind kind)
     {
         recorder.add({{}, {}, node, {}, kind});
-        proxies.review();
+        proxies.reapplyFaults();
     }
 
     std::vector<trace::Event> all(Kind kind) const
@@ -223,9 +223,9 @@ protected:
     }
 
     LineSystem system{HowItCuts};
-    Loop loop;
+    IoLoop loop;
     Duration skipped{}; ///< by the run's clock
-    Layout layout;
+    ClusterLayout layout;
     Recorder recorder{system, aboutLines(system), [this] { return loop.now() + skipped; }};
     faults::network::Network network{{one, two}, {faults::network::LatencyModel{}}, Dice(1)};
     Proxies proxies{loop, system, network, recorder};
@@ -235,8 +235,8 @@ protected:
     End far;
 };
 
-using LosingProxy = ProxyOfLines<Cuts::Lose>;
-using HoldingProxy = ProxyOfLines<Cuts::HoldBack>;
+using LosingProxy = ProxyOfLines<CutBehaviour::Lose>;
+using HoldingProxy = ProxyOfLines<CutBehaviour::HoldBack>;
 
 TEST_F(LosingProxy, RecordsMessagesByWhoWroteThemWithTheirCauses)
 {
@@ -324,10 +324,10 @@ TEST_F(LosingProxy, ADelayedMessageLeavesWhenItIsDueAndBeforeTheEnd)
     near.connection.reset();
     EXPECT_GT(state().flights.at(0).due, Instant(1h));
     skipped = 50min;
-    proxies.review();
+    proxies.reapplyFaults();
     EXPECT_TRUE(all(Kind::Deliver).empty());
     skipped = 1h;
-    proxies.review();
+    proxies.reapplyFaults();
     await([&] { return far.ended; });
     EXPECT_EQ(far.heard, "call a\n");
 
@@ -409,7 +409,7 @@ TEST_F(HoldingProxy, NoConnectionIsMadeThroughACut)
     near.connection->send("call a\n");
     await([&] { return accepted && near.connection->unsent() == 0; });
     for (int i = 0; i < 10; ++i) {
-        loop.turn({});
+        loop.runOnce({});
     }
     EXPECT_FALSE(far.connection);
     cause(faults::network::HealAll{});
@@ -427,7 +427,7 @@ TEST_F(HoldingProxy, ASenderWaitsWhenTooMuchIsHeld)
     near.connection->send(much);
     await([&] { return proxies.traffic().bytes > Proxies::maxQueued * 9 / 10; });
     for (int i = 0; i < 1000; ++i) {
-        loop.turn({});
+        loop.runOnce({});
     }
     EXPECT_LT(proxies.traffic().bytes, Proxies::maxQueued * 11 / 10);
     cause(faults::network::HealAll{});
@@ -438,11 +438,11 @@ TEST_F(HoldingProxy, ASenderWaitsWhenTooMuchIsHeld)
 TEST_F(HoldingProxy, APolledStateSaysHowOldItIs)
 {
     const auto shown = [&](const char* field) {
-        recorder.say(Kind::Say, {}, {}, "now");
+        recorder.addText(Kind::Say, {}, {}, "now");
         return describe::toText(*state().nodes[0].state.find(field));
     };
     EXPECT_FALSE(state().nodes[0].state.exists());
-    recorder.polled(one, describe::toValue(State{Role::Chief, 1}), {});
+    recorder.onPoll(one, describe::toValue(State{Role::Chief, 1}), {});
     EXPECT_THAT(describe::toText(all(Kind::Note).at(0).payload->describe()),
                 HasSubstr("role chief"));
     EXPECT_EQ(shown("role"), "chief");
@@ -453,10 +453,10 @@ TEST_F(HoldingProxy, APolledStateSaysHowOldItIs)
     EXPECT_GE(state().nodes[0].state.find("age")->asDuration(), 1h);
 
     // A number waits for the next event, or else gets one.
-    recorder.polled(one, describe::toValue(State{Role::Chief, 2}), {});
+    recorder.onPoll(one, describe::toValue(State{Role::Chief, 2}), {});
     EXPECT_EQ(shown("count"), "2");
     EXPECT_EQ(all(Kind::Note).size(), 1U);
-    recorder.polled(one, describe::toValue(State{Role::Chief, 3}), {});
+    recorder.onPoll(one, describe::toValue(State{Role::Chief, 3}), {});
     recorder.tick();
     EXPECT_EQ(state().nodes[0].state.find("count")->asUInt(), 3U);
     EXPECT_EQ(all(Kind::Note).size(), 2U);
@@ -470,7 +470,7 @@ TEST_F(HoldingProxy, TheOwnerOfASocketIsFound)
     proxies.serve(layout, [&](auto from, auto to) {
         const auto inode = inodeOfSocket(from, to).value();
         owners = {ownerOfSocket(inode, std::array{::getpid()}), ownerOfSocket(inode, {})};
-        EXPECT_FALSE(inodeOfSocket(from, layout.of(one).proxyPort));
+        EXPECT_FALSE(inodeOfSocket(from, layout.siteOf(one).proxyPort));
         return one;
     });
     connect();

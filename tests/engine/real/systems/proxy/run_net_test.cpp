@@ -25,12 +25,12 @@ Result<PlanPtr> planned(const std::string& text)
     return planOf(scenario::parser::parseScenario(text, "a.scenario").value());
 }
 
-Report ran(const std::string& text)
+RunReport ran(const std::string& text)
 {
     return runToEnd(planned(text).value(), [] { return false; });
 }
 
-std::string failuresOf(const Report& report)
+std::string failuresOf(const RunReport& report)
 {
     auto text = report.problem;
     for (const auto& line : report.lines) {
@@ -64,9 +64,9 @@ TEST(RealPlan, TheLanguageKnowsEachSystemAndOpensNoneWithoutConsent)
     EXPECT_THAT(folders,
                 testing::UnorderedElementsAreArray(scenario::parser::realSystems.begin(),
                                                    scenario::parser::realSystems.end()));
-    ASSERT_EQ(all().size(), scenario::parser::realSystems.size());
+    ASSERT_EQ(allSystems().size(), scenario::parser::realSystems.size());
     for (const auto word : scenario::parser::realSystems) {
-        EXPECT_NE(named(word), nullptr) << word;
+        EXPECT_NE(findSystem(word), nullptr) << word;
         const auto opened = session::openScenario("cluster " + std::string(word) + "\n");
         ASSERT_FALSE(opened);
         EXPECT_THAT(opened.error().message, HasSubstr("--allow-program"));
@@ -124,8 +124,8 @@ until all(store.x == 2 and age == 0s)
 expect history linearizable
 )");
     ASSERT_EQ(failuresOf(report), "");
-    EXPECT_EQ(report.requests.asked, 3U);
-    EXPECT_EQ(report.requests.answered, 2U);
+    EXPECT_EQ(report.requests.sent, 3U);
+    EXPECT_EQ(report.requests.succeeded, 2U);
     const auto& trace = *report.states->trace();
     const auto cut = report.states->at(eventsOfKind(trace, Kind::Cut).at(0)).links;
     EXPECT_EQ(cut.at(0).model, "loses messages");
@@ -152,7 +152,7 @@ expect history linearizable
 TEST(RealRun, LinesFailWithTheirReason)
 {
     const auto report = ran(smallRedis + "\nexpect count(up) == 7\nrestart n1\nexpect broken\n");
-    EXPECT_FALSE(report.good());
+    EXPECT_FALSE(report.passed());
     EXPECT_THAT(failuresOf(report),
                 testing::AllOf(HasSubstr("count(up) is 2"), HasSubstr("n1 is not crashed"),
                                HasSubstr("'expect broken' does not hold")));
@@ -172,17 +172,17 @@ until replied
 expect history linearizable
 )");
     EXPECT_EQ(failuresOf(report), "");
-    EXPECT_GE(report.requests.asked, 3U);
-    EXPECT_EQ(report.requests.answered, report.requests.asked);
+    EXPECT_GE(report.requests.sent, 3U);
+    EXPECT_EQ(report.requests.succeeded, report.requests.sent);
 }
 
 TEST(RealRun, RandomFaultsFollowTheSeedAndEndHealed)
 {
     const auto drawn = [](int seed) {
-        Loop loop;
+        IoLoop loop;
         std::vector<std::size_t> kinds;
         using Drawn = RandomFaults::Kind;
-        FaultDrawer drawer(loop,
+        RandomFaultInjector drawer(loop,
                            {.kinds = {Drawn::Crash, Drawn::Pause, Drawn::Cut, Drawn::Delay},
                             .interval = Duration(2)},
                            {NodeId(1), NodeId(2), NodeId(3)},
@@ -192,7 +192,7 @@ TEST(RealRun, RandomFaultsFollowTheSeedAndEndHealed)
                            });
         drawer.begin();
         while (kinds.size() < 41) {
-            loop.turn(std::chrono::seconds(1));
+            loop.runOnce(std::chrono::seconds(1));
         }
         drawer.end();
         EXPECT_EQ(kinds.size() % 2, 0U);

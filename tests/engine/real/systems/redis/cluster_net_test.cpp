@@ -10,7 +10,7 @@ namespace {
 using analysis::checkers::VerdictStatus;
 using testing::ContainsRegex;
 
-Report runOnRedis(const std::string& text)
+RunReport runOnRedis(const std::string& text)
 {
     const auto plan = planOf(scenario::parser::parseScenario(text).value()).value();
     auto report = runToEnd(plan, [] { return false; });

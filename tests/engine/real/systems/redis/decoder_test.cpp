@@ -43,10 +43,10 @@ protected:
 
     std::vector<std::string> ask(const std::vector<std::string_view>& words)
     {
-        return pass(StreamDirection::Forth, commandOf(words));
+        return pass(StreamDirection::FromDialler, commandOf(words));
     }
 
-    std::vector<std::string> answer(BytesView bytes) { return pass(StreamDirection::Back, bytes); }
+    std::vector<std::string> answer(BytesView bytes) { return pass(StreamDirection::ToDialler, bytes); }
 
     void continueAt(std::string_view next)
     {
@@ -59,7 +59,7 @@ protected:
     std::size_t unknown = 0;
 
 private:
-    Layout m_layout;
+    ClusterLayout m_layout;
     std::unique_ptr<Decoder> m_decoder;
 };
 
@@ -76,7 +76,7 @@ TEST_P(RedisDecoder, FollowsAHandshakeAFullSyncAndTheStream)
         ElementsAre("FullSync{history abcdef01, offset 100}", "Snapshot{offset 100, bytes 5}"));
     EXPECT_THAT(answer(commandOf({"set", "x", "1"})),
                 ElementsAre("Ship{entries [Put{key x, value 1}], after 123, offset 150}"));
-    EXPECT_THAT(pass(StreamDirection::Forth, "\n"), IsEmpty());
+    EXPECT_THAT(pass(StreamDirection::FromDialler, "\n"), IsEmpty());
     EXPECT_THAT(ask({"REPLCONF", "ACK", "150"}), ElementsAre("Ack{offset 150, news}"));
     EXPECT_THAT(answer(commandOf({"ping"})),
                 ElementsAre("Ship{entries [], after 150, offset 164}"));
@@ -132,7 +132,7 @@ TEST_P(RedisDecoder, ShowsASentinelsTransactionAsOneOrder)
 {
     dial(4, 2);
     const auto order = [&](std::string_view host, std::string_view port) {
-        return pass(StreamDirection::Forth,
+        return pass(StreamDirection::FromDialler,
                     commandOf({"MULTI"}) + commandOf({"SLAVEOF", host, port})
                         + commandOf({"CONFIG", "REWRITE"}) + commandOf({"EXEC"}));
     };
@@ -190,7 +190,7 @@ TEST_P(RedisDecoder, KeepsPasswordsOutOfMessages)
 TEST_P(RedisDecoder, PassesAndCountsWhatItCannotRead)
 {
     dial(4, 1);
-    EXPECT_THAT(pass(StreamDirection::Forth, commandOf({"PING"}) + "AUTH sesame\r\n"), ElementsAre("Ping"));
+    EXPECT_THAT(pass(StreamDirection::FromDialler, commandOf({"PING"}) + "AUTH sesame\r\n"), ElementsAre("Ping"));
     EXPECT_EQ(unknown, 13U);
     EXPECT_THAT(ask({"PING"}), IsEmpty());
     EXPECT_EQ(unknown, 27U);

@@ -9,7 +9,7 @@ TEST(RedisResp, ReadsAValueThatArrivesByteByByte)
 {
     const Bytes all = "*5\r\n+OK\r\n:-7\r\n$4\r\na\r\nb\r\n$-1\r\n*2\r\n$0\r\n\r\n*0\r\n";
     RespReader reader;
-    std::optional<Resp> value;
+    std::optional<RespValue> value;
     for (const char& each : all) {
         ASSERT_FALSE(value);
         BytesView byte(&each, 1);
@@ -19,9 +19,9 @@ TEST(RedisResp, ReadsAValueThatArrivesByteByByte)
     EXPECT_TRUE((*value)[0].is("ok"));
     EXPECT_EQ((*value)[1].number, -7);
     EXPECT_EQ((*value)[2].text, "a\r\nb");
-    EXPECT_EQ((*value)[3].kind, Resp::Kind::Null);
-    EXPECT_EQ((*value)[4][1].kind, Resp::Kind::List);
-    EXPECT_FALSE(reader.isInside());
+    EXPECT_EQ((*value)[3].kind, RespValue::Kind::Null);
+    EXPECT_EQ((*value)[4][1].kind, RespValue::Kind::List);
+    EXPECT_FALSE(reader.hasPartialValue());
 }
 
 TEST(RedisResp, KeepsLittleOfALargeValueAndStillFindsTheNext)
@@ -50,7 +50,7 @@ TEST(RedisResp, GivesUpOnWhatIsNoResp)
         RespReader reader;
         BytesView rest = all;
         EXPECT_FALSE(reader.read(rest));
-        EXPECT_TRUE(reader.isBroken()) << all.substr(0, 30);
+        EXPECT_TRUE(reader.hasFailed()) << all.substr(0, 30);
     }
 }
 

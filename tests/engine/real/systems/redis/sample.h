@@ -7,9 +7,9 @@
 namespace lightcone::real::systems::redis {
 
 /// Member i listens on port 100 + i, and its proxy on 200 + i. The Sentinels are 4, 5 and 6.
-inline Layout sampleLayout(const Parameters& parameters = {})
+inline ClusterLayout sampleLayout(const Parameters& parameters = {})
 {
-    Layout layout{{}, describe::toValue(parameters)};
+    ClusterLayout layout{{}, describe::toValue(parameters)};
     const auto members = membersOf(parameters).value();
     for (const auto& member : members) {
         const auto port = static_cast<std::uint16_t>(100 + member.id.value);

@@ -56,7 +56,7 @@ protected:
     }
 
     /// "{}" in the lines stands for its port.
-    Contact start(const std::string& lines, bool isSentinel = false)
+    ConnectionConfig start(const std::string& lines, bool isSentinel = false)
     {
         const auto port = Acceptor::open(loop, 0, {}).value()->port();
         const auto file = folder / fmt::format("{}.conf", port);
@@ -73,31 +73,31 @@ protected:
     T awaited(std::optional<T>& outcome)
     {
         while (!outcome) {
-            loop.turn(1s);
+            loop.runOnce(1s);
         }
         return std::move(*outcome);
     }
 
-    Result<Reading> poll(const Contact& contact, Duration timeout = 60s)
+    Result<MemberStatus> poll(const ConnectionConfig& contact, Duration timeout = 60s)
     {
         const auto probe =
             redisSystem().probe(loop, contact, [](std::string_view) { return NodeId(1); });
-        std::optional<Result<Reading>> outcome;
-        probe->poll(timeout, [&](Result<Reading> reading) { outcome = std::move(reading); });
+        std::optional<Result<MemberStatus>> outcome;
+        probe->poll(timeout, [&](Result<MemberStatus> reading) { outcome = std::move(reading); });
         return awaited(outcome);
     }
 
-    State stateOf(const Contact& contact)
+    State stateOf(const ConnectionConfig& contact)
     {
         return describe::fromValue<State>(poll(contact).value().state).value();
     }
 
-    std::string ask(const Contact& contact, const Request& request, Duration timeout = 60s)
+    std::string ask(const ConnectionConfig& contact, const Request& request, Duration timeout = 60s)
     {
         const auto client = redisSystem().client(loop, contact);
         const auto payload = node::makePayload(request);
         std::optional<std::string> outcome;
-        client->ask(*payload, timeout, [&](node::Answer answer, const node::PayloadPtr& reply) {
+        client->sendRequest(*payload, timeout, [&](node::Answer answer, const node::PayloadPtr& reply) {
             outcome = describe::toText(describe::toValue(answer)) + ": "
                 + describe::toText(reply->describe());
         });
@@ -105,7 +105,7 @@ protected:
     }
 
     /// A server of another kind, which says these bytes.
-    Contact stranger(const Bytes& greeting)
+    ConnectionConfig stranger(const Bytes& greeting)
     {
         m_stranger = Acceptor::open(loop, 0, [this, greeting](std::unique_ptr<Connection> opened) {
                          m_accepted = std::move(opened);
@@ -115,7 +115,7 @@ protected:
         return {{"127.0.0.1", m_stranger->port()}};
     }
 
-    Loop loop;
+    IoLoop loop;
     std::filesystem::path folder;
 
 private:

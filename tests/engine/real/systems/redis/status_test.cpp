@@ -50,10 +50,10 @@ TEST(RedisStatus, ReadsAReplicaWithoutItsPrimary)
     EXPECT_FALSE(status.ready);
 }
 
-Status clusterStatusOf(const std::string& info, const std::string& nodes,
-                       Resp::Kind kind = Resp::Kind::Text)
+ParsedStatus clusterStatusOf(const std::string& info, const std::string& nodes,
+                       RespValue::Kind kind = RespValue::Kind::Text)
 {
-    Status status;
+    ParsedStatus status;
     addCluster(status, {kind, info}, {kind, nodes}, memberOfHostH);
     return status;
 }
@@ -76,7 +76,7 @@ TEST(RedisStatus, ReadsANodeOfRedisCluster)
     EXPECT_EQ(down.others[1].identity, "[::1]:3");
     EXPECT_THAT(clusterStatusOf("cluster_state:ok\r\ncluster_slots_ok:9\r\n", "").state.alarms,
                 ElementsAre("slots are not served"));
-    const auto refused = clusterStatusOf("NOPERM", "NOPERM", Resp::Kind::Error).state;
+    const auto refused = clusterStatusOf("NOPERM", "NOPERM", RespValue::Kind::Error).state;
     EXPECT_EQ(refused.cluster, ClusterHealth::Unknown);
     EXPECT_EQ(refused.slots, std::nullopt);
 }
@@ -93,10 +93,10 @@ TEST(RedisStatus, AShardIsReplacedOnlyByItsOwnReplica)
     };
     auto own = primary(1, "a", "");
     std::vector<std::optional<State>> all{own, primary(2, "b", "")};
-    complete(own, NodeId(1), all);
+    completeFromPeers(own, NodeId(1), all);
     EXPECT_FALSE(own.strays);
     all.emplace_back(primary(3, "c", "a"));
-    complete(own, NodeId(1), all);
+    completeFromPeers(own, NodeId(1), all);
     EXPECT_TRUE(own.strays);
 }
 
@@ -127,7 +127,7 @@ std::vector<describe::Value> statesOfASplit()
         {.role = Role::Monitor, .epoch = 1, .primary = NodeId(2)}};
     std::vector<describe::Value> newest(polled.size());
     for (const auto id : {6U, 5U, 4U, 2U, 3U, 1U}) {
-        newest[id - 1] = redisSystem().among(describe::toValue(polled[id - 1]), NodeId(id), newest);
+        newest[id - 1] = redisSystem().completeState(describe::toValue(polled[id - 1]), NodeId(id), newest);
     }
     return newest;
 }
@@ -164,7 +164,7 @@ protected:
             auto& node = cluster.nodes.emplace_back();
             node.id = NodeId(static_cast<std::uint32_t>(cluster.nodes.size()));
             node.life = trace::Life::Up;
-            node.state = redisSystem().aged(state, {});
+            node.state = redisSystem().withAge(state, {});
         }
         options.width = 800;
         options.height = 500;
@@ -198,8 +198,8 @@ TEST_F(RedisPictures, FillTheBoardOfReplicas)
 
 TEST_F(RedisPictures, DoubtWhatIsOldOrUnknown)
 {
-    cluster.nodes[1].state = redisSystem().aged(statesOfASplit()[1], 3s);
-    cluster.nodes[2].state = redisSystem().aged(
+    cluster.nodes[1].state = redisSystem().withAge(statesOfASplit()[1], 3s);
+    cluster.nodes[2].state = redisSystem().withAge(
         describe::toValue(State{.role = Role::Backup, .cluster = ClusterHealth::Unknown}), {});
     const auto texts = textsOf(render::topology(about, cluster, nullptr, options, measure));
     EXPECT_THAT(texts, testing::Contains("primary").Times(1));

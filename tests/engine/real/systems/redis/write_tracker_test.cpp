@@ -26,7 +26,7 @@ protected:
     {
         const EventId id(++m_events);
         event.at = Instant(std::chrono::seconds(id.value));
-        m_checker->see(id, event);
+        m_checker->onEvent(id, event);
         return id;
     }
 
@@ -81,7 +81,7 @@ protected:
     }
 
 private:
-    Layout m_layout;
+    ClusterLayout m_layout;
     std::unique_ptr<Checker> m_checker;
     std::uint64_t m_events = 0;
 };

@@ -12,7 +12,7 @@ using namespace std::chrono_literals;
 struct MadeUpServer
 {
     std::string identity{};
-    std::vector<KnownMember> others{};
+    std::vector<ReportedMember> others{};
     std::string instance{};
     std::string password{};
     bool hangs = false;
@@ -24,28 +24,28 @@ protected:
     class MadeUpProbe final : public Probe
     {
     public:
-        MadeUpProbe(Surveyed& test, Contact contact)
+        MadeUpProbe(Surveyed& test, ConnectionConfig contact)
             : m_test(test)
             , m_contact(std::move(contact))
             , m_alarm(test.loop)
         {
         }
 
-        void poll(Duration, std::function<void(Result<Reading>)> done) override
+        void poll(Duration, std::function<void(Result<MemberStatus>)> done) override
         {
             const auto& host = m_contact.address.host;
             ++m_test.polls[host];
             m_test.contacts[host] = m_contact;
             const auto found = m_test.servers.find(host);
-            Result<Reading> reading = fail(host + " is gone");
+            Result<MemberStatus> reading = fail(host + " is gone");
             if (found != m_test.servers.end()) {
                 const auto& server = found->second;
                 if (server.hangs) {
                     return;
                 }
                 reading = server.password != m_contact.password
-                    ? Result<Reading>(fail("refuses '" + m_contact.password + "'"))
-                    : Reading{describe::toValue(1),
+                    ? Result<MemberStatus>(fail("refuses '" + m_contact.password + "'"))
+                    : MemberStatus{describe::toValue(1),
                               true,
                               {server.identity, "", "", m_contact.address},
                               server.others,
@@ -56,11 +56,11 @@ protected:
 
     private:
         Surveyed& m_test;
-        Contact m_contact;
-        Alarm m_alarm;
+        ConnectionConfig m_contact;
+        OneShotTimer m_alarm;
     };
 
-    static KnownMember at(const std::string& host, std::string identity = {})
+    static ReportedMember at(const std::string& host, std::string identity = {})
     {
         return {identity.empty() ? host : std::move(identity), "", "", {host, 1}};
     }
@@ -76,19 +76,19 @@ protected:
     void begin(const std::string& addresses)
     {
         discovery.emplace(loop, plan, std::vector<node::Member>(),
-                          [this](const Contact& contact, auto) {
+                          [this](const ConnectionConfig& contact, auto) {
                               return std::make_unique<MadeUpProbe>(*this, contact);
                           });
         ASSERT_TRUE(discovery->begin(readEndpoints("redis", addresses).value()));
         until([this] { return discovery->isSettled(); });
-        discovery->open();
-        discovery->report([this](const PollResult& each) { seen.push_back(each); });
+        discovery->numberMembers();
+        discovery->startReporting([this](const PollResult& each) { seen.push_back(each); });
     }
 
     void until(const std::function<bool()>& done)
     {
         while (!done() && loop.now() < Instant(30s)) {
-            loop.turn(1s);
+            loop.runOnce(1s);
         }
         ASSERT_TRUE(done());
     }
@@ -115,11 +115,11 @@ protected:
         return text;
     }
 
-    Loop loop;
+    IoLoop loop;
     WatchPlan plan{.interval = 2ms};
     std::map<std::string, MadeUpServer> servers;
     std::map<std::string, int> polls;
-    std::map<std::string, Contact> contacts;
+    std::map<std::string, ConnectionConfig> contacts;
     std::vector<PollResult> seen;
     std::optional<Discovery> discovery;
 };
@@ -131,7 +131,7 @@ TEST_F(Surveyed, OneAddressLeadsToAllMembers)
     begin("c:1 x:1");
     EXPECT_EQ(table(), "n1 a:1 (a is gone), n2 b:1, n3 c:1, ? x:1 (x is gone)");
     awaitPolls("a");
-    EXPECT_EQ(count(PollResult::Kind::Silence, "n1"), 1U);
+    EXPECT_EQ(count(PollResult::Kind::Unreachable, "n1"), 1U);
 }
 
 TEST_F(Surveyed, OnlyGivenAddressesAreAskedIfTheUserWants)
@@ -153,7 +153,7 @@ TEST_F(Surveyed, AReportedMemberIsNotAskedAndGetsOlderWithoutItsReporter)
     awaitPolls("a");
     EXPECT_EQ(table(), "n1 a:1, n2 b:1");
     EXPECT_EQ(polls["b"], 0);
-    EXPECT_GT(count(PollResult::Kind::Answer, "n2"), 0U);
+    EXPECT_GT(count(PollResult::Kind::Responded, "n2"), 0U);
     servers["a"].others.clear();
     until([&] { return count(PollResult::Kind::Left, "n2") == 1; });
     servers["a"].others = {reported};
@@ -162,7 +162,7 @@ TEST_F(Surveyed, AReportedMemberIsNotAskedAndGetsOlderWithoutItsReporter)
     seen.clear();
     awaitPolls("a");
     EXPECT_GT(count(PollResult::Kind::Overdue, "n2"), 0U);
-    EXPECT_EQ(count(PollResult::Kind::Silence, "n2"), 0U);
+    EXPECT_EQ(count(PollResult::Kind::Unreachable, "n2"), 0U);
 }
 
 TEST_F(Surveyed, AMemberThatHangsHoldsUpNobodyAndItsStateGetsOlder)
@@ -173,7 +173,7 @@ TEST_F(Surveyed, AMemberThatHangsHoldsUpNobodyAndItsStateGetsOlder)
     servers["b"].hangs = true;
     until([&] { return count(PollResult::Kind::Overdue, "n2") > 0; });
     seen.clear();
-    until([&] { return count(PollResult::Kind::Answer, "n3") > 9; });
+    until([&] { return count(PollResult::Kind::Responded, "n3") > 9; });
     std::erase_if(seen, [](const auto& each) { return each.member.name != "n2"; });
     ASSERT_GT(seen.size(), 1U);
     EXPECT_EQ(seen.back().age - seen.front().age, seen.back().at - seen.front().at);
@@ -188,7 +188,7 @@ TEST_F(Surveyed, MembersJoinMoveAndLeave)
     servers["b"].others = servers["a"].others = {at("b"), at("d")};
     servers["d"] = {"d"};
     until([&] {
-        return count(PollResult::Kind::Left, "n3") * count(PollResult::Kind::Answer, "n4") > 0;
+        return count(PollResult::Kind::Left, "n3") * count(PollResult::Kind::Responded, "n4") > 0;
     });
     awaitPolls("a");
     const auto before = polls["c"];

@@ -11,7 +11,7 @@ TEST(Endpoints, AreReadAsTheSystemsOwnClientsReadThem)
 {
     const auto etcd = readEndpoints("etcd", "a.example,https://[::1]:12379/ \n http://b:1").value();
     ASSERT_EQ(etcd.size(), 3U);
-    EXPECT_EQ(etcd[0].shown, "a.example:2379");
+    EXPECT_EQ(etcd[0].displayText, "a.example:2379");
     EXPECT_EQ(etcd[0].tls, std::nullopt);
     EXPECT_EQ(etcd[1].host, "::1");
     EXPECT_EQ(etcd[1].tls, true);
@@ -21,7 +21,7 @@ TEST(Endpoints, AreReadAsTheSystemsOwnClientsReadThem)
         readEndpoints("redis", "rediss://ann:p%40s/s@w@db/3 redis://alone@db:26379 redis://:x@db")
             .value();
     EXPECT_EQ(redis[0].credentials, (Credentials{"ann", "p@s/s@w"}));
-    EXPECT_EQ(redis[0].shown, "rediss://db:6379");
+    EXPECT_EQ(redis[0].displayText, "rediss://db:6379");
     EXPECT_EQ(redis[1].credentials, (Credentials{"", "alone"}));
     EXPECT_EQ(redis[1].port, 26379);
     EXPECT_EQ(redis[2].credentials, (Credentials{"", "x"}));
@@ -53,10 +53,10 @@ TEST(Endpoints, ComeFromTheEnvironmentOfEtcdctlAndRedisCli)
                                            {"REDISCLI_AUTH", "open"}};
     const auto systemOf = [&](const std::string& id) {
         const auto all = watchableSystems([&](const std::string& name) { return set[name]; });
-        return *std::ranges::find(all, id, &Watchable::id);
+        return *std::ranges::find(all, id, &WatchableSystem::id);
     };
     const auto etcd = systemOf("etcd").fromEnvironment;
-    EXPECT_EQ(etcd.addresses + etcd.authority + etcd.certificate + etcd.key,
+    EXPECT_EQ(etcd.addresses + etcd.caCertificate + etcd.certificate + etcd.key,
               "https://a:1,https://b:2cacertkey");
     EXPECT_EQ(etcd.credentials, (Credentials{"root", "se:same"}));
     set["ETCDCTL_USER"] = "ann";
@@ -86,8 +86,8 @@ TEST(Endpoints, OfHaproxyArePagesAndSockets)
     ASSERT_EQ(read.size(), 3U);
     EXPECT_EQ(read[0].credentials, (Credentials{"ann", "sesame"}));
     EXPECT_EQ(read[0].resource, "haproxy?stats");
-    EXPECT_EQ(read[0].shown, "https://lb:8404/haproxy?stats");
-    EXPECT_EQ(read[1].shown, "/run/a.sock");
+    EXPECT_EQ(read[0].displayText, "https://lb:8404/haproxy?stats");
+    EXPECT_EQ(read[1].displayText, "/run/a.sock");
     EXPECT_EQ(read[2].scheme, "tcp");
     EXPECT_FALSE(readEndpoints("haproxy", "http://ann:12/sesame@lb/stats"));
     EXPECT_FALSE(readEndpoints("etcd", "http://lb/stats"));
@@ -99,7 +99,7 @@ TEST(Endpoints, ComeFromTheEnvironmentOfPsql)
     std::map<std::string, std::string> set{
         {"PGHOST", "/run,::1"}, {"PGPORT", "7"}, {"PGDATABASE", "db"}, {"PGSSLMODE", "require"}};
     const auto all = watchableSystems([&](const std::string& name) { return set[name]; });
-    EXPECT_EQ(std::ranges::find(all, "postgres", &Watchable::id)->fromEnvironment.addresses,
+    EXPECT_EQ(std::ranges::find(all, "postgres", &WatchableSystem::id)->fromEnvironment.addresses,
               "postgresql://%2Frun:7,[::1]:7/db?sslmode=require");
 }
 

@@ -41,7 +41,7 @@ public:
     /// Different ones that are free.
     static std::vector<std::uint16_t> ports(std::size_t count)
     {
-        Loop loop;
+        IoLoop loop;
         std::vector<std::unique_ptr<Acceptor>> held;
         std::vector<std::uint16_t> numbers;
         while (numbers.size() < count) {
@@ -71,8 +71,8 @@ public:
     [[nodiscard]] bool runUntil(const std::string& command, std::string_view text) const
     {
         const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(60);
-        for (Loop loop; std::chrono::steady_clock::now() < end;
-             loop.turn(std::chrono::milliseconds(50))) {
+        for (IoLoop loop; std::chrono::steady_clock::now() < end;
+             loop.runOnce(std::chrono::milliseconds(50))) {
             if (run(command).find(text) != std::string::npos) {
                 return true;
             }

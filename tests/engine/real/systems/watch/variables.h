@@ -44,7 +44,7 @@ public:
             const auto* value = std::getenv(name.c_str());
             return std::string(value != nullptr ? value : "");
         });
-        return std::ranges::find(all, system, &Watchable::id)->fromEnvironment;
+        return std::ranges::find(all, system, &WatchableSystem::id)->fromEnvironment;
     }
 
 private:

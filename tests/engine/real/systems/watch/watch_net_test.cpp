@@ -34,7 +34,7 @@ protected:
 
     bool until(const std::function<bool()>& done)
     {
-        for (const auto end = loop.now() + 60s; !done(); loop.turn(10ms)) {
+        for (const auto end = loop.now() + 60s; !done(); loop.runOnce(10ms)) {
             if (loop.now() > end) {
                 return false;
             }
@@ -123,7 +123,7 @@ protected:
     }
 
     Foreign foreign;
-    Loop loop;
+    IoLoop loop;
     WatchPlan plan;
     std::unique_ptr<session::Session> run;
 };
@@ -149,9 +149,9 @@ TEST_F(WatchedElsewhere, EtcdWithTlsAndAPasswordElectsAnotherLeader)
     ASSERT_TRUE(foreign.runUntil(control + "auth enable", "Enabled"));
 
     plan.credentials = {"root", "open-sesame"};
-    plan.authority = foreign.path("other.pem");
+    plan.caCertificate = foreign.path("other.pem");
     EXPECT_THAT(whyNotConnect(), testing::HasSubstr("certificate"));
-    plan.authority = foreign.path("own.pem");
+    plan.caCertificate = foreign.path("own.pem");
     EXPECT_THAT(whyNotConnect(), testing::StartsWith("no member reports its status"));
     plan.certificate = foreign.path("own.pem");
     plan.key = foreign.path("own.key");
@@ -362,7 +362,7 @@ TEST_F(WatchedElsewhere, HaproxyTellsOfItsServersOnItsPageAndItsSockets)
                               + Foreign::bytesOf(foreign.path("own.key"))));
     foreign.startHaproxy(ports[0], foreignHaproxy(ports));
     plan.system = "haproxy";
-    plan.authority = foreign.path("own.pem");
+    plan.caCertificate = foreign.path("own.pem");
     const auto page = fmt::format("127.0.0.1:{}/haproxy?stats", ports[1]);
     plan.addresses = "https://ann:wrong-sesame@" + page;
     ASSERT_TRUE(
@@ -378,7 +378,7 @@ TEST_F(WatchedElsewhere, HaproxyTellsOfItsServersOnItsPageAndItsSockets)
     EXPECT_EQ(run->snapshot().branch().trace->about().card.pictures.boards.at(0).kind, "queues");
     expectNoSecretAnywhere();
 
-    plan.authority.clear();
+    plan.caCertificate.clear();
     plan.group = "web";
     plan.addresses = fmt::format("{} tcp://127.0.0.1:{}", foreign.path("user.sock"), ports[2]);
     connect();
@@ -420,7 +420,7 @@ backend api
     std::list<Connection> clients;
     for (int i = 0; i < 2; ++i) {
         clients
-            .emplace_back(loop, Contact{.address = {"127.0.0.1", ports[0]}},
+            .emplace_back(loop, ConnectionConfig{.address = {"127.0.0.1", ports[0]}},
                           Connection::Handlers{[](BytesView) {}, [](const Error&) {}})
             .send(request);
     }
@@ -461,7 +461,7 @@ listen web
     std::list<Connection> clients;
     const auto send = [&](std::uint16_t port, const std::string& text) {
         clients
-            .emplace_back(loop, Contact{.address = {"127.0.0.1", port}},
+            .emplace_back(loop, ConnectionConfig{.address = {"127.0.0.1", port}},
                           Connection::Handlers{[](BytesView) {}, [](const Error&) {}})
             .send(text);
     };
@@ -517,7 +517,7 @@ TEST_F(WatchedElsewhere, AStoppedServerHoldsUpNothing)
     ASSERT_TRUE(foreign.runUntil(cli + "info", "state=online"));
     plan.system = "redis";
     plan.addresses = fmt::format("rediss://127.0.0.1:{}", ports[0]);
-    plan.authority = foreign.path("own.pem");
+    plan.caCertificate = foreign.path("own.pem");
     plan.timeout = 24h;
     foreign.servers[ports[1]]->pause();
     connect();

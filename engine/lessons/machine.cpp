@@ -327,13 +327,13 @@ void LessonMachine::stopRepeating()
     m_display.repeat.reset();
 }
 
-std::optional<render::Replay> LessonMachine::replay() const
+std::optional<render::ReplayMoment> LessonMachine::replay() const
 {
     if (!isRepeating()) {
         return std::nullopt;
     }
     const auto& pacing = m_display.repeat.value();
-    return render::Replay{pacing.eventAt(m_display.repeated), pacing.instantAt(m_display.repeated)};
+    return render::ReplayMoment{pacing.eventAt(m_display.repeated), pacing.instantAt(m_display.repeated)};
 }
 
 const scenario::pacing::Focus& LessonMachine::focus() const

@@ -213,7 +213,7 @@ public:
     /// What the present text is about. Nothing while the picture moves.
     [[nodiscard]] const scenario::pacing::Focus& focus() const;
     /// The moment whose messages are repeated now. The cursor stays at the text.
-    [[nodiscard]] std::optional<render::Replay> replay() const;
+    [[nodiscard]] std::optional<render::ReplayMoment> replay() const;
     [[nodiscard]] EventId peekedEvent() const { return m_display.peeked; }
     /// The refusal that the present text is about; none if there is none.
     [[nodiscard]] EventId refusal() const { return m_display.refusal; }

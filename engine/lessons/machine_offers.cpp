@@ -97,7 +97,7 @@ void LessonMachine::startTask(std::size_t index)
     send({.kind = Command::SwitchTo, .number = m_resumePoint->branch.value});
     send({.kind = Command::Fork,
           .event = m_resumePoint->last,
-          .text = render::fill(m_translations.task, {std::to_string(index + 1)})});
+          .text = render::fillPlaceholders(m_translations.task, {std::to_string(index + 1)})});
     followEnd();
 }
 
@@ -138,7 +138,7 @@ void LessonMachine::showSolution()
         m_attempt.chosen[i] = choiceAfter(offers().tasks[*task].solution, offers().controls[i]);
     }
     showVariant(lessonWithLines(*m_lesson, offers().tasks[*task].solution),
-                render::fill(m_translations.solution, {std::to_string(*task + 1)}),
+                render::fillPlaceholders(m_translations.solution, {std::to_string(*task + 1)}),
                 PendingVariant::FromWhereItParts);
 }
 
@@ -196,7 +196,7 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
     // A task needs the end at once, because its acts follow there.
     const bool goesOn = which.setting.empty() || hasLoad(text) || m_attempt.task;
     showVariant(std::move(text),
-                render::fill(m_translations.choice,
+                render::fillPlaceholders(m_translations.choice,
                              {m_translations.translate(which.label),
                               m_translations.translate(which.choices.at(choice).label)}),
                 goesOn ? PendingVariant::FromItsEnd : PendingVariant::FromWhereItParts);
@@ -358,7 +358,7 @@ void LessonMachine::jobDone(const LessonJob& job, const LessonJob::Outcome& outc
             // The grader needs this run, which an undo or the next choice would take away.
             send({.kind = Command::Fork,
                   .event = lastEvent(),
-                  .text = "✓ " + render::fill(m_translations.task, {std::to_string(*m_attempt.task + 1)})});
+                  .text = "✓ " + render::fillPlaceholders(m_translations.task, {std::to_string(*m_attempt.task + 1)})});
             send({.kind = Command::SwitchTo, .number = m_snapshot.current.value});
         }
     }

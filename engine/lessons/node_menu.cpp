@@ -27,7 +27,7 @@ std::vector<faults::actions::MenuAction> actsOnLinks(const trace::About& about,
         links.push_back(
             {(cut ? "heal " : "cut ") + about.nameOf(node) + " " + other.name,
              translateAndFill(vocabulary, cut ? "Heal the link to {node}" : "Cut the link to {node}", {shown})});
-        render::Split sides;
+        render::PartitionSides sides;
         for (const auto& each : about.members) {
             sides.at(each.id == node || each.id == other.id ? 0 : 1).push_back(each.id);
         }
@@ -68,7 +68,7 @@ std::vector<MenuGroup> nodeMenuOf(const trace::About& about, const trace::Cluste
     // The protocol's own requests speak of roles, so a lesson that hides those has none.
     MenuGroup protocol{Kind::Protocol};
     if (known != nullptr && render::stagingOf(vocabulary).roles.all) {
-        for (const auto& each : render::offersOf(about, state, node)) {
+        for (const auto& each : render::offeredRequestsOf(about, state, node)) {
             protocol.acts.push_back({each.line + from, vocabulary.translate(each.label)});
         }
     }

@@ -64,7 +64,7 @@ std::string formatMetricValue(const render::Vocabulary& vocabulary, const Metric
         const auto whole = std::llround(number);
         return value.isTime
             ? lightcone::toText(roundedToTwoDigits(Duration(whole)))
-            : (whole < 0 ? "-" : "") + render::grouped(static_cast<std::uint64_t>(std::abs(whole)));
+            : (whole < 0 ? "-" : "") + render::withThousandsSeparators(static_cast<std::uint64_t>(std::abs(whole)));
     };
     if (!value.number) {
         return "–";

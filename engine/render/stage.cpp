@@ -42,7 +42,7 @@ StageLayout layOutStage(const trace::About& about, double width, double height,
     return places;
 }
 
-Drawing stage(const trace::About& about, const trace::ClusterState& state,
+Drawing drawStage(const trace::About& about, const trace::ClusterState& state,
               const trace::Trace* trace, const TopologyOptions& options, const TextMeasure& measure)
 {
     const auto places =
@@ -51,13 +51,13 @@ Drawing stage(const trace::About& about, const trace::ClusterState& state,
     part.width = places.nodes.width;
     part.height = places.nodes.height;
     auto drawing = stagingOf(options.vocabulary).nodesPicture
-        ? topology(about, state, trace, part, measure)
+        ? drawTopology(about, state, trace, part, measure)
         : Drawing{};
     part.width = places.board.width;
     part.height = places.board.height;
-    drawing.addDrawing(board(about, state, trace, part, measure).drawing,
+    drawing.addDrawing(drawBoard(about, state, trace, part, measure).drawing,
                   {places.board.x, places.board.y});
-    drawing.addDrawing(gaugeBand(options.gauges, stagingOf(options.vocabulary), options.width, measure),
+    drawing.addDrawing(drawGaugeBand(options.gauges, stagingOf(options.vocabulary), options.width, measure),
                   {places.gauges.x, places.gauges.y});
     drawing.width = options.width;
     drawing.height = options.height;

@@ -21,7 +21,7 @@ StageLayout layOutStage(const trace::About&, double width, double height,
 StageLayout layOutPictures(const trace::About&, double width, double height, const Staging*);
 
 /// The nodes, their main board and a lesson's gauges in one drawing.
-Drawing stage(const trace::About&, const trace::ClusterState&, const trace::Trace*,
+Drawing drawStage(const trace::About&, const trace::ClusterState&, const trace::Trace*,
               const TopologyOptions&, const TextMeasure&);
 
 } // namespace lightcone::render

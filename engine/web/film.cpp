@@ -68,7 +68,7 @@ render::Rect trackRectOf(const Track& track, const Storyboard& storyboard, const
     const double width = track.narrow ? 374 : 940;
     if (track.kind == Track::Kind::Timeline) {
         const auto lanes = static_cast<double>(about.members.size() + about.clients.size());
-        const double wide = staging.isAlone() ? 670 - gaugeBandHeight(staging) : 330;
+        const double wide = staging.hasSinglePicture() ? 670 - gaugeBandHeight(staging) : 330;
         const double height = track.narrow ? std::clamp(60 + 34 * lanes, 262.0, 460.0) : wide;
         const bool isShown = staging.timelinePicture || !storyboard.recording.states;
         return isShown ? render::Rect{0, 0, width, height} : render::Rect{};

@@ -18,16 +18,16 @@ namespace {
 using render::ColorRole;
 
 /// The variables of the style sheet: each ink by its number, and some by their name.
-Result<std::string> coloursOf(const std::filesystem::path& resources, render::Shade shade)
+Result<std::string> coloursOf(const std::filesystem::path& resources, render::ColorScheme shade)
 {
     const auto file = resources / "theme" / "tokens.json";
     const auto palette = render::Palette::read(language::readText(file), shade);
     if (!palette) {
         return Error{palette.error().message, file.string()};
     }
-    std::string css = shade == render::Shade::Dark ? "color-scheme:dark;" : "color-scheme:light;";
+    std::string css = shade == render::ColorScheme::Dark ? "color-scheme:dark;" : "color-scheme:light;";
     for (std::size_t i = 0; i < render::colorRoleCount; ++i) {
-        const auto rgb = palette->colours.at(i);
+        const auto rgb = palette->colors.at(i);
         css += fmt::format("--i{}:#{:02X}{:02X}{:02X};", i, rgb.red, rgb.green, rgb.blue);
     }
     constexpr std::array named{std::pair("ground", ColorRole::Background), std::pair("panel", ColorRole::Panel),
@@ -121,8 +121,8 @@ Result<std::string> html(const Document& document, const PageTranslations& trans
                          const std::filesystem::path& resources)
 {
     const auto style = webFile(resources, "page.css");
-    const auto light = coloursOf(resources, render::Shade::Light);
-    const auto dark = coloursOf(resources, render::Shade::Dark);
+    const auto light = coloursOf(resources, render::ColorScheme::Light);
+    const auto dark = coloursOf(resources, render::ColorScheme::Dark);
     const auto more = document.plays ? webFile(resources, "play.css") : style;
     for (const auto* part : {&style, &more, &light, &dark}) {
         if (!*part) {

@@ -93,9 +93,9 @@ struct ItemStyle
 
 /// The window draws each frame anew, so things that move with the time need no key there. Here they
 /// get one from what they stand for.
-std::uint64_t impliedKey(const Item& item)
+std::uint64_t impliedKey(const DrawingItem& item)
 {
-    const auto& subject = item.subject;
+    const auto& subject = item.hitTarget;
     const auto* text = std::get_if<TextItem>(&item.shape);
     if (text == nullptr && !subject.event && !std::holds_alternative<ArcItem>(item.shape)) {
         return 0;
@@ -138,7 +138,7 @@ public:
             m_item = &drawing.items[i];
             // Of equal words without a subject, nobody knows which one has gone where.
             const bool vague =
-                m_item->key == 0 && m_item->subject == Subject{} && uses[keys[i]] > 1;
+                m_item->key == 0 && m_item->hitTarget == HitTarget{} && uses[keys[i]] > 1;
             m_key = vague ? 0 : keys[i];
             for (const auto& each : primitivesOf(m_item->shape)) {
                 put({each.tag, each.fill, each.stroke, each.text ? &*each.text : nullptr},
@@ -163,9 +163,9 @@ private:
     void put(ItemStyle style, const std::vector<double>& place)
     {
         style.opacity = m_item->dimmed ? dimmedShare : 1;
-        if (m_item->subject.kind == Subject::Kind::Tab) {
-            style.role = fmt::format("tab{}", m_item->subject.count);
-        } else if (m_item->subject.kind == Subject::Kind::Cell && style.stroke
+        if (m_item->hitTarget.kind == HitTarget::Kind::Tab) {
+            style.role = fmt::format("tab{}", m_item->hitTarget.count);
+        } else if (m_item->hitTarget.kind == HitTarget::Kind::Cell && style.stroke
                    && std::holds_alternative<RectItem>(m_item->shape)) {
             style.role = "cell";
         }
@@ -185,7 +185,7 @@ private:
     }
 
     FrameStore& m_store;
-    const Item* m_item = nullptr;
+    const DrawingItem* m_item = nullptr;
     std::uint64_t m_key = 0;
     std::unordered_map<std::uint64_t, std::size_t> m_seen{};
     std::vector<std::size_t> m_numbers{};

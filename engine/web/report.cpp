@@ -179,7 +179,7 @@ private:
         showInOverview(episodeLog, m_about, options);
         const auto height =
             130 + 34 * static_cast<double>(std::min<std::size_t>(m_about.members.size(), 10));
-        return toSvg(render::overview(m_run.recording.trace, {from, episodeLog.now, reportWidth, height},
+        return toSvg(render::drawOverview(m_run.recording.trace, {from, episodeLog.now, reportWidth, height},
                                       options, m_measure),
                      m_palette, m_own("Overview"));
     }
@@ -349,7 +349,7 @@ Result<std::string> report(const Source& source, const Progress& progress)
         return run.error();
     }
     const auto tokens = source.resources / "theme" / "tokens.json";
-    const auto palette = render::Palette::read(language::readText(tokens), render::Shade::Light);
+    const auto palette = render::Palette::read(language::readText(tokens), render::ColorScheme::Light);
     if (!palette) {
         return Error{palette.error().message, tokens.string()};
     }

@@ -54,7 +54,7 @@ std::string coverOf(const Source& source)
         return {};
     }
     render::Palette numbered;
-    for (std::uint8_t color = 0; auto& colour : numbered.colours) {
+    for (std::uint8_t color = 0; auto& colour : numbered.colors) {
         colour = {0, 0, color++};
     }
     std::string svg;
@@ -68,7 +68,7 @@ std::string coverOf(const Source& source)
                 && (staged == nullptr || staged->nodesPicture || staged->boardPicture);
             svg = toSvg(hasStage ? scene.stage(place) : scene.timeline(place), numbered);
         });
-    for (std::size_t colorRole = 0; colorRole < numbered.colours.size(); ++colorRole) {
+    for (std::size_t colorRole = 0; colorRole < numbered.colors.size(); ++colorRole) {
         boost::replace_all(svg, fmt::format("\"#{:06X}\"", colorRole),
                            fmt::format("\"var(--i{})\"", colorRole));
     }

@@ -77,7 +77,7 @@ Drawing columnOf(const std::vector<Paragraph>& paragraphs, double factor,
     Drawing column;
     for (const auto& [text, usual, color, face] : paragraphs) {
         const double size = usual * factor;
-        for (auto& line : wrapped(measure, text, face, size, columnWidth - 2 * columnInset)) {
+        for (auto& line : wrapText(measure, text, face, size, columnWidth - 2 * columnInset)) {
             column.height += 1.4 * size;
             column.add(TextItem{{0, column.height}, std::move(line), color, size, face});
         }
@@ -213,7 +213,7 @@ private:
         OverviewOptions options{.now = story.now, .vocabulary = m_vocabulary};
         showInOverview(story, m_run.trace().about(), options);
         Topic topic{{{m_run.title, 24, ColorRole::Text, Typeface::UiBold}, {m_run.summary}}};
-        topic.addSlideOf(overview(m_run.recording.trace,
+        topic.addSlideOf(drawOverview(m_run.recording.trace,
                                   {m_run.instantOf(m_run.from), story.now, pictureArea.width, 480},
                                   options, m_measure));
         return topic;

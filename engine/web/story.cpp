@@ -31,7 +31,7 @@ std::string landmarkOf(const Storyboard& storyboard, const trace::Event& event)
     const auto& words = storyboard.translations.pictures;
     const auto text = [&](const std::string& pattern) {
         const auto& about = storyboard.trace().about();
-        return render::fill(pattern, {about.nameOf(event.node), about.nameOf(event.peer)});
+        return render::fillPlaceholders(pattern, {about.nameOf(event.node), about.nameOf(event.peer)});
     };
     switch (event.kind) {
     case Kind::Crash:
@@ -65,7 +65,7 @@ std::string notesBetween(const Storyboard& storyboard, EventId after, EventId la
         const auto& event = storyboard.trace()[EventId(id)];
         if (const auto note = event.kind == Kind::Note ? textOf(event) : ""; !note.empty()) {
             const auto shown = storyboard.translations.translate(note);
-            notes.insert(0, "\n" + render::noteOf(storyboard.trace().about(), event.node, note, shown));
+            notes.insert(0, "\n" + render::noteWithNodeName(storyboard.trace().about(), event.node, note, shown));
             ++found;
         }
     }

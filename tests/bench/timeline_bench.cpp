@@ -31,14 +31,14 @@ struct Scene
         options.cursor = (*trace)[options.selected].at;
     }
 
-    [[nodiscard]] render::Scale scale(int zoom) const
+    [[nodiscard]] render::TimeScale scale(int zoom) const
     {
         const auto whole = (*trace)[EventId(index.size())].at - Instant{};
         auto length = whole;
         for (int i = 0; i < zoom; ++i) {
             length /= 10;
         }
-        render::Scale scale;
+        render::TimeScale scale;
         scale.width = 1600;
         scale.height = 900;
         return scale.fitted(Instant{} + (whole - length) / 2, Instant{} + (whole + length) / 2);
@@ -66,7 +66,7 @@ void layout(benchmark::State& state)
     const auto scale = s.scale(static_cast<int>(state.range(1)));
     std::size_t items = 0;
     for (auto _ : state) {
-        items = render::timeline(s.index, scale, s.options, s.measure).items.size();
+        items = render::drawTimeline(s.index, scale, s.options, s.measure).items.size();
         benchmark::DoNotOptimize(items);
     }
     state.counters["items"] = static_cast<double>(items);
@@ -78,7 +78,7 @@ void frame(benchmark::State& state)
     auto& s = scene(state.range(0));
     const auto scale = s.scale(static_cast<int>(state.range(1)));
     for (auto _ : state) {
-        const auto drawing = render::timeline(s.index, scale, s.options, s.measure);
+        const auto drawing = render::drawTimeline(s.index, scale, s.options, s.measure);
         const auto image = s.painter.image(drawing, 1);
         benchmark::DoNotOptimize(image.constBits());
     }
@@ -91,7 +91,7 @@ void overview(benchmark::State& state)
     auto& s = scene(state.range(0));
     const auto scale = s.scale(static_cast<int>(state.range(1)));
     for (auto _ : state) {
-        const auto image = s.painter.image(render::overview(s.spans, scale, {}, s.measure), 1);
+        const auto image = s.painter.image(render::drawOverview(s.spans, scale, {}, s.measure), 1);
         benchmark::DoNotOptimize(image.constBits());
     }
 }
@@ -103,7 +103,7 @@ void steps(benchmark::State& state)
     auto& s = scene(state.range(0));
     const render::StepAxisView view{.anchor = s.options.selected, .x = 800};
     for (auto _ : state) {
-        const auto steps = render::timelineSteps(s.index, s.scale(0), view, s.options, s.measure);
+        const auto steps = render::drawStepTimeline(s.index, s.scale(0), view, s.options, s.measure);
         const auto image = s.painter.image(steps.drawing, 1);
         benchmark::DoNotOptimize(image.constBits());
     }

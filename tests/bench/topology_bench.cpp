@@ -110,8 +110,8 @@ struct Load
         board.height = places.board.height;
         check(board.width > 0, "a board beside the nodes");
         benchmark::DoNotOptimize(render::layOutNodes(about, state, nodes));
-        return {render::topology(about, state, trace.get(), nodes, measure),
-                render::board(about, state, trace.get(), board, measure).drawing};
+        return {render::drawTopology(about, state, trace.get(), nodes, measure),
+                render::drawBoard(about, state, trace.get(), board, measure).drawing};
     }
 
     common::theme::Theme theme;

@@ -61,12 +61,12 @@ void lookAt(const Opened& opened)
         const auto& event = trace[EventId(id)];
         check(event.cause.value < id, "a cause before its event");
         const render::Vocabulary vocabulary;
-        const render::AccountSource source{trace, nullptr, EventId(last), vocabulary};
+        const render::ExplanationContext source{trace, nullptr, EventId(last), vocabulary};
         if (isStep(event)) {
-            (void)accountOfStep(source, EventId(id));
-            (void)accountOfNode(source, event.node, EventId(id), EventId(id));
-        } else if (const auto message = render::messageBehind(trace, EventId(id))) {
-            (void)accountOfMessage(source, message);
+            (void)explainStep(source, EventId(id));
+            (void)explainNode(source, event.node, EventId(id), EventId(id));
+        } else if (const auto message = render::sendEventOf(trace, EventId(id))) {
+            (void)explainMessage(source, message);
         }
         if (event.payload) {
             (void)describe::brief(event.payload->describe());

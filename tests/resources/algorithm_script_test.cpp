@@ -209,7 +209,7 @@ private:
               const describe::Value* after)
     {
         const auto filled = render::fillRuleTemplate(words, *m_trace, id, values, {nullptr, after}, {});
-        (filled.isWhole ? reported : diagnostics).insert(filled.text);
+        (filled.isComplete ? reported : diagnostics).insert(filled.text);
     }
 
     Runner m_runner;

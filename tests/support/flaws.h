@@ -11,10 +11,10 @@ namespace lightcone::render {
 /// Whether a text sticks out of the cell or card that was drawn for it.
 inline bool leavesItsBox(const Drawing& drawing, std::size_t place, const Rect& box)
 {
-    const auto& subject = drawing.items[place].subject;
-    for (auto i = place; i > 0 && drawing.items[i - 1].subject == subject; --i) {
+    const auto& subject = drawing.items[place].hitTarget;
+    for (auto i = place; i > 0 && drawing.items[i - 1].hitTarget == subject; --i) {
         const auto* rect = std::get_if<RectItem>(&drawing.items[i - 1].shape);
-        if (subject.kind != Subject::Kind::None && rect != nullptr && rect->filled
+        if (subject.kind != HitTarget::Kind::None && rect != nullptr && rect->filled
             && rect->rect.height >= box.height && rect->rect.contains(box.centre())) {
             return box.x < rect->rect.x - 0.5
                 || box.x + box.width > rect->rect.x + rect->rect.width + 0.5;
@@ -34,7 +34,7 @@ inline std::vector<std::string> diagnosticsOf(const Drawing& drawing, const Text
         if (text == nullptr || text->text.empty() || text->opacity <= 0) {
             continue;
         }
-        const auto box = boxOf(measure, *text);
+        const auto box = textBounds(measure, *text);
         if (text->text.find("…") != std::string::npos) {
             diagnostics.push_back(fmt::format("'{}' is cut", text->text));
         }
@@ -56,9 +56,9 @@ inline std::vector<std::string> diagnosticsOf(const Drawing& drawing, const Text
         boxes.emplace_back(box, &text->text);
     }
     for (const auto& item : drawing.items) {
-        const auto* mark = std::get_if<MarkItem>(&item.shape);
+        const auto* mark = std::get_if<IconItem>(&item.shape);
         for (const auto& [box, message] : boxes) {
-            if (mark != nullptr && item.subject.kind == Subject::Kind::Fault
+            if (mark != nullptr && item.hitTarget.kind == HitTarget::Kind::Fault
                 && box.overlaps(
                     Rect{mark->centre.x, mark->centre.y, 0, 0}.grown(mark->size / 2 - 3))) {
                 diagnostics.push_back(fmt::format("a sign covers '{}'", *message));

@@ -321,7 +321,7 @@ int runExperiment(const Arguments& arguments)
         const auto tokens = (resources() / "theme" / "tokens.json").string();
         (output ? output->stream() : std::cout) << fileOf(
             study, format,
-            {required(render::Palette::read(wholeFile(tokens), render::Shade::Light), tokens),
+            {required(render::Palette::read(wholeFile(tokens), render::ColorScheme::Light), tokens),
              given.find("chart") == "distribution" ? search::experiment::ChartKind::Distribution
                                                    : search::experiment::ChartKind::Curve});
     }

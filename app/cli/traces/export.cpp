@@ -178,7 +178,7 @@ render::Palette paletteOf(const Options& given)
     std::ostringstream text;
     text << in.rdbuf();
     return required(
-        render::Palette::read(text.str(), light ? render::Shade::Light : render::Shade::Dark),
+        render::Palette::read(text.str(), light ? render::ColorScheme::Light : render::ColorScheme::Dark),
         tokens);
 }
 

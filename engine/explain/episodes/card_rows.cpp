@@ -10,7 +10,7 @@ namespace lightcone::explain::episodes {
 namespace {
 
 using describe::Value;
-using render::Scope;
+using render::ValueFormatter;
 
 constexpr std::size_t maxRows = 64;
 
@@ -45,22 +45,22 @@ Value partOfState(const trace::MemberFields& fields, NodeId node,
 }
 
 /// A text without quotes, and a short list whole.
-std::string valueText(const Scope& scope, const std::string& path)
+std::string valueText(const ValueFormatter& scope, const std::string& path)
 {
     constexpr std::size_t longestList = 9;
     const auto* found = scope.find(path);
     if (found == nullptr || !found->held().exists()) {
-        return scope.text(path, {});
+        return scope.formatPath(path, {});
     }
     const auto& value = found->held();
     const bool isList =
         value.kind() == describe::ShapeKind::List || value.kind() == describe::ShapeKind::Set;
     if (!isList || value.children().empty() || value.children().size() > longestList) {
-        return value.kind() == describe::ShapeKind::Text ? value.asText() : scope.text(path, {});
+        return value.kind() == describe::ShapeKind::Text ? value.asText() : scope.formatPath(path, {});
     }
     std::string text;
     for (const auto& each : value.children()) {
-        text += (text.empty() ? "" : ", ") + scope.shown(each, {});
+        text += (text.empty() ? "" : ", ") + scope.formatValue(each, {});
     }
     return text;
 }
@@ -73,15 +73,15 @@ void addWaits(WaitsFor& graph, const trace::About& about, const Value::List& loc
     const auto ownerOf = [](const Value& lock) { return render::entryEpoch(lock); };
     for (const auto& waiter : locks) {
         const auto* key = waiter.findFacet(describe::Facet::Key);
-        if (key == nullptr || !Scope(about, &waiter).holds("waits")) {
+        if (key == nullptr || !ValueFormatter(about, &waiter).holds("waits")) {
             continue;
         }
         for (const auto& holder : locks) {
             const auto* held = holder.findFacet(describe::Facet::Key);
-            const bool conflicts = Scope(about, &waiter).holds("exclusive")
-                || Scope(about, &holder).holds("exclusive");
+            const bool conflicts = ValueFormatter(about, &waiter).holds("exclusive")
+                || ValueFormatter(about, &holder).holds("exclusive");
             if (held != nullptr && *held == *key && conflicts && ownerOf(holder) != ownerOf(waiter)
-                && Scope(about, &holder).holds("!waits")) {
+                && ValueFormatter(about, &holder).holds("!waits")) {
                 graph[ownerOf(waiter)].insert(ownerOf(holder));
             }
         }
@@ -95,8 +95,8 @@ std::vector<std::string> keysLockedBy(const std::set<std::uint64_t>& owners, con
     for (const auto& lock : render::elementsOf(locks.exists() ? &locks : nullptr)) {
         const auto* key = lock.findFacet(describe::Facet::Key);
         if (key != nullptr && owners.contains(render::entryEpoch(lock))
-            && !Scope(about, &lock).holds("waits")) {
-            keys.insert(render::shownText(*key, about, {}));
+            && !ValueFormatter(about, &lock).holds("waits")) {
+            keys.insert(render::valueDisplayText(*key, about, {}));
         }
     }
     return {keys.begin(), keys.end()};
@@ -172,7 +172,7 @@ CardEpisodeTracker::CardEpisodeTracker(const ClusterTracker& cluster, EpisodeCol
 {
     for (const auto& card : cluster.about().card.pictures.episodes) {
         if (m_rows.size() < maxRows && !meaningOf(card, "title").empty()
-            && Scope(cluster.about(), &cluster.about().parameters).holds(card.when)) {
+            && ValueFormatter(cluster.about(), &cluster.about().parameters).holds(card.when)) {
             addRow(card);
         }
     }
@@ -238,7 +238,7 @@ Episode CardEpisodeTracker::episodeOf(const CompiledRow& row, EventId id, Instan
     auto episode = episodeAt(EpisodeKind::OfProtocol, EpisodeType::Labelled, id, at, at);
     episode.label = row.card->name;
     addNode(episode.nodes, node);
-    const Scope scope(m_cluster->about(), value, node);
+    const ValueFormatter scope(m_cluster->about(), value, node);
     for (const auto& path : row.paths) {
         episode.values.emplace_back(path, valueText(scope, path));
     }
@@ -250,7 +250,7 @@ node::Subject CardEpisodeTracker::subjectOf(const CompiledRow& row, const Value*
 {
     auto path = meaningOf(*row.card, "subject");
     const auto name = trace::takeUpTo(path, " ");
-    const auto* found = path.empty() ? nullptr : Scope(m_cluster->about(), value).find(path);
+    const auto* found = path.empty() ? nullptr : ValueFormatter(m_cluster->about(), value).find(path);
     const bool isNode =
         found != nullptr && found->exists() && found->kind() == describe::ShapeKind::Node;
     return {name, isNode ? found->asNode().value : render::numberIn(found).value_or(number)};
@@ -310,7 +310,7 @@ std::optional<Episode> CardEpisodeTracker::match(const CompiledRow& row, EventId
     const auto& trace = m_cluster->trace();
     const auto node = event.kind == trace::Kind::Reply ? event.peer : event.node;
     const auto value = event.payload->describe();
-    const Scope scope(m_cluster->about(), &value, node);
+    const ValueFormatter scope(m_cluster->about(), &value, node);
     if (m_cluster->find(node) == nullptr || !scope.holds(row.pattern.condition)
         || (!meaningOf(*row.card, "locks").empty() && !isDeadlocked(row, id, event, states))) {
         return std::nullopt;
@@ -397,7 +397,7 @@ bool CardEpisodeTracker::isDeadlocked(const CompiledRow& row, EventId id, const 
     WaitsFor graph;
     for (const auto& node : states->at(EventId(step.value - 1)).nodes) {
         if (node.life == trace::Life::Up && !isClient(node.id)) {
-            const Scope scope(m_cluster->about(), node);
+            const ValueFormatter scope(m_cluster->about(), node);
             addWaits(graph, m_cluster->about(),
                      render::elementsOf(scope.find(meaningOf(*row.card, "locks"))));
         }
@@ -481,7 +481,7 @@ void CardEpisodeTracker::sampleLocks(const Key& key, OpenEpisode& running, Event
         const auto map = fields.field(node, meaningOf(row, "each"));
         const auto& pairs = render::elementsOf(map.exists() ? &map : nullptr);
         for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
-            if (Scope(about, &pairs[i + 1], node).holds(meaningOf(row, "state"))) {
+            if (ValueFormatter(about, &pairs[i + 1], node).holds(meaningOf(row, "state"))) {
                 owners.insert(render::numberIn(&pairs[i]).value_or(0));
             }
         }
@@ -520,7 +520,7 @@ void CardEpisodeTracker::sampleRow(std::size_t number, NodeId node, EventId id, 
     const auto condition = meaningOf(*row.card, "state");
     std::map<NodeId, Episode> found;
     const auto checker = [&](const Value& value, NodeId subject) {
-        if (value.exists() && Scope(m_cluster->about(), &value, node).holds(condition)) {
+        if (value.exists() && ValueFormatter(m_cluster->about(), &value, node).holds(condition)) {
             found.emplace(subject, episodeOf(row, id, at, subject, &value));
         }
     };

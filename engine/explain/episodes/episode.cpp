@@ -27,7 +27,7 @@ const node::EpisodeCard* findEpisodeCard(const trace::About& about, std::string_
 {
     const auto& rows = about.card.pictures.episodes;
     const auto found = std::ranges::find_if(rows, [&](const auto& row) {
-        return row.name == name && render::Scope(about, &about.parameters).holds(row.when);
+        return row.name == name && render::ValueFormatter(about, &about.parameters).holds(row.when);
     });
     return found != rows.end() ? &*found : nullptr;
 }

@@ -277,7 +277,7 @@ void FaultTracker::handleConditionChange(EventId id, const trace::Event& event)
 {
     const auto& trace = m_cluster->trace();
     const auto act = faults::actions::actOf(trace.about(), trace[m_conditions->faultOf(id)]);
-    auto text = render::conditionOf(event);
+    auto text = render::conditionText(event);
     auto type = EpisodeType::Rule;
     bool repairs = event.detail == 0;
     if (event.kind == trace::Kind::Link) {

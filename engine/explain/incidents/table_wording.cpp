@@ -94,7 +94,7 @@ std::string conclusionText(const CostConclusion& conclusion, const Incident& inc
 {
     using Kind = CostConclusion::Kind;
     const EpisodeFormatter::Placeholders places{{"what", names.front()},
-                                  {"number", render::grouped(names.size())}};
+                                  {"number", render::withThousandsSeparators(names.size())}};
     if (conclusion.kind == Kind::NoWorse) {
         return narrator.formatPattern(names.size() == 1 ? "The run is no better without {what}"
                                               : "The run is no better without the faults",
@@ -136,7 +136,7 @@ std::pair<std::string, std::string> metricText(const Impact& impact, ImpactMetri
     return {vocabulary.translate(columnLabels.at(static_cast<std::size_t>(column)).first),
             column == ImpactMetric::Outage && value > 0
                 ? EpisodeFormatter(none, about, vocabulary).formatDuration(Duration(value))
-                : render::grouped(static_cast<std::uint64_t>(value))};
+                : render::withThousandsSeparators(static_cast<std::uint64_t>(value))};
 }
 
 CostTableText textOf(const Incident& incident, const CostTable& table, const trace::About& about,

@@ -89,7 +89,7 @@ private:
         return number == 0
             ? ""
             : formatPattern(number == 1 ? one : several,
-                  {{"number", render::grouped(number)},
+                  {{"number", render::withThousandsSeparators(number)},
                    {"failure",
                     m_vocabulary.translate(hasOneWord ? std::string_view(failures.front().words)
                                             : "answered with a failure")},
@@ -109,7 +109,7 @@ private:
                                                : "Outage of {time}",
                                 m_incident.impact.tally.outage);
         return all.size() > 1 ? formatPattern("{what}, in {number} intervals",
-                                    {{"what", text}, {"number", render::grouped(all.size())}})
+                                    {{"what", text}, {"number", render::withThousandsSeparators(all.size())}})
             : all.back().open ? formatPattern("{what} so far", {{"what", text}})
                               : text;
     }
@@ -138,9 +138,9 @@ private:
             ? text
             : formatPattern("{what}, of {all} (before any fault: {number} of {earlier})",
                   {{"what", text},
-                   {"all", render::grouped(tally.succeeded + tally.errors())},
-                   {"number", render::grouped(before.failed)},
-                   {"earlier", render::grouped(before.succeeded + before.errors())}});
+                   {"all", render::withThousandsSeparators(tally.succeeded + tally.errors())},
+                   {"number", render::withThousandsSeparators(before.failed)},
+                   {"earlier", render::withThousandsSeparators(before.succeeded + before.errors())}});
     }
 
     /// A sentence for each kind of harm, the gravest first.
@@ -188,7 +188,7 @@ private:
         return formatPattern(m_incident.baselineLatency > Duration::zero()
                        ? "{number} succeeded, with a median of {time}; the baseline is {usual}"
                        : "{number} succeeded, with a median of {time}",
-                   {{"number", render::grouped(count)},
+                   {{"number", render::withThousandsSeparators(count)},
                     {"time", episodes::durationText(m_incident.median, m_about, m_vocabulary)},
                     {"usual", episodes::durationText(m_incident.baselineLatency, m_about, m_vocabulary)}});
     }
@@ -220,12 +220,12 @@ private:
         } else if (episode.is(EpisodeType::Labelled) && episode.sample && !episode.keys.empty()) {
             row.text = formatPattern(episode.keys.size() == 1 ? "{what}, on 1 key"
                                                     : "{what}, on {number} keys at once",
-                           {{"what", row.text}, {"number", render::grouped(episode.keys.size())}});
+                           {{"what", row.text}, {"number", render::withThousandsSeparators(episode.keys.size())}});
         }
         if (line.keys > 0) {
             row.details.push_back(narrator.formatPattern("{node} has responded for {number} of {all} keys.",
-                                               {{"number", render::grouped(line.keys)},
-                                                {"all", render::grouped(m_incident.keysRequested)}}));
+                                               {{"number", render::withThousandsSeparators(line.keys)},
+                                                {"all", render::withThousandsSeparators(m_incident.keysRequested)}}));
         }
         row.text =
             line.hasRepeats ? formatPattern("{what} (first of several)", {{"what", row.text}}) : row.text;

@@ -18,10 +18,10 @@
 namespace lightcone::render {
 namespace {
 
-class Accountant
+class ExplanationBuilder
 {
 public:
-    explicit Accountant(const AccountSource& source)
+    explicit ExplanationBuilder(const ExplanationContext& source)
         : m_source(source)
         , m_trace(source.trace)
         , m_about(source.trace.about())
@@ -30,24 +30,24 @@ public:
     {
     }
 
-    Account ofStep(EventId step) &&
+    ExplanationText ofStep(EventId step) &&
     {
         const auto rules = rulesOfStep(m_trace, step);
         const auto* main = mainRuleOf(rules);
-        auto reported = deedOf(Part::Lead, step, main);
+        auto reported = deedOf(Part::Summary, step, main);
         m_made.title = std::move(reported.head);
         const bool leads = main == nullptr || main == rules.data();
-        add({Part::Lead, {}, leads ? std::move(reported.text) : ""});
+        add({Part::Summary, {}, leads ? std::move(reported.text) : ""});
         const auto ground = rootCauseOf(step);
         add(ground);
         for (auto& text : sentencesOf(step, rules, leads ? main : nullptr)) {
-            add({Part::Lead, {}, std::move(text)});
+            add({Part::Summary, {}, std::move(text)});
         }
         if (main != nullptr) {
             const auto& row = *main->row;
             add({Part::Rule,
                  m_vocabulary.translate(row.text),
-                 joined(isBrokenIn(m_about, row) ? say("This run breaks the rule.") : "",
+                 joined(isViolatedByInjectedBug(m_about, row) ? say("This run breaks the rule.") : "",
                         m_vocabulary.translate(row.purpose)),
                  Link::Rule,
                  {},
@@ -64,20 +64,20 @@ public:
         return std::move(m_made);
     }
 
-    Account ofMessage(EventId message) &&
+    ExplanationText ofMessage(EventId message) &&
     {
         const auto send = originalOf(message);
         m_made.title = messageText(message);
-        add({Part::Lead, {}, meaningOf(send)});
+        add({Part::Summary, {}, meaningOf(send)});
         addDeliveryOutcome(message);
-        if (const auto step = stepBehind(m_trace, send); step && m_sees.seesCauses) {
+        if (const auto step = enclosingStep(m_trace, send); step && m_sees.seesCauses) {
             addWholeDeed(Part::Sent, step);
         }
         addContent(send);
         return std::move(m_made);
     }
 
-    Account ofNode(NodeId id, EventId lastStep, EventId now) &&
+    ExplanationText ofNode(NodeId id, EventId lastStep, EventId now) &&
     {
         const auto role = roleStepOf(id, now);
         if (role) {
@@ -93,7 +93,7 @@ public:
             earlier.push_back(
                 withRootCause(deedOf(Part::Earlier, step, rule != rules.end() ? &*rule : nullptr)));
         }
-        std::ranges::sort(earlier, std::greater(), &Account::Line::event);
+        std::ranges::sort(earlier, std::greater(), &ExplanationText::Line::event);
         for (auto& line : earlier) {
             add(std::move(line));
         }
@@ -101,9 +101,9 @@ public:
     }
 
 private:
-    using Part = Account::Part;
-    using Link = Account::Link;
-    using Is = trace::Kind;
+    using Part = ExplanationText::Section;
+    using Link = ExplanationText::LinkKind;
+    using EventKind = trace::Kind;
 
     /// The places have names, so that no other text fits these as templates.
     [[nodiscard]] std::string say(std::string_view text,
@@ -125,7 +125,7 @@ private:
             + second;
     }
 
-    [[nodiscard]] std::string name(NodeId id) const { return shownNameOf(m_about, id, m_vocabulary); }
+    [[nodiscard]] std::string name(NodeId id) const { return displayNameOf(m_about, id, m_vocabulary); }
     [[nodiscard]] std::string label(EventId id) const { return labelOf(m_trace, id, m_vocabulary).text; }
 
     [[nodiscard]] std::string timeBetween(EventId first, EventId last) const
@@ -139,7 +139,7 @@ private:
         return name(event.node) + " → " + name(event.peer) + ": " + label(message);
     }
 
-    void add(Account::Line line)
+    void add(ExplanationText::Line line)
     {
         if (!line.head.empty() || !line.text.empty()) {
             m_made.lines.push_back(std::move(line));
@@ -148,7 +148,7 @@ private:
 
     [[nodiscard]] EventId originalOf(EventId message) const
     {
-        while (m_trace[message].kind == Is::Duplicate && m_trace[message].cause) {
+        while (m_trace[message].kind == EventKind::Duplicate && m_trace[message].cause) {
             message = m_trace[message].cause;
         }
         return message;
@@ -180,7 +180,7 @@ private:
     }
 
     /// A change of the role has the words of the pictures, where these tell the two apart.
-    void nameRoles(Account::Line& change, NodeId id) const
+    void nameRoles(ExplanationText::Line& change, NodeId id) const
     {
         const auto nameIn = [&](const describe::Value& state) {
             trace::NodeState node;
@@ -202,7 +202,7 @@ private:
     std::string ruleTextOf(EventId step, const StepRule& rule)
     {
         auto reported = fillRuleTemplate(rule.row->told, m_trace, step, rule.values, {}, m_vocabulary);
-        if (!reported.isWhole) {
+        if (!reported.isComplete) {
             reported =
                 fillRuleTemplate(rule.row->told, m_trace, step, rule.values, statesAround(step), m_vocabulary);
         }
@@ -219,33 +219,33 @@ private:
     }
 
     /// What a step did by one rule. Without a rule, its reason or its first note tells it.
-    Account::Line deedOf(Part part, EventId step, const StepRule* rule)
+    ExplanationText::Line deedOf(Part part, EventId step, const StepRule* rule)
     {
         if (rule != nullptr) {
             auto [title, rest] = titleAndRest(ruleTextOf(step, *rule));
             return {part, std::move(title), std::move(rest), Link::Event, step};
         }
-        Account::Line line{part, triggerOf(step), {}, Link::Event, step};
+        ExplanationText::Line line{part, triggerOf(step), {}, Link::Event, step};
         if (const auto reason = reasonOf(m_trace, step)) {
             line.text = textOf(*reason, m_vocabulary);
         }
         for (EventId id(step.value + 1);
              line.text.empty() && id <= m_source.last && m_trace[id].cause == step; ++id.value) {
-            if (m_trace[id].kind == Is::Note) {
+            if (m_trace[id].kind == EventKind::Note) {
                 const auto note = trace::textOf(m_trace[id]);
-                line.text = noteOf(m_about, m_trace[id].node, note, m_vocabulary.translate(note));
+                line.text = noteWithNodeName(m_about, m_trace[id].node, note, m_vocabulary.translate(note));
             }
         }
         return line;
     }
 
-    [[nodiscard]] Account::Line rootCauseOf(EventId step) const
+    [[nodiscard]] ExplanationText::Line rootCauseOf(EventId step) const
     {
         const auto ground = m_source.rootCauseOf ? m_source.rootCauseOf(step) : StepRootCause();
         if (ground.clause.empty()) {
             return {};
         }
-        return {Part::Lead,
+        return {Part::Summary,
                 say(ground.isPast ? "Background: earlier, {cause}." : "Background: {cause}.",
                     {{"cause", ground.clause}}),
                 {},
@@ -254,7 +254,7 @@ private:
     }
 
     /// An account tells each background once.
-    Account::Line withRootCause(Account::Line deed)
+    ExplanationText::Line withRootCause(ExplanationText::Line deed)
     {
         if (const auto ground = rootCauseOf(deed.event).head; m_rootCauses.insert(ground).second) {
             deed.text = joined(deed.text, ground);
@@ -263,12 +263,12 @@ private:
     }
 
     /// The node's newest pauses and crashes that touch the time between these events.
-    [[nodiscard]] std::vector<Account::Line> stopsOf(Part part, NodeId id, EventId since,
+    [[nodiscard]] std::vector<ExplanationText::Line> stopsOf(Part part, NodeId id, EventId since,
                                                      EventId now) const
     {
         constexpr std::size_t maxReported = 2;
         const auto& lanes = m_trace.lanes();
-        std::vector<Account::Line> lines;
+        std::vector<ExplanationText::Line> lines;
         auto end = now;
         for (auto i = lanes.after(now); i > 0 && end > since && lines.size() < maxReported; --i) {
             const auto& change = lanes[i - 1];
@@ -276,11 +276,11 @@ private:
                 continue;
             }
             const auto kind = m_trace[change.event].kind;
-            if ((kind == Is::Pause || kind == Is::Crash) && m_sees.seesTimes
+            if ((kind == EventKind::Pause || kind == EventKind::Crash) && m_sees.seesTimes
                 && m_trace[change.event].at < m_trace[end].at) {
                 lines.push_back(
                     {part,
-                     say(kind == Is::Pause ? "{node} itself was paused for {time}"
+                     say(kind == EventKind::Pause ? "{node} itself was paused for {time}"
                                            : "{node} itself was down for {time}",
                          {{"node", name(id)}, {"time", timeBetween(change.event, end)}}),
                      {},
@@ -346,26 +346,26 @@ private:
     {
         const auto& event = m_trace[step];
         const auto& timers = m_about.card.timers;
-        if (event.kind == Is::Deliver) {
+        if (event.kind == EventKind::Deliver) {
             return say(
                 "{node} receives “{message}” from {peer}",
                 {{"node", name(event.node)}, {"message", label(step)}, {"peer", name(event.peer)}});
         }
-        return say(event.kind == Is::Timer       ? "The “{timer}” timer of {node} expires"
-                       : event.kind == Is::Start ? "{node} starts for the first time"
+        return say(event.kind == EventKind::Timer       ? "The “{timer}” timer of {node} expires"
+                       : event.kind == EventKind::Start ? "{node} starts for the first time"
                                                  : "{node} restarts from its disk",
                    {{"node", name(event.node)},
-                    {"timer", event.tag < timers.size() ? m_vocabulary.named(timers[event.tag]) : "?"}});
+                    {"timer", event.tag < timers.size() ? m_vocabulary.displayName(timers[event.tag]) : "?"}});
     }
 
     void addTrigger(EventId step, bool hasGround)
     {
         const auto& event = m_trace[step];
         addStops(Part::Trigger, step);
-        if (const auto message = messageBehind(m_trace, step)) {
+        if (const auto message = sendEventOf(m_trace, step)) {
             add({Part::Trigger, messageText(message), meaningOf(originalOf(message)), Link::Message,
                  message});
-        } else if (event.kind == Is::Timer && event.cause) {
+        } else if (event.kind == EventKind::Timer && event.cause) {
             add({Part::Trigger, triggerOf(step),
                  say("The timer was set {time} earlier.",
                      {{"time", timeBetween(event.cause, step)}})});
@@ -385,13 +385,13 @@ private:
         std::set<NodeId> partners{m_trace[set].peer};
         std::set<NodeId> reported;
         trace::forEach(m_trace, set, fired, [&](EventId id, const trace::Event& event) {
-            if (event.kind == Is::Send && event.cause == set) {
+            if (event.kind == EventKind::Send && event.cause == set) {
                 partners.insert(event.peer);
             }
-            const bool isLost = !hasGround && event.kind == Is::Drop && messageBehind(m_trace, id)
+            const bool isLost = !hasGround && event.kind == EventKind::Drop && sendEventOf(m_trace, id)
                 && (event.peer == own || m_trace[event.cause].cause == set);
             const auto other = event.node == own ? event.peer : event.node;
-            if ((!isLost && event.kind != Is::Crash && event.kind != Is::Pause) || !other
+            if ((!isLost && event.kind != EventKind::Crash && event.kind != EventKind::Pause) || !other
                 || !partners.contains(other) || reported.size() == maxReported
                 || !reported.insert(other).second) {
                 return;
@@ -401,7 +401,7 @@ private:
                      event.cause});
             } else {
                 add({Part::Trigger,
-                     say(event.kind == Is::Crash ? "Meanwhile {node} crashed"
+                     say(event.kind == EventKind::Crash ? "Meanwhile {node} crashed"
                                                  : "Meanwhile {node} was paused",
                          {{"node", name(other)}}),
                      {},
@@ -430,22 +430,22 @@ private:
     void addEffects(Part part, EventId step)
     {
         constexpr std::size_t maxReported = 4;
-        struct Alike
+        struct SimilarSends
         {
             std::string text;
             EventId first;
             std::string receivers;
         };
-        std::vector<Alike> sent;
+        std::vector<SimilarSends> sent;
         std::size_t untold = 0;
         bool writes = false;
         for (const auto id : effectsOf(step)) {
-            writes = writes || m_trace[id].kind == Is::Write;
-            if (m_trace[id].kind != Is::Send) {
+            writes = writes || m_trace[id].kind == EventKind::Write;
+            if (m_trace[id].kind != EventKind::Send) {
                 continue;
             }
             auto words = label(id);
-            if (const auto same = std::ranges::find(sent, words, &Alike::text);
+            if (const auto same = std::ranges::find(sent, words, &SimilarSends::text);
                 same != sent.end()) {
                 same->receivers += ", " + name(m_trace[id].peer);
             } else if (sent.size() < maxReported) {
@@ -465,7 +465,7 @@ private:
                  each.first});
         }
         if (untold > 0) {
-            add({part, {}, say("The node sends {more} more.", {{"more", grouped(untold)}})});
+            add({part, {}, say("The node sends {more} more.", {{"more", withThousandsSeparators(untold)}})});
         }
     }
 
@@ -486,7 +486,7 @@ private:
         const auto value = event.payload->describe();
         const auto channel = static_cast<trace::Channel>(event.detail);
         std::string_view text;
-        if (const auto* row = Scope(m_about, &value).choose(m_about.card.pictures.meanings, type)) {
+        if (const auto* row = ValueFormatter(m_about, &value).choose(m_about.card.pictures.meanings, type)) {
             text = row->words;
         } else if (channel == trace::Channel::Request) {
             text = "Client {from} sends this request to {to}.";
@@ -516,11 +516,11 @@ private:
         bool hasEnded = false;
         for (const auto id : effectsOf(message)) {
             const auto& event = m_trace[id];
-            if (event.kind == Is::Duplicate) {
+            if (event.kind == EventKind::Duplicate) {
                 add({Part::DeliveryOutcome, say("The message was duplicated."), {}, Link::Message, id});
-            } else if (event.kind == Is::Drop && !std::exchange(hasEnded, true)) {
+            } else if (event.kind == EventKind::Drop && !std::exchange(hasEnded, true)) {
                 add({Part::DeliveryOutcome, lossOf(event), {}, Link::Event, id});
-            } else if (event.kind == Is::Deliver && !std::exchange(hasEnded, true)) {
+            } else if (event.kind == EventKind::Deliver && !std::exchange(hasEnded, true)) {
                 add({Part::DeliveryOutcome,
                      {},
                      say(m_sees.seesTimes ? "The message reached {to} after {time}."
@@ -572,7 +572,7 @@ private:
             first = &change;
         }
         const bool isReported = first != nullptr && trace::isStep(m_trace[first->event])
-            && m_trace[first->event].kind != Is::Start;
+            && m_trace[first->event].kind != EventKind::Start;
         if (!isReported) {
             return {};
         }
@@ -591,7 +591,7 @@ private:
     {
         for (EventId id(1); id <= now; ++id.value) {
             const auto kind = m_trace[id].kind;
-            if (kind == Is::Crash || kind == Is::Pause || kind == Is::Cut || kind == Is::Drop) {
+            if (kind == EventKind::Crash || kind == EventKind::Pause || kind == EventKind::Cut || kind == EventKind::Drop) {
                 return id;
             }
         }
@@ -609,7 +609,7 @@ private:
         const auto& marks = m_trace.marks().rules();
         const auto trouble = firstTrouble(now);
         std::multimap<std::uint64_t, Steps::value_type> ranked;
-        for (const auto& row : algorithmOf(m_about)) {
+        for (const auto& row : algorithmRowsOf(m_about)) {
             const auto count = row.rule != nullptr ? marks.count(row.rule->name, now) : 0;
             for (auto i = count; i > 0 && count - i < maxUsesRead; --i) {
                 const auto step = marks.use(row.rule->name, i - 1);
@@ -625,19 +625,19 @@ private:
         Steps steps;
         for (const auto& [rank, use] : ranked) {
             if (steps.size() < maxSteps && !reported.contains(use.first)
-                && m_trace[use.first].kind != Is::Start) {
+                && m_trace[use.first].kind != EventKind::Start) {
                 steps.insert(use);
             }
         }
         return steps;
     }
 
-    const AccountSource& m_source;
+    const ExplanationContext& m_source;
     const trace::Trace& m_trace;
     const trace::About& m_about;
     const Vocabulary& m_vocabulary;
     trace::Capabilities m_sees;
-    Account m_made;
+    ExplanationText m_made;
     std::set<std::string> m_rootCauses;
     EventId m_statesOf{};
     describe::Value m_before;
@@ -646,7 +646,7 @@ private:
 
 } // namespace
 
-EventId messageBehind(const trace::Trace& trace, EventId id)
+EventId sendEventOf(const trace::Trace& trace, EventId id)
 {
     using trace::Kind;
     if (id && (trace[id].kind == Kind::Deliver || trace[id].kind == Kind::Drop)) {
@@ -656,19 +656,19 @@ EventId messageBehind(const trace::Trace& trace, EventId id)
                                                                                      : EventId();
 }
 
-Account accountOfStep(const AccountSource& source, EventId step)
+ExplanationText explainStep(const ExplanationContext& source, EventId step)
 {
-    return Accountant(source).ofStep(step);
+    return ExplanationBuilder(source).ofStep(step);
 }
 
-Account accountOfMessage(const AccountSource& source, EventId message)
+ExplanationText explainMessage(const ExplanationContext& source, EventId message)
 {
-    return Accountant(source).ofMessage(message);
+    return ExplanationBuilder(source).ofMessage(message);
 }
 
-Account accountOfNode(const AccountSource& source, NodeId id, EventId lastStep, EventId now)
+ExplanationText explainNode(const ExplanationContext& source, NodeId id, EventId lastStep, EventId now)
 {
-    return Accountant(source).ofNode(id, lastStep, now);
+    return ExplanationBuilder(source).ofNode(id, lastStep, now);
 }
 
 } // namespace lightcone::render

@@ -11,11 +11,11 @@
 namespace lightcone::render {
 
 /// What Details tells of a step, a message or a node. All texts are plain and translated.
-struct Account
+struct ExplanationText
 {
     /// In the order in which they are told.
-    enum class Part : std::uint8_t {
-        Lead, ///< what the node did, or what the message means
+    enum class Section : std::uint8_t {
+        Summary, ///< what the node did, or what the message means
         Rule,
         Trigger,
         Changed, ///< `head` is a field
@@ -29,14 +29,14 @@ struct Account
         Structures, ///< like Changed, within maps, lists and records
     };
 
-    enum class Link : std::uint8_t { None, Event, Message, Rule };
+    enum class LinkKind : std::uint8_t { None, Event, Message, Rule };
 
     struct Line
     {
-        Part part = Part::Lead;
+        Section part = Section::Summary;
         std::string head{}; ///< it carries the link
         std::string text{};
-        Link link = Link::None;
+        LinkKind link = LinkKind::None;
         EventId event{};
         std::string rule{};
     };
@@ -55,7 +55,7 @@ struct StepRootCause
 
 /// An account asks for some states, and may read all events, so it is no work for a window's
 /// thread.
-struct AccountSource
+struct ExplanationContext
 {
     const trace::Trace& trace;
     const trace::StateSource* states; ///< may be nullptr
@@ -65,20 +65,20 @@ struct AccountSource
 };
 
 /// What the node did and by which rule, what led to it, what changed, and what it sent.
-Account accountOfStep(const AccountSource&, EventId step);
+ExplanationText explainStep(const ExplanationContext&, EventId step);
 
 /// What a Send or Duplicate means, what became of it, and why it was sent.
-Account accountOfMessage(const AccountSource&, EventId message);
+ExplanationText explainMessage(const ExplanationContext&, EventId message);
 
 /// Why a node is as it is after the event `now`: the step that gave it its role, its last step, and
 /// the few in which it followed unusual rules.
-Account accountOfNode(const AccountSource&, NodeId, EventId lastStep, EventId now);
+ExplanationText explainNode(const ExplanationContext&, NodeId, EventId lastStep, EventId now);
 
 /// The Send or Duplicate that an event is, delivers or drops; none for other events.
-EventId messageBehind(const trace::Trace&, EventId);
+EventId sendEventOf(const trace::Trace&, EventId);
 
 /// The lines of Part::Changed and Part::Structures for two states of a node.
-std::vector<Account::Line> changesBetween(const describe::Value& before,
+std::vector<ExplanationText::Line> changesBetween(const describe::Value& before,
                                           const describe::Value& after, const trace::About&,
                                           const Vocabulary&);
 

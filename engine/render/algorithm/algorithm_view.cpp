@@ -4,7 +4,7 @@
 
 namespace lightcone::render {
 
-std::optional<RuleControl> AlgorithmView::controlAt(Point point) const
+std::optional<RuleControl> AlgorithmViewState::controlAt(Point point) const
 {
     const auto found = std::find_if(controls.rbegin(), controls.rend(), [&](const auto& each) {
         return each.rect.width > 0 && each.rect.contains(point);
@@ -12,13 +12,13 @@ std::optional<RuleControl> AlgorithmView::controlAt(Point point) const
     return found != controls.rend() ? std::optional(*found) : std::nullopt;
 }
 
-std::optional<RuleControl> AlgorithmView::focused() const
+std::optional<RuleControl> AlgorithmViewState::focused() const
 {
     const auto found = std::ranges::find(controls, focus, &RuleControl::key);
     return found != controls.end() ? std::optional(*found) : std::nullopt;
 }
 
-void AlgorithmView::use(const RuleControl& control)
+void AlgorithmViewState::activate(const RuleControl& control)
 {
     const auto [row, kind] = control.key;
     if (kind == RuleControl::Kind::Scroll) {
@@ -35,7 +35,7 @@ void AlgorithmView::use(const RuleControl& control)
     }
 }
 
-void AlgorithmView::moveFocus(int by)
+void AlgorithmViewState::moveFocus(int by)
 {
     std::vector<RuleControl::Key> keys;
     for (const auto& each : controls) {
@@ -50,7 +50,7 @@ void AlgorithmView::moveFocus(int by)
     }
 }
 
-void AlgorithmView::scroll(int rows)
+void AlgorithmViewState::scroll(int rows)
 {
     while (rows > 0 && first + 1 < isShown.size()) {
         rows -= isShown[++first] ? 1 : 0;

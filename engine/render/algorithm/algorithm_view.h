@@ -29,7 +29,7 @@ struct RuleControl
 /// How a reader has the board *Algorithm* before them. board() reads and updates it. The board
 /// arranges itself around each new step and in each new size, and otherwise moves only when the
 /// reader asks.
-struct AlgorithmView
+struct AlgorithmViewState
 {
     // Of the host.
     bool isInWindow = false; ///< it can show code, and run a mistake
@@ -56,7 +56,7 @@ struct AlgorithmView
     [[nodiscard]] std::optional<RuleControl> focused() const;
 
     /// Folds, opens or scrolls. The host follows the links.
-    void use(const RuleControl&);
+    void activate(const RuleControl&);
     void moveFocus(int by);
     void scroll(int rows);
 };

@@ -34,7 +34,7 @@ std::string changeText(const describe::Change& change, const trace::About& about
                        const Vocabulary& vocabulary)
 {
     const auto shown = [&](const describe::Value& value) {
-        const auto text = shownText(value, about, vocabulary);
+        const auto text = valueDisplayText(value, about, vocabulary);
         return text.empty() ? vocabulary.translate("none") : text;
     };
     return !change.before.exists() ? "+ " + shown(change.after)
@@ -60,7 +60,7 @@ std::string wholeList(const describe::Value& list, const trace::About& about, co
         if (!each.exists() || each.kind() > ShapeKind::Enum) {
             return {};
         }
-        text += shownText(each, about, vocabulary) + (&each == &list.children().back() ? "" : ", ");
+        text += valueDisplayText(each, about, vocabulary) + (&each == &list.children().back() ? "" : ", ");
         if (text.size() > longest) {
             return {};
         }
@@ -86,7 +86,7 @@ std::vector<describe::Change> tellingChanges(std::vector<describe::Change> all)
 
 } // namespace
 
-std::vector<Account::Line> changesBetween(const describe::Value& before,
+std::vector<ExplanationText::Line> changesBetween(const describe::Value& before,
                                           const describe::Value& after, const trace::About& about,
                                           const Vocabulary& vocabulary)
 {
@@ -98,7 +98,7 @@ std::vector<Account::Line> changesBetween(const describe::Value& before,
     std::stable_partition(fields.begin(), fields.end(), [](const auto& field) {
         return field.facet != describe::Facet::None && field.facet != describe::Facet::Detail;
     });
-    std::vector<Account::Line> lines;
+    std::vector<ExplanationText::Line> lines;
     std::string others;
     for (const auto& field : fields) {
         const auto* old = before.find(field.name);
@@ -107,32 +107,32 @@ std::vector<Account::Line> changesBetween(const describe::Value& before,
             continue;
         }
         const auto changes = tellingChanges(describe::diff(*old, *now));
-        const auto sizes = std::pair(Scope(about, &before).word(field.name + ".size"),
-                                     Scope(about, &after).word(field.name + ".size"));
+        const auto sizes = std::pair(ValueFormatter(about, &before).word(field.name + ".size"),
+                                     ValueFormatter(about, &after).word(field.name + ".size"));
         const auto lists = std::pair(wholeList(*old, about, vocabulary), wholeList(*now, about, vocabulary));
         if (lines.size() < maxLines && !lists.first.empty() && !lists.second.empty()) {
             lines.push_back(
-                {Account::Part::Changed, field.name, lists.first + " → " + lists.second});
+                {ExplanationText::Section::Changed, field.name, lists.first + " → " + lists.second});
         } else if (lines.size() < maxLines && changes.size() <= maxChangesOfField) {
             for (const auto& change : changes) {
                 const bool isReadable = field.facet == describe::Facet::Log
                     || field.facet == describe::Facet::Epoch
                     || (isPlainValue(*old) && isPlainValue(*now));
-                lines.push_back({isReadable ? Account::Part::Changed : Account::Part::Structures,
+                lines.push_back({isReadable ? ExplanationText::Section::Changed : ExplanationText::Section::Structures,
                                  field.name + readablePath(*now, change.path, about),
                                  changeText(change, about, vocabulary)});
             }
         } else if (lines.size() < maxLines && sizes.first != sizes.second) {
-            lines.push_back({Account::Part::Structures, "size(" + field.name + ")",
+            lines.push_back({ExplanationText::Section::Structures, "size(" + field.name + ")",
                              sizes.first.value_or("?") + " → " + sizes.second.value_or("?")});
         } else {
             others += (others.empty() ? "" : ", ") + field.name;
         }
     }
     if (!others.empty()) {
-        lines.push_back({Account::Part::Structures, others});
+        lines.push_back({ExplanationText::Section::Structures, others});
     }
-    std::ranges::stable_sort(lines, {}, &Account::Line::part);
+    std::ranges::stable_sort(lines, {}, &ExplanationText::Line::part);
     return lines;
 }
 

@@ -7,7 +7,7 @@
 
 namespace lightcone::render {
 
-EventId stepBehind(const trace::Trace& trace, EventId id)
+EventId enclosingStep(const trace::Trace& trace, EventId id)
 {
     using trace::Kind;
     if (!id || id.value > trace.size()) {
@@ -34,7 +34,7 @@ EventId shownStep(const trace::Trace& trace, const trace::ClusterState& state,
         return id && !isClient(id) && (among.empty() || std::ranges::count(among, id) > 0);
     };
     if (const auto& event = trace[state.event]; counts(event.node)) {
-        return stepBehind(trace, event.kind == trace::Kind::Sync ? event.cause : state.event);
+        return enclosingStep(trace, event.kind == trace::Kind::Sync ? event.cause : state.event);
     }
     EventId newest;
     for (const auto& each : state.nodes) {
@@ -45,7 +45,7 @@ EventId shownStep(const trace::Trace& trace, const trace::ClusterState& state,
     return newest;
 }
 
-std::vector<AlgorithmRow> algorithmOf(const trace::About& about)
+std::vector<AlgorithmRow> algorithmRowsOf(const trace::About& about)
 {
     constexpr std::size_t maxRows = 2 * trace::RuleMarks::maxRules;
     const trace::CardScope parameters(about, &about.parameters);
@@ -68,7 +68,7 @@ std::vector<AlgorithmRow> algorithmOf(const trace::About& about)
 
 std::vector<StepRule> rulesOfStep(const trace::Trace& trace, EventId step)
 {
-    const auto rows = algorithmOf(trace.about());
+    const auto rows = algorithmRowsOf(trace.about());
     std::vector<StepRule> rules;
     for (auto& applied : trace.marks().rules().of(step)) {
         const auto found = std::ranges::find_if(rows, [&](const AlgorithmRow& row) {
@@ -92,7 +92,7 @@ const StepRule* mainRuleOf(const std::vector<StepRule>& rules)
     return main;
 }
 
-bool isBrokenIn(const trace::About& about, const node::RuleCard& rule)
+bool isViolatedByInjectedBug(const trace::About& about, const node::RuleCard& rule)
 {
     const auto mistake = trace::CardScope(about, &about.parameters).word("mistake");
     return mistake && std::ranges::count(rule.mistakes, *mistake) > 0;

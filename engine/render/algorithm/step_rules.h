@@ -10,7 +10,7 @@
 namespace lightcone::render {
 
 /// The step that an event belongs to: itself or its cause; none if no step caused it.
-EventId stepBehind(const trace::Trace&, EventId);
+EventId enclosingStep(const trace::Trace&, EventId);
 
 /// The step that is shown at a state: that of its event, or else the newest one. If nodes are
 /// given, only theirs count. None where the event is a fault or a loss of that node.
@@ -38,9 +38,9 @@ struct AlgorithmRow
 };
 
 /// The rules of the run's mode, below their titles.
-std::vector<AlgorithmRow> algorithmOf(const trace::About&);
+std::vector<AlgorithmRow> algorithmRowsOf(const trace::About&);
 
 /// Whether the run makes a known mistake that breaks this rule.
-bool isBrokenIn(const trace::About&, const node::RuleCard&);
+bool isViolatedByInjectedBug(const trace::About&, const node::RuleCard&);
 
 } // namespace lightcone::render

@@ -17,13 +17,13 @@ struct PlaceholderResolver
     StepStates states;
     const Vocabulary& vocabulary;
 
-    [[nodiscard]] std::string nameOf(NodeId id) const { return shownNameOf(about, id, vocabulary); }
+    [[nodiscard]] std::string nameOf(NodeId id) const { return displayNameOf(about, id, vocabulary); }
 
     [[nodiscard]] std::optional<std::string> below(const describe::Value* value,
                                                    std::string_view path) const
     {
-        const Scope scope(about, value);
-        return scope.find(path) != nullptr ? std::optional(scope.text(path, vocabulary))
+        const ValueFormatter scope(about, value);
+        return scope.find(path) != nullptr ? std::optional(scope.formatPath(path, vocabulary))
                                            : scope.word(path);
     }
 
@@ -58,7 +58,7 @@ struct PlaceholderResolver
 
 } // namespace
 
-std::string shownNameOf(const trace::About& about, NodeId id, const Vocabulary& vocabulary)
+std::string displayNameOf(const trace::About& about, NodeId id, const Vocabulary& vocabulary)
 {
     const auto& names = stagingOf(vocabulary).nodeNames;
     const auto renamed = names.find(id);
@@ -78,7 +78,7 @@ FilledTemplate fillRuleTemplate(std::string_view reported, const trace::Trace& t
         if (!rest.empty()) {
             const auto value = places.at(trace::takeUpTo(rest, "}"));
             made.text += value.value_or("?");
-            made.isWhole = made.isWhole && value.has_value();
+            made.isComplete = made.isComplete && value.has_value();
         }
     }
     return made;

@@ -10,7 +10,7 @@
 namespace lightcone::render {
 
 /// A node's name, as a lesson may have changed it.
-std::string shownNameOf(const trace::About&, NodeId, const Vocabulary&);
+std::string displayNameOf(const trace::About&, NodeId, const Vocabulary&);
 
 /// The state of a node around one of its steps; nullptr where it is unknown.
 struct StepStates
@@ -22,7 +22,7 @@ struct StepStates
 struct FilledTemplate
 {
     std::string text;
-    bool isWhole = true; ///< otherwise "?" stands for a value that is unknown
+    bool isComplete = true; ///< otherwise "?" stands for a value that is unknown
 };
 
 /// Translates RuleCard::told for a step, or a row of Pictures::meanings for a message, and fills in

@@ -11,10 +11,10 @@ namespace {
 class AlgorithmBoard
 {
 public:
-    AlgorithmBoard(BoardContext& context, AlgorithmView& view)
+    AlgorithmBoard(BoardContext& context, AlgorithmViewState& view)
         : m_context(context)
         , m_view(view)
-        , m_rows(algorithmOf(context.about))
+        , m_rows(algorithmRowsOf(context.about))
         , m_isHighlighted(m_rows.size())
         , m_texts(m_rows.size())
         , m_columns(context.body.width >= 760 ? 2 : 1)
@@ -86,7 +86,7 @@ private:
         for (auto next = std::ranges::upper_bound(events, m_context.state.event);
              next != events.begin();) {
             const auto id = *--next;
-            if (const auto step = stepBehind(trace, id); step && !isClient(trace[step].node)) {
+            if (const auto step = enclosingStep(trace, id); step && !isClient(trace[step].node)) {
                 return step;
             }
         }
@@ -95,7 +95,7 @@ private:
 
     EventId light()
     {
-        if (!hasMarks() || m_view.isPlaying || m_context.isAsking()) {
+        if (!hasMarks() || m_view.isPlaying || m_context.isQuestionOpen()) {
             return {};
         }
         const auto step = selectedStep();
@@ -262,7 +262,7 @@ private:
     [[nodiscard]] Lines linesOf(const std::string& text, double size, double room) const
     {
         constexpr std::size_t maxLines = 10;
-        auto lines = wrapped(m_context.measure, text, Typeface::Ui, size, room);
+        auto lines = wrapText(m_context.measure, text, Typeface::Ui, size, room);
         lines.resize(std::min(lines.size(), maxLines));
         return lines;
     }
@@ -281,7 +281,7 @@ private:
     {
         if (m_purpose.empty()) {
             const auto& words = m_context.vocabulary;
-            const auto broken = isBrokenIn(m_context.about, rule)
+            const auto broken = isViolatedByInjectedBug(m_context.about, rule)
                 ? words.translate("This run breaks the rule.") + " "
                 : "";
             m_purpose = linesOf(broken + words.translate(rule.purpose) + " " + words.translate(rule.source),
@@ -344,7 +344,7 @@ private:
             isOpen(row) ? std::vector<Point>{{x - 3, y - 1.5}, {x, y + 1.5}, {x + 3, y - 1.5}}
                         : std::vector<Point>{{x - 1.5, y - 3}, {x + 1.5, y}, {x - 1.5, y + 3}},
             {ColorRole::Muted, 1.3}});
-        m_context.text({{place.x + indent, place.y + pitch},
+        m_context.drawText({{place.x + indent, place.y + pitch},
                       title,
                       hidesHighlighted ? ColorRole::Calm : ColorRole::Text,
                       type,
@@ -367,13 +367,13 @@ private:
         } else if (isOpened) {
             m_context.drawing.add(RectItem{place, 5, {ColorRole::Raised}});
         }
-        const bool counts = hasMarks() && !m_context.isAsking();
+        const bool counts = hasMarks() && !m_context.isQuestionOpen();
         const auto count =
             counts ? m_context.trace->marks().rules().count(rule.name, m_context.state.event) : 0;
         Point at{place.x + indent, place.y + pitch - 1};
         if (counts) {
-            m_context.text({{place.x + m_width - 6, at.y},
-                          grouped(count),
+            m_context.drawText({{place.x + m_width - 6, at.y},
+                          withThousandsSeparators(count),
                           ColorRole::Muted,
                           smallType,
                           Typeface::Ui,
@@ -382,12 +382,12 @@ private:
         }
         const auto write = [&](const Lines& lines, ColorRole color, double size, double room) {
             for (const auto& line : lines) {
-                m_context.text({at, line, color, size}, room);
+                m_context.drawText({at, line, color, size}, room);
                 at.y += pitch;
             }
         };
         const auto colorRole = counts && count == 0 && !isOpened ? ColorRole::Muted : ColorRole::Text;
-        write(textOf(row), isBrokenIn(m_context.about, rule) ? ColorRole::Bad : colorRole, type,
+        write(textOf(row), isViolatedByInjectedBug(m_context.about, rule) ? ColorRole::Bad : colorRole, type,
               m_width - indent - countSpace);
         if (isOpened) {
             write(purposeOf(rule), ColorRole::Muted, smallType, m_width - indent - 6);
@@ -398,7 +398,7 @@ private:
     /// A link that leads nowhere keeps its place, so that the others stay under the pointer.
     void addLinks(std::size_t row, Point at)
     {
-        if (m_context.algorithm == nullptr || m_context.isAsking()) {
+        if (m_context.algorithm == nullptr || m_context.isQuestionOpen()) {
             return;
         }
         const auto& rule = *m_rows[row].rule;
@@ -406,7 +406,7 @@ private:
         const auto link = [&](Control kind, std::string_view words, bool leads, EventId event) {
             const auto text = m_context.vocabulary.translate(words);
             const double width = m_context.measure.width(text, Typeface::Ui, smallType);
-            m_context.text({at, text, leads ? ColorRole::Calm : ColorRole::Faint, smallType}, right - at.x);
+            m_context.drawText({at, text, leads ? ColorRole::Calm : ColorRole::Faint, smallType}, right - at.x);
             m_view.controls.push_back({{row, kind},
                                        {at.x - 4, at.y - 13, width + 8, 18},
                                        text,
@@ -434,16 +434,16 @@ private:
     {
         const auto& words = m_context.vocabulary;
         const auto& body = m_context.body;
-        if (hasMarks() && !m_context.isAsking()) {
-            m_context.explain({words.translate("uses so far")});
+        if (hasMarks() && !m_context.isQuestionOpen()) {
+            m_context.drawLegendText({words.translate("uses so far")});
         }
         if (m_view.step) {
             const auto& step = (*m_context.trace)[m_view.step];
             const auto* text =
                 m_main ? "highlighted: step of {} at {}" : "no rule applies: step of {} at {}";
-            m_context.text(
-                {{body.x + indent, m_context.captionLine()},
-                 fill(words.translate(text), {m_context.about.nameOf(step.node), toText(step.at)}),
+            m_context.drawText(
+                {{body.x + indent, m_context.captionBaseline()},
+                 fillPlaceholders(words.translate(text), {m_context.about.nameOf(step.node), toText(step.at)}),
                  ColorRole::Muted,
                  smallType},
                 body.width - indent - 64);
@@ -462,7 +462,7 @@ private:
             ++below;
         }
         const auto arrow = [&](std::size_t row, double fromRight, double tip) {
-            const Rect place{body.x + body.width - fromRight, m_context.captionLine() - 13, 28, 19};
+            const Rect place{body.x + body.width - fromRight, m_context.captionBaseline() - 13, 28, 19};
             const auto [x, y] = place.centre();
             m_context.drawing.add(RectItem{place, 5, {ColorRole::Raised}});
             m_context.drawing.add(
@@ -486,7 +486,7 @@ private:
     }
 
     BoardContext& m_context;
-    AlgorithmView& m_view;
+    AlgorithmViewState& m_view;
     std::vector<AlgorithmRow> m_rows;
     std::vector<bool> m_isHighlighted;
     std::optional<std::size_t> m_main;
@@ -500,8 +500,8 @@ private:
 
 void drawAlgorithm(BoardContext& context)
 {
-    AlgorithmView still;
-    if (!algorithmOf(context.about).empty()) {
+    AlgorithmViewState still;
+    if (!algorithmRowsOf(context.about).empty()) {
         AlgorithmBoard(context, context.algorithm != nullptr ? *context.algorithm : still).draw();
     }
 }

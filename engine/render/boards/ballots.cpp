@@ -24,7 +24,7 @@ class BallotQuorums
 public:
     explicit BallotQuorums(const BoardContext& context)
     {
-        const Scope scope(context.about, nullptr);
+        const ValueFormatter scope(context.about, nullptr);
         const auto number = [&](std::string_view meaning) {
             return numberIn(scope.find(context.path(meaning))).value_or(0);
         };
@@ -80,14 +80,14 @@ public:
 };
 
 /// The first for each value; a sound run has at most one.
-std::vector<BallotChoice> choicesIn(const BallotHistory& history, const BallotQuorums& quorums)
+std::vector<ChosenValue> choicesIn(const BallotHistory& history, const BallotQuorums& quorums)
 {
-    std::vector<BallotChoice> choices;
+    std::vector<ChosenValue> choices;
     for (const auto& [ballot, round] : history.rounds) {
         for (const auto& [value, nodes] : round.acceptors()) {
             auto quorum = quorums.among(nodes, false);
             const bool isNew =
-                std::ranges::find(choices, value, &BallotChoice::value) == choices.end();
+                std::ranges::find(choices, value, &ChosenValue::value) == choices.end();
             if (!quorum.empty() && isNew) {
                 choices.push_back({ballot, value, std::move(quorum)});
             }
@@ -96,14 +96,14 @@ std::vector<BallotChoice> choicesIn(const BallotHistory& history, const BallotQu
     return choices;
 }
 
-class Ballots
+class BallotsBoard
 {
 public:
-    explicit Ballots(BoardContext& context)
+    explicit BallotsBoard(BoardContext& context)
         : m_context(context)
         , m_quorums(context)
         , m_history(ballotHistoryOf(context, m_quorums.acceptors))
-        , m_rows(context.rows(rowNodes(), context.body.y + 20, context.body.y + context.body.height))
+        , m_rows(context.drawNodeRows(rowNodes(), context.body.y + 20, context.body.y + context.body.height))
         , m_choices(choicesIn(m_history, m_quorums))
     {
     }
@@ -118,7 +118,7 @@ public:
             drawLearned();
         }
         drawGrid();
-        if (!m_context.isAsking() && m_context.staging.shows("conclusions")) {
+        if (!m_context.isQuestionOpen() && m_context.staging.shows("conclusions")) {
             frameChoices();
             tellOfNewest();
         }
@@ -181,7 +181,7 @@ private:
 
     void drawHead(const std::string& text, const Rect& cell, double room)
     {
-        m_context.text(
+        m_context.drawText(
             {{cell.centre().x, m_rows.top - 9}, text, ColorRole::Muted, 11, Typeface::Ui, Align::Centre},
             room);
     }
@@ -199,13 +199,13 @@ private:
         }
         for (std::size_t row = 0; row < m_rows.nodes.size(); ++row) {
             const auto& node = *m_rows.nodes[row];
-            const auto* action = round != nullptr ? round->shownFor(node.id) : nullptr;
+            const auto* action = round != nullptr ? round->shownActionOf(node.id) : nullptr;
             if (action != nullptr) {
                 drawExecution(*action, node, ballot, cellAt(column, row));
             } else if (m_quorums.accepts(node.id)) {
                 const bool unknown = round != nullptr && isUntold(node, ballot);
-                m_context.cell(cellAt(column, row),
-                             {unknown ? CellStyle::Style::Unknown : CellStyle::Style::Empty}, {}, {});
+                m_context.drawCell(cellAt(column, row),
+                             {unknown ? CellStyle::Variant::Unknown : CellStyle::Variant::Empty}, {}, {});
             }
         }
     }
@@ -217,7 +217,7 @@ private:
         if (!promised) {
             return node.life != trace::Life::NotStarted;
         }
-        const auto& deeds = m_history.rounds.at(ballot).deeds;
+        const auto& deeds = m_history.rounds.at(ballot).actions;
         return !m_history.complete && *promised > ballot
             && (ballot == m_history.rounds.begin()->first
                 || std::ranges::any_of(deeds,
@@ -225,7 +225,7 @@ private:
     }
 
     /// Leads to the event at which the fields with these meanings last changed.
-    [[nodiscard]] Cell sourceOf(NodeId node, std::string_view meaning, Facet facet) const
+    [[nodiscard]] CellSource sourceOf(NodeId node, std::string_view meaning, Facet facet) const
     {
         return {node, [path = std::string(m_context.path(meaning, facet))](const Value& state) {
                     const auto* value = state.findPath(path);
@@ -239,26 +239,26 @@ private:
     void drawExecution(const AcceptorAction& action, const trace::NodeState& node,
                        std::uint64_t ballot, const Rect& rect)
     {
-        const bool accepted = action.is == AcceptorAction::Is::Accepted;
-        CellStyle look{CellStyle::Style::Dashed, m_context.vocabulary.translate("promised"), ColorRole::Muted};
+        const bool accepted = action.kind == AcceptorAction::Kind::Accepted;
+        CellStyle look{CellStyle::Variant::Dashed, m_context.vocabulary.translate("promised"), ColorRole::Muted};
         if (accepted) {
-            look = {CellStyle::Style::Solid, action.value, colorOfValue(action.value)};
-        } else if (action.is == AcceptorAction::Is::Refused) {
-            look = {CellStyle::Style::Dashed, m_context.vocabulary.translate("refused"), ColorRole::Bad};
+            look = {CellStyle::Variant::Solid, action.value, colorOfValue(action.value)};
+        } else if (action.kind == AcceptorAction::Kind::Refused) {
+            look = {CellStyle::Variant::Dashed, m_context.vocabulary.translate("refused"), ColorRole::Bad};
         }
         const auto promised = numberIn(m_context.field(node, "epoch", Facet::Epoch));
-        look.struck = action.disk == AcceptorAction::Disk::Lost
-            || (action.is == AcceptorAction::Is::Promised && promised && *promised < ballot);
+        look.struck = action.disk == AcceptorAction::DiskState::Lost
+            || (action.kind == AcceptorAction::Kind::Promised && promised && *promised < ballot);
         m_hasLost = m_hasLost || look.struck;
         auto source = accepted ? sourceOf(node.id, "log", Facet::Log)
                                : sourceOf(node.id, "epoch", Facet::Epoch);
         source.event = action.event;
         source.tip = m_context.vocabulary.translate(fmt::format("ballot {}", ballot)) + ": " + look.text;
-        m_context.cell(rect, look, fmt::format("{} {}", node.id.value, ballot), std::move(source));
-        if (action.disk == AcceptorAction::Disk::Writing && m_context.staging.shows("disks")) {
+        m_context.drawCell(rect, look, fmt::format("{} {}", node.id.value, ballot), std::move(source));
+        if (action.disk == AcceptorAction::DiskState::Writing && m_context.staging.shows("disks")) {
             m_hasUnwritten = true;
             m_context.drawing.add(
-                MarkItem{Mark::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, ColorRole::Cursor});
+                IconItem{IconKind::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, ColorRole::Cursor});
         }
     }
 
@@ -266,8 +266,8 @@ private:
     [[nodiscard]] ColorRole colorOfValue(const std::string& value) const
     {
         for (const auto& [ballot, round] : m_history.rounds) {
-            if (std::ranges::find(round.deeds, value, &AcceptorAction::value)
-                != round.deeds.end()) {
+            if (std::ranges::find(round.actions, value, &AcceptorAction::value)
+                != round.actions.end()) {
                 return colorNamedBy(value).value_or(termColor(ballot));
             }
         }
@@ -284,16 +284,16 @@ private:
             const auto& node = *m_rows.nodes[row];
             rect.y = m_rows.y(row);
             CellStyle look;
-            if (const auto value = learnedBy(m_context, node, m_history.slot)) {
-                look = {CellStyle::Style::Solid,
+            if (const auto value = valueLearnedBy(m_context, node, m_history.slot)) {
+                look = {CellStyle::Variant::Solid,
                         value->empty() ? m_context.vocabulary.translate("snapshot") : *value,
                         colorOfValue(*value)};
                 m_learned = value;
             } else if (node.life != trace::Life::NotStarted
                        && m_context.field(node, "committed", Facet::Committed) == nullptr) {
-                look.style = CellStyle::Style::Unknown;
+                look.variant = CellStyle::Variant::Unknown;
             }
-            m_context.cell(rect, look, fmt::format("{} learned", node.id.value),
+            m_context.drawCell(rect, look, fmt::format("{} learned", node.id.value),
                          sourceOf(node.id, "committed", Facet::Committed));
         }
     }
@@ -327,7 +327,7 @@ private:
                     run = run.value_or(cellAt(column, row));
                     run->height = m_rows.y(row) + m_rows.height - run->y;
                 } else if (run) {
-                    m_context.frame(*run, color);
+                    m_context.drawFrame(*run, color);
                     run.reset();
                 }
             }
@@ -377,9 +377,9 @@ private:
     void tellOfAcceptances(std::uint64_t ballot, const BallotRound& round)
     {
         std::set<NodeId> nodes;
-        for (const auto& action : round.deeds) {
-            if (action.is == AcceptorAction::Is::Accepted
-                && action.disk != AcceptorAction::Disk::Lost) {
+        for (const auto& action : round.actions) {
+            if (action.kind == AcceptorAction::Kind::Accepted
+                && action.disk != AcceptorAction::DiskState::Lost) {
                 nodes.insert(action.node);
             }
         }
@@ -393,7 +393,7 @@ private:
     void tell(const std::string& text, ColorRole color, std::uint64_t ballot)
     {
         color = color == ColorRole::Good ? colorNamedBy(text).value_or(color) : color;
-        m_context.caption(m_context.vocabulary.translate(text), color, cellAt(columnOf(ballot), 0).centre().x);
+        m_context.drawCaption(m_context.vocabulary.translate(text), color, cellAt(columnOf(ballot), 0).centre().x);
     }
 
     void drawKey()
@@ -413,14 +413,14 @@ private:
             parts.push_back(words.translate("other ballots are hidden"));
         }
         parts.push_back(words.translate("solid: accepted"));
-        m_context.explain(parts);
+        m_context.drawLegendText(parts);
     }
 
     BoardContext& m_context;
     BallotQuorums m_quorums;
     BallotHistory m_history;
-    Rows m_rows;
-    std::vector<BallotChoice> m_choices;
+    NodeRows m_rows;
+    std::vector<ChosenValue> m_choices;
     std::vector<std::uint64_t> m_shown{};
     std::size_t m_area = 1; ///< for so many ballots
     double m_pitch = 0;
@@ -439,8 +439,8 @@ void drawBallots(BoardContext& context)
         drawBallotDuel(context, history, choicesIn(history, quorums));
         return;
     }
-    context.centreBody(20 + widestPitch * static_cast<double>(context.members("rows").size()));
-    Ballots(context).draw();
+    context.centreBody(20 + maxRowPitch * static_cast<double>(context.members("rows").size()));
+    BallotsBoard(context).draw();
 }
 
 } // namespace lightcone::render

@@ -14,7 +14,7 @@ constexpr double bidRadius = 14;
 constexpr double rivalWidth = 92;
 
 /// One proposer's ballot.
-struct Bid
+struct ProposerBallot
 {
     std::uint64_t ballot = 0;
     NodeId proposer{};
@@ -22,10 +22,10 @@ struct Bid
 
 /// Both axes are the order of the newest ballots, so each is one step right of the last, and one
 /// step up.
-class Duel
+class BallotDuelChart
 {
 public:
-    Duel(BoardContext& context, const BallotHistory& history, const std::vector<BallotChoice>& choices)
+    BallotDuelChart(BoardContext& context, const BallotHistory& history, const std::vector<ChosenValue>& choices)
         : m_context(context)
         , m_choices(choices)
     {
@@ -41,7 +41,7 @@ public:
             m_bids.erase(m_bids.begin(), m_bids.end() - maxBids);
         }
         for (const auto* node : context.members("rows")) {
-            m_chosen = m_chosen ? m_chosen : learnedBy(context, *node, history.slot);
+            m_chosen = m_chosen ? m_chosen : valueLearnedBy(context, *node, history.slot);
         }
         if (!choices.empty()) {
             m_chosen = choices.front().value;
@@ -57,7 +57,7 @@ public:
         for (std::size_t place = 0; place < m_bids.size(); ++place) {
             drawBid(place);
         }
-        if (!m_context.isAsking() && !m_bids.empty()) {
+        if (!m_context.isQuestionOpen() && !m_bids.empty()) {
             conclude();
         }
     }
@@ -89,10 +89,10 @@ private:
         const Point corner{body.x + 4, body.y + body.height - 4};
         m_context.drawing.add(LineItem{corner, {corner.x, body.y}, {ColorRole::Faint, 1}, true});
         m_context.drawing.add(LineItem{corner, {right(), corner.y}, {ColorRole::Faint, 1}, true});
-        m_context.text(
+        m_context.drawText(
             {{corner.x + 9, body.y + 8}, m_context.vocabulary.translate("higher ballot"), ColorRole::Muted, 11},
             body.width / 2);
-        m_context.text({{right() + 8, corner.y + 4}, m_context.vocabulary.translate("later"), ColorRole::Muted, 11},
+        m_context.drawText({{right() + 8, corner.y + 4}, m_context.vocabulary.translate("later"), ColorRole::Muted, 11},
                      rivalWidth - 8);
     }
 
@@ -129,22 +129,22 @@ private:
         if (node == nullptr) {
             return;
         }
-        const Subject subject{Subject::Kind::Node, node->lastStep, rival};
-        const auto name = fit(m_context.measure,
+        const HitTarget target{HitTarget::Kind::Node, node->lastStep, rival};
+        const auto name = fitText(m_context.measure,
                               {{right() + 8, at(place).y + 4.5},
                                m_context.about.nameOf(rival),
                                colorOfRival(rival),
                                13,
                                Typeface::UiBold},
                               rivalWidth / 2);
-        const auto box = boxOf(m_context.measure, name);
+        const auto box = textBounds(m_context.measure, name);
         const bool isOutbid = m_bids[place].ballot < m_bids.back().ballot && !m_chosen;
         auto state = node->life != trace::Life::Up
             ? m_context.roleText(*node)
             : TextItem{{}, isOutbid ? m_context.vocabulary.translate("preempted") : "", ColorRole::Muted, 11};
         state.at = {box.x + box.width + 6, name.at.y};
-        m_context.drawing.add(name, subject);
-        m_context.text(std::move(state), rivalWidth - box.width - 10, subject);
+        m_context.drawing.add(name, target);
+        m_context.drawText(std::move(state), rivalWidth - box.width - 10, target);
     }
 
     void drawBid(std::size_t place)
@@ -153,9 +153,9 @@ private:
         const auto centre = at(place);
         const auto color = colorOfRival(proposer);
         const bool chose =
-            !m_context.isAsking() && std::ranges::count(m_choices, ballot, &BallotChoice::ballot) > 0;
+            !m_context.isQuestionOpen() && std::ranges::count(m_choices, ballot, &ChosenValue::ballot) > 0;
         const bool isFilled = chose || ballot == m_bids.back().ballot;
-        const Subject subject{Subject::Kind::Node, {}, proposer};
+        const HitTarget target{HitTarget::Kind::Node, {}, proposer};
         const auto text = std::to_string(ballot);
         const double wide = std::clamp(m_context.measure.width(text, Typeface::UiBold, 12) / 2 + 4,
                                        bidRadius, 2 * bidRadius);
@@ -166,14 +166,14 @@ private:
         m_context.drawing.add(
             EllipseItem{
                 centre, wide, bidRadius, {isFilled ? color : ColorRole::Panel}, true, {color, 1.8}, true},
-            subject);
-        m_context.text({{centre.x, centre.y + 4.3},
+            target);
+        m_context.drawText({{centre.x, centre.y + 4.3},
                       text,
                       isFilled ? ColorRole::Panel : color,
                       12,
                       Typeface::UiBold,
                       Align::Centre},
-                     2 * wide - 3, subject);
+                     2 * wide - 3, target);
     }
 
     void conclude()
@@ -182,7 +182,7 @@ private:
                                                              m_choices[0].value, m_choices[1].value)
             : m_chosen                         ? *m_chosen + " is chosen"
                                                : "nothing is chosen yet";
-        m_context.caption(m_context.vocabulary.translate(text),
+        m_context.drawCaption(m_context.vocabulary.translate(text),
                         m_choices.size() > 1 ? ColorRole::Bad
                             : m_chosen       ? colorNamedBy(*m_chosen).value_or(ColorRole::Good)
                                              : ColorRole::Text,
@@ -190,8 +190,8 @@ private:
     }
 
     BoardContext& m_context;
-    const std::vector<BallotChoice>& m_choices;
-    std::vector<Bid> m_bids{}; ///< the lowest first
+    const std::vector<ChosenValue>& m_choices;
+    std::vector<ProposerBallot> m_bids{}; ///< the lowest first
     std::set<NodeId> m_rivals{};
     std::optional<std::string> m_chosen{};
 };
@@ -199,10 +199,10 @@ private:
 } // namespace
 
 void drawBallotDuel(BoardContext& context, const BallotHistory& history,
-                    const std::vector<BallotChoice>& choices)
+                    const std::vector<ChosenValue>& choices)
 {
     context.centreBody(context.body.width * 0.7);
-    Duel(context, history, choices).draw();
+    BallotDuelChart(context, history, choices).draw();
 }
 
 } // namespace lightcone::render

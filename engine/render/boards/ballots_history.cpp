@@ -92,17 +92,17 @@ private:
             return;
         }
         AcceptorAction action{event.node,
-                              refuses ? AcceptorAction::Is::Refused : AcceptorAction::Is::Promised};
+                              refuses ? AcceptorAction::Kind::Refused : AcceptorAction::Kind::Promised};
         if (accepts) {
-            action.is = AcceptorAction::Is::Accepted;
-            action.value = shownText(*proposal, m_context.about, m_context.vocabulary);
+            action.kind = AcceptorAction::Kind::Accepted;
+            action.value = valueDisplayText(*proposal, m_context.about, m_context.vocabulary);
         }
         if (event.kind == Kind::Write && id.value > disk->synced) {
             action.disk =
-                disk->crashed ? AcceptorAction::Disk::Lost : AcceptorAction::Disk::Writing;
+                disk->crashed ? AcceptorAction::DiskState::Lost : AcceptorAction::DiskState::Writing;
         }
         action.event = id;
-        round.deeds.push_back(std::move(action));
+        round.actions.push_back(std::move(action));
     }
 
     /// A leader that was replaced has its heartbeats refused, and its proposals for other slots.
@@ -118,7 +118,7 @@ private:
         const auto asked = trace[send].payload->describe();
         return isBallotWord(trace[send].payload->name(), m_asks)
             && (proposalIn(asked) != nullptr
-                || Scope(m_context.about, &asked).find(m_context.path("writeEntries")) == nullptr);
+                || ValueFormatter(m_context.about, &asked).find(m_context.path("writeEntries")) == nullptr);
     }
 
     /// The proposal for the board's slot in an acceptance; nullptr if it is about other slots.
@@ -128,7 +128,7 @@ private:
         if (path.empty()) {
             return &acceptance;
         }
-        const Scope scope(m_context.about, &acceptance);
+        const ValueFormatter scope(m_context.about, &acceptance);
         const auto& entries = elementsOf(scope.find(path));
         const auto first = numberIn(scope.find(m_context.path("writeIndex"))).value_or(1);
         const auto slot = m_history.slot;
@@ -153,28 +153,28 @@ void addBallotsOfState(const BoardContext& context, const LogRow& log, BallotHis
     const auto* entry = log.isCommitted(history.slot) ? nullptr : log.at(history.slot);
     if (entry != nullptr && entryEpoch(*entry) != 0) {
         auto& round = history.rounds[entryEpoch(*entry)];
-        const auto* shown = round.shownFor(node);
-        if (shown == nullptr || shown->is != AcceptorAction::Is::Accepted) {
-            round.deeds.push_back(
-                {node, AcceptorAction::Is::Accepted, shownText(*entry, context.about, context.vocabulary)});
+        const auto* shown = round.shownActionOf(node);
+        if (shown == nullptr || shown->kind != AcceptorAction::Kind::Accepted) {
+            round.actions.push_back(
+                {node, AcceptorAction::Kind::Accepted, valueDisplayText(*entry, context.about, context.vocabulary)});
         }
     }
-    if (log.epoch != 0 && history.rounds[log.epoch].shownFor(node) == nullptr) {
-        history.rounds[log.epoch].deeds.push_back({node});
+    if (log.epoch != 0 && history.rounds[log.epoch].shownActionOf(node) == nullptr) {
+        history.rounds[log.epoch].actions.push_back({node});
     }
 }
 
 } // namespace
 
-const AcceptorAction* BallotRound::shownFor(NodeId node) const
+const AcceptorAction* BallotRound::shownActionOf(NodeId node) const
 {
     const AcceptorAction* shown = nullptr;
-    for (const auto& action : deeds) {
+    for (const auto& action : actions) {
         // Of repetitions the first counts, unless its disk lost it.
         if (action.node == node
-            && (shown == nullptr || action.is > shown->is
-                || (action.is == shown->is && action.value == shown->value
-                    && action.disk != AcceptorAction::Disk::Lost))) {
+            && (shown == nullptr || action.kind > shown->kind
+                || (action.kind == shown->kind && action.value == shown->value
+                    && action.disk != AcceptorAction::DiskState::Lost))) {
             shown = &action;
         }
     }
@@ -184,9 +184,9 @@ const AcceptorAction* BallotRound::shownFor(NodeId node) const
 std::set<NodeId> BallotRound::promisers() const
 {
     std::set<NodeId> nodes;
-    for (const auto& action : deeds) {
-        if (action.is == AcceptorAction::Is::Promised
-            && action.disk != AcceptorAction::Disk::Lost) {
+    for (const auto& action : actions) {
+        if (action.kind == AcceptorAction::Kind::Promised
+            && action.disk != AcceptorAction::DiskState::Lost) {
             nodes.insert(action.node);
         }
     }
@@ -196,9 +196,9 @@ std::set<NodeId> BallotRound::promisers() const
 std::map<std::string, std::set<NodeId>> BallotRound::acceptors() const
 {
     std::map<std::string, std::set<NodeId>> nodes;
-    for (const auto& action : deeds) {
-        if (action.is == AcceptorAction::Is::Accepted
-            && action.disk == AcceptorAction::Disk::Written) {
+    for (const auto& action : actions) {
+        if (action.kind == AcceptorAction::Kind::Accepted
+            && action.disk == AcceptorAction::DiskState::Written) {
             nodes[action.value].insert(action.node);
         }
     }
@@ -207,8 +207,8 @@ std::map<std::string, std::set<NodeId>> BallotRound::acceptors() const
 
 bool BallotRound::hasProposal() const
 {
-    return std::ranges::any_of(deeds, [](const AcceptorAction& action) {
-        return action.is == AcceptorAction::Is::Accepted;
+    return std::ranges::any_of(actions, [](const AcceptorAction& action) {
+        return action.kind == AcceptorAction::Kind::Accepted;
     });
 }
 
@@ -243,7 +243,7 @@ BallotHistory ballotHistoryOf(const BoardContext& context, const std::vector<Nod
     return history;
 }
 
-std::optional<std::string> learnedBy(const BoardContext& context, const trace::NodeState& node,
+std::optional<std::string> valueLearnedBy(const BoardContext& context, const trace::NodeState& node,
                                      std::uint64_t slot)
 {
     const auto log = logOf(context, node);
@@ -251,7 +251,7 @@ std::optional<std::string> learnedBy(const BoardContext& context, const trace::N
         return std::nullopt;
     }
     const auto* entry = log.at(slot);
-    return entry != nullptr ? shownText(*entry, context.about, context.vocabulary) : std::string();
+    return entry != nullptr ? valueDisplayText(*entry, context.about, context.vocabulary) : std::string();
 }
 
 } // namespace lightcone::render

@@ -14,22 +14,22 @@ namespace lightcone::render {
 /// What one acceptor did in one ballot.
 struct AcceptorAction
 {
-    enum class Is : std::uint8_t { Promised, Refused, Accepted }; ///< a later one hides the earlier
-    enum class Disk : std::uint8_t { Written, Writing, Lost };
+    enum class Kind : std::uint8_t { Promised, Refused, Accepted }; ///< a later one hides the earlier
+    enum class DiskState : std::uint8_t { Written, Writing, Lost };
     NodeId node{};
-    Is is = Is::Promised;
+    Kind kind = Kind::Promised;
     std::string value{};
-    Disk disk = Disk::Written;
+    DiskState disk = DiskState::Written;
     EventId event{}; ///< none if only the node's state tells of it
 };
 
 struct BallotRound
 {
     std::set<NodeId> proposers{};
-    std::vector<AcceptorAction> deeds{}; ///< the newest first
+    std::vector<AcceptorAction> actions{}; ///< the newest first
 
     /// The deed that the node's cell shows; nullptr if it did nothing.
-    [[nodiscard]] const AcceptorAction* shownFor(NodeId) const;
+    [[nodiscard]] const AcceptorAction* shownActionOf(NodeId) const;
     [[nodiscard]] std::set<NodeId> promisers() const;
     /// For each value, the nodes that have accepted it on their disks.
     [[nodiscard]] std::map<std::string, std::set<NodeId>> acceptors() const;
@@ -48,7 +48,7 @@ struct BallotHistory
 BallotHistory ballotHistoryOf(const BoardContext&, const std::vector<NodeId>& acceptors);
 
 /// A value, and the acceptors that chose it in one ballot.
-struct BallotChoice
+struct ChosenValue
 {
     std::uint64_t ballot = 0;
     std::string value;
@@ -56,9 +56,9 @@ struct BallotChoice
 };
 
 /// A line for each proposer, which climbs through its newest ballots.
-void drawBallotDuel(BoardContext&, const BallotHistory&, const std::vector<BallotChoice>&);
+void drawBallotDuel(BoardContext&, const BallotHistory&, const std::vector<ChosenValue>&);
 
 /// The value that the node knows to be chosen in the slot; empty if only its snapshot has it.
-std::optional<std::string> learnedBy(const BoardContext&, const trace::NodeState&, std::uint64_t slot);
+std::optional<std::string> valueLearnedBy(const BoardContext&, const trace::NodeState&, std::uint64_t slot);
 
 } // namespace lightcone::render

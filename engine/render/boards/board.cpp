@@ -82,7 +82,7 @@ std::size_t stagedBoard(const std::vector<node::BoardCard>& cards, const Staging
                         std::size_t chosen)
 {
     if (staging.board.empty()) {
-        return staging.isAlone() || chosen >= cards.size() ? 0 : chosen;
+        return staging.hasSinglePicture() || chosen >= cards.size() ? 0 : chosen;
     }
     const auto found = std::ranges::find_if(cards, [&](const node::BoardCard& card) {
         return card.kind == staging.board || kindNamed(card.kind)->view == staging.board;
@@ -111,7 +111,7 @@ double drawTabs(BoardContext& context, const std::vector<node::BoardCard>& cards
         const auto title = context.vocabulary.translate(kindNamed(cards[i].kind)->title);
         const double width = context.measure.width(title, Typeface::UiBold, 13);
         const auto subject =
-            cards.size() > 1 ? Subject{Subject::Kind::Tab, {}, {}, {}, i} : Subject{};
+            cards.size() > 1 ? HitTarget{HitTarget::Kind::Tab, {}, {}, {}, i} : HitTarget{};
         context.drawing.add(TextItem{{x, 23},
                                    title,
                                    chosen ? ColorRole::Text : ColorRole::Muted,
@@ -128,9 +128,9 @@ double drawTabs(BoardContext& context, const std::vector<node::BoardCard>& cards
 
 } // namespace
 
-std::vector<BoardMeanings> meaningsOfBoards()
+std::vector<BoardSchema> boardSchemas()
 {
-    std::vector<BoardMeanings> all;
+    std::vector<BoardSchema> all;
     all.reserve(boardKinds.size());
     for (const auto& kind : boardKinds) {
         all.push_back({kind.name, kind.paths, kind.literals, kind.view, kind.parts});
@@ -141,7 +141,7 @@ std::vector<BoardMeanings> meaningsOfBoards()
 std::vector<node::BoardCard> boardsOf(const trace::About& about)
 {
     std::vector<node::BoardCard> cards;
-    const Scope parameters(about, &about.parameters);
+    const ValueFormatter parameters(about, &about.parameters);
     for (const auto& card : about.card.pictures.boards) {
         if (kindNamed(card.kind) != nullptr && parameters.holds(card.when)
             && std::ranges::find(cards, card.kind, &node::BoardCard::kind) == cards.end()) {
@@ -171,13 +171,13 @@ std::vector<node::BoardCard> boardsOf(const trace::About& about)
     return cards;
 }
 
-Board board(const trace::About& about, const trace::ClusterState& state, const trace::Trace* trace,
+Board drawBoard(const trace::About& about, const trace::ClusterState& state, const trace::Trace* trace,
             const TopologyOptions& options, const TextMeasure& measure, std::size_t which)
 {
-    return board(about, state, trace, options, measure, which, nullptr);
+    return drawBoard(about, state, trace, options, measure, which, nullptr);
 }
 
-std::vector<node::BoardCard> tabsOf(const trace::About& about, const Vocabulary& vocabulary)
+std::vector<node::BoardCard> boardTabsOf(const trace::About& about, const Vocabulary& vocabulary)
 {
     auto cards = boardsOf(about);
     if (!about.card.pictures.algorithm.empty() && cards.back().kind != "algorithm"
@@ -187,12 +187,12 @@ std::vector<node::BoardCard> tabsOf(const trace::About& about, const Vocabulary&
     return cards;
 }
 
-Board board(const trace::About& about, const trace::ClusterState& state, const trace::Trace* trace,
+Board drawBoard(const trace::About& about, const trace::ClusterState& state, const trace::Trace* trace,
             const TopologyOptions& options, const TextMeasure& measure, std::size_t which,
-            AlgorithmView* view)
+            AlgorithmViewState* view)
 {
     const auto cards =
-        view != nullptr || options.vocabulary.staging ? tabsOf(about, options.vocabulary) : boardsOf(about);
+        view != nullptr || options.vocabulary.staging ? boardTabsOf(about, options.vocabulary) : boardsOf(about);
     if (view != nullptr) {
         view->controls.clear();
     }
@@ -202,11 +202,11 @@ Board board(const trace::About& about, const trace::ClusterState& state, const t
     const auto& staging = stagingOf(options.vocabulary);
     which = stagedBoard(cards, staging, which);
     const auto& kind = *kindNamed(cards[which].kind);
-    const double factor = enlargementOf(kind, options, staging.isAlone());
+    const double factor = enlargementOf(kind, options, staging.hasSinglePicture());
     auto inUnits = options;
     inUnits.width /= factor;
     inUnits.height /= factor;
-    const auto renamed = withShownNames(about, options.vocabulary);
+    const auto renamed = withDisplayNames(about, options.vocabulary);
     BoardContext context(renamed ? *renamed : about, state, trace, inUnits, measure, cards[which]);
     context.drawing.add(RectItem{Rect{0, 0, inUnits.width, inUnits.height}.grown(-0.5),
                                10,
@@ -214,7 +214,7 @@ Board board(const trace::About& about, const trace::ClusterState& state, const t
                                true,
                                {ColorRole::Line, 1},
                                true});
-    context.titleEnd = staging.isAlone() || !staging.shows("legend") ? context.body.x
+    context.titleEnd = staging.hasSinglePicture() || !staging.shows("legend") ? context.body.x
                                                                    : drawTabs(context, cards, which);
     context.algorithm = view;
     kind.draw(context);
@@ -228,7 +228,7 @@ Board board(const trace::About& about, const trace::ClusterState& state, const t
     return {std::move(context.drawing), std::move(context.cells), context.showsAges};
 }
 
-EventId writerOf(const Cell& cell, const trace::StateSource& states, EventId cursor)
+EventId findWritingEvent(const CellSource& cell, const trace::StateSource& states, EventId cursor)
 {
     if (cell.event || !cell.read) {
         return cell.event;

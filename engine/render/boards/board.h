@@ -10,10 +10,10 @@
 /// A board draws a protocol's own data, as its books do.
 namespace lightcone::render {
 
-struct AlgorithmView;
+struct AlgorithmViewState;
 
 /// Where the content of a cell comes from.
-struct Cell
+struct CellSource
 {
     NodeId node{};
     /// Reads the content from that node's state, in any form that changes when the cell does. It
@@ -26,7 +26,7 @@ struct Cell
 struct Board
 {
     Drawing drawing;
-    std::vector<Cell> cells{}; ///< by Subject::count
+    std::vector<CellSource> cells{}; ///< by Subject::count
     bool showsAges = false; ///< it changes with the instant, not only with the state
 };
 
@@ -36,23 +36,23 @@ struct Board
 std::vector<node::BoardCard> boardsOf(const trace::About&);
 
 /// Draws one of boardsOf() in the size of the options. The trace may be nullptr.
-Board board(const trace::About&, const trace::ClusterState&, const trace::Trace*,
+Board drawBoard(const trace::About&, const trace::ClusterState&, const trace::Trace*,
             const TopologyOptions&, const TextMeasure&, std::size_t which = 0);
 
 /// The boards among which a reader chooses: boardsOf(), and last the algorithm. A lesson's stage
 /// has that only where it asks for it.
-std::vector<node::BoardCard> tabsOf(const trace::About&, const Vocabulary&);
+std::vector<node::BoardCard> boardTabsOf(const trace::About&, const Vocabulary&);
 
 /// Draws one of tabsOf() for a reader who can click. Without a view, it is the function above.
-Board board(const trace::About&, const trace::ClusterState&, const trace::Trace*,
-            const TopologyOptions&, const TextMeasure&, std::size_t which, AlgorithmView*);
+Board drawBoard(const trace::About&, const trace::ClusterState&, const trace::Trace*,
+            const TopologyOptions&, const TextMeasure&, std::size_t which, AlgorithmViewState*);
 
 /// The event at or before `cursor` that gave a cell its content; none if that is unknown. It asks
 /// for a few dozen states.
-EventId writerOf(const Cell&, const trace::StateSource&, EventId cursor);
+EventId findWritingEvent(const CellSource&, const trace::StateSource&, EventId cursor);
 
 /// What a card can give a board, as words between blanks.
-struct BoardMeanings
+struct BoardSchema
 {
     std::string_view kind;
     std::string_view paths; ///< their values are paths, conditions or events
@@ -61,6 +61,6 @@ struct BoardMeanings
     std::string_view parts{}; ///< what a lesson can show or leave out, in the board or its views
 };
 
-std::vector<BoardMeanings> meaningsOfBoards();
+std::vector<BoardSchema> boardSchemas();
 
 } // namespace lightcone::render

@@ -19,9 +19,9 @@ CellStyle styleOfField(const BoardContext& context, const trace::NodeState& node
                      const describe::FieldShape& field)
 {
     using describe::Facet;
-    const Scope scope(context.about, node);
+    const ValueFormatter scope(context.about, node);
     const auto* value = scope.find(field.name);
-    const auto& covered = context.options.covered;
+    const auto& covered = context.options.coveredFields;
     // A polled field that the card hides in this state is one that the member has not told.
     const auto* card = scope.choose(context.about.card.pictures.fields, field.name);
     const bool isUntold = card != nullptr && card->words.empty() && !card->when.empty()
@@ -29,10 +29,10 @@ CellStyle styleOfField(const BoardContext& context, const trace::NodeState& node
     if (value == nullptr || !value->exists() || isUntold
         || (value->kind() == describe::ShapeKind::Optional && value->children().empty())
         || std::ranges::find(covered, field.name) != covered.end()) {
-        return {CellStyle::Style::Unknown};
+        return {CellStyle::Variant::Unknown};
     }
-    CellStyle look{node.life == trace::Life::Up ? CellStyle::Style::Solid : CellStyle::Style::Dashed,
-                  scope.text(field.name, context.vocabulary), ColorRole::Line};
+    CellStyle look{node.life == trace::Life::Up ? CellStyle::Variant::Solid : CellStyle::Variant::Dashed,
+                  scope.formatPath(field.name, context.vocabulary), ColorRole::Line};
     if (field.facet == Facet::Role) {
         const auto role = context.roleText(node);
         look.text = role.text;
@@ -61,7 +61,7 @@ std::vector<describe::FieldShape> chosenFields(const node::BoardCard& card,
 void drawFields(BoardContext& context)
 {
     const auto& shape = context.about.card.state;
-    auto nodes = context.shown(context.members("columns"));
+    auto nodes = context.visibleNodes(context.members("columns"));
     if (!shape || shape->kind != describe::ShapeKind::Record || nodes.empty()) {
         return;
     }
@@ -77,7 +77,7 @@ void drawFields(BoardContext& context)
     gutter = std::min(gutter, body.width / 3);
     const auto all = nodes.size();
     const auto maximum = static_cast<std::size_t>((body.width - gutter) / minFieldColumn);
-    nodes = context.chosen(std::move(nodes), maximum, maximum);
+    nodes = context.selectNodesToFit(std::move(nodes), maximum, maximum);
     const double width = std::min(150.0, (body.width - gutter) / static_cast<double>(nodes.size()));
     const double pitch =
         std::floor(std::min(34.0, height / static_cast<double>(std::max<std::size_t>(rows, 1))));
@@ -86,18 +86,18 @@ void drawFields(BoardContext& context)
     };
     for (std::size_t column = 0; column < nodes.size(); ++column) {
         const auto& node = *nodes[column];
-        context.text({{xOf(column) + width / 2, body.y + 12},
+        context.drawText({{xOf(column) + width / 2, body.y + 12},
                     context.about.nameOf(node.id),
                     ColorRole::Text,
                     12.5,
                     Typeface::UiBold,
                     Align::Centre},
-                   width - 4, {Subject::Kind::Node, node.lastStep, node.id});
+                   width - 4, {HitTarget::Kind::Node, node.lastStep, node.id});
     }
     for (std::size_t row = 0; row < rows; ++row) {
         const auto& field = fields[row];
         const double y = body.y + fieldsHead + pitch * static_cast<double>(row);
-        context.text({{body.x, y + pitch / 2 + 2}, context.vocabulary.translate(field.name), ColorRole::Muted, 11},
+        context.drawText({{body.x, y + pitch / 2 + 2}, context.vocabulary.translate(field.name), ColorRole::Muted, 11},
                    gutter - 4);
         const auto read = [name = field.name](const describe::Value& state) {
             const auto* value = state.find(name);
@@ -106,19 +106,19 @@ void drawFields(BoardContext& context)
         for (std::size_t column = 0; column < nodes.size(); ++column) {
             const auto& node = *nodes[column];
             const auto look = styleOfField(context, node, field);
-            context.cell({xOf(column) + 2, y, width - 4, pitch - 4}, look,
+            context.drawCell({xOf(column) + 2, y, width - 4, pitch - 4}, look,
                        fmt::format("{} {}", node.id.value, row), {node.id, read, {}, look.text});
         }
     }
     if (nodes.size() < all) {
-        context.caption(context.vocabulary.counted(all - nodes.size(), "1 more node", "{} more nodes"),
+        context.drawCaption(context.vocabulary.counted(all - nodes.size(), "1 more node", "{} more nodes"),
                       ColorRole::Muted, body.x + body.width);
     }
     if (rows < fields.size()) {
-        context.caption(context.vocabulary.counted(fields.size() - rows, "1 more field", "{} more fields"),
+        context.drawCaption(context.vocabulary.counted(fields.size() - rows, "1 more field", "{} more fields"),
                       ColorRole::Muted, body.x);
     }
-    context.explain({context.vocabulary.translate("click a value to see where it was set")});
+    context.drawLegendText({context.vocabulary.translate("click a value to see where it was set")});
 }
 
 } // namespace lightcone::render

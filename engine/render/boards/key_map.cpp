@@ -22,7 +22,7 @@ constexpr std::size_t requestsOfALoad = 40;
 
 std::string plainKeyText(const Value& value)
 {
-    const auto* text = heldAs(&value, ShapeKind::Text);
+    const auto* text = valueOfKind(&value, ShapeKind::Text);
     return text != nullptr ? text->asText() : value.exists() ? describe::brief(value, {}) : "";
 }
 
@@ -33,7 +33,7 @@ const Value* keyFieldAt(const Value& value, std::string_view path)
 
 NodeId keyOwnerIn(const Value* value)
 {
-    const auto* node = heldAs(value, ShapeKind::Node);
+    const auto* node = valueOfKind(value, ShapeKind::Node);
     return node != nullptr ? node->asNode() : NodeId{};
 }
 
@@ -42,14 +42,14 @@ const Value::List& partListIn(const Value& state, std::string_view path)
 {
     const auto* list =
         path.empty() && state.exists() ? findDeep(state, Facet::KeySpace) : keyFieldAt(state, path);
-    return elementsOf(heldAs(list, ShapeKind::List));
+    return elementsOf(valueOfKind(list, ShapeKind::List));
 }
 
 /// A part's first text names its beginning.
 std::string beginOfPart(const Value& part)
 {
     for (const auto& field : part.children()) {
-        if (const auto* text = heldAs(&field, ShapeKind::Text)) {
+        if (const auto* text = valueOfKind(&field, ShapeKind::Text)) {
             return text->asText();
         }
     }
@@ -76,7 +76,7 @@ const trace::NodeState* keeperOfParts(const BoardContext& context)
 
 void readPlannedMoves(const BoardContext& context, KeyMap& map)
 {
-    const auto& pairs = elementsOf(heldAs(context.field(*map.keeper, "planned"), ShapeKind::Map));
+    const auto& pairs = elementsOf(valueOfKind(context.field(*map.mapOwner, "planned"), ShapeKind::Map));
     std::map<std::uint64_t, NodeId> planned;
     for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
         planned[numberIn(&pairs[i]).value_or(0)] = keyOwnerIn(&pairs[i + 1]);
@@ -89,12 +89,12 @@ void readPlannedMoves(const BoardContext& context, KeyMap& map)
     }
 }
 
-using CopiesWithKeys = std::vector<std::pair<PartCopy, const Value::List*>>;
+using CopiesWithKeys = std::vector<std::pair<PartitionCopy, const Value::List*>>;
 
 void readCopiesOf(const BoardContext& context, const trace::NodeState& node, CopiesWithKeys& copies)
 {
     const auto add = [&](std::uint64_t part, CopyState copyState, const Value* entries) {
-        const auto& pairs = elementsOf(heldAs(entries, ShapeKind::Map));
+        const auto& pairs = elementsOf(valueOfKind(entries, ShapeKind::Map));
         if (copyState != CopyState::Old || !pairs.empty()) {
             copies.push_back({{node.id, part, copyState, pairs.size() / 2}, &pairs});
         }
@@ -104,9 +104,9 @@ void readCopiesOf(const BoardContext& context, const trace::NodeState& node, Cop
     }
     for (const bool arrives : {false, true}) {
         const auto* shards = context.field(node, arrives ? "arriving" : "shards");
-        const auto& pairs = elementsOf(heldAs(shards, ShapeKind::Map));
+        const auto& pairs = elementsOf(valueOfKind(shards, ShapeKind::Map));
         for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
-            const Scope shard(context.about, &pairs[i + 1]);
+            const ValueFormatter shard(context.about, &pairs[i + 1]);
             const auto leaving = context.path("leaving");
             add(numberIn(&pairs[i]).value_or(0),
                 arrives                                        ? CopyState::Arriving
@@ -121,7 +121,7 @@ void readCopiesOf(const BoardContext& context, const trace::NodeState& node, Cop
 /// A copy that its node owns counts before one that leaves; then the map decides.
 void chooseCurrentCopies(const KeyMap& map, CopiesWithKeys& copies)
 {
-    std::map<std::uint64_t, PartCopy*> current;
+    std::map<std::uint64_t, PartitionCopy*> current;
     for (auto& [copy, pairs] : copies) {
         copy.isCurrent = copy.part == 0;
         if (copy.part == 0 || copy.copyState > CopyState::Leaving) {
@@ -220,12 +220,12 @@ void readKeyRequests(const BoardContext& context, KeyMap& map)
             shares[keyAskedBy(*request)] += 1.0 / static_cast<double>(requests.size());
         }
         for (const auto& [key, share] : shares) {
-            if (!key.empty() && share > std::max(0.25, map.popularShare)) {
-                map.popular = key;
-                map.popularShare = share;
+            if (!key.empty() && share > std::max(0.25, map.hotKeyShare)) {
+                map.hotKey = key;
+                map.hotKeyShare = share;
             }
         }
-        map.touched = {map.popular};
+        map.touched = {map.hotKey};
     } else if (!requests.empty()) {
         map.touched = {keyAskedBy(*requests.front())};
         if (reply != nullptr) {
@@ -247,12 +247,12 @@ std::string valueOfKeyIn(const Value* entries, const std::string& key)
 
 } // namespace
 
-const MapPart* KeyMap::part(std::uint64_t number) const
+const KeyPartition* KeyMap::part(std::uint64_t number) const
 {
     if (number > 0 && number <= parts.size() && parts[number - 1].number == number) {
         return &parts[number - 1];
     }
-    const auto found = std::ranges::find(parts, number, &MapPart::number);
+    const auto found = std::ranges::find(parts, number, &KeyPartition::number);
     return found != parts.end() ? &*found : nullptr;
 }
 
@@ -265,17 +265,17 @@ double KeyMap::shareOf(NodeId owner) const
     return share;
 }
 
-std::vector<MapPart> partsAt(const BoardContext& context, const trace::NodeState& node,
+std::vector<KeyPartition> partitionsAt(const BoardContext& context, const trace::NodeState& node,
                              std::string_view meaning)
 {
-    std::vector<MapPart> parts;
+    std::vector<KeyPartition> parts;
     double whole = 0;
     for (const auto& element : partListIn(node.state, context.path(meaning))) {
-        const auto* part = heldAs(&element, ShapeKind::Record);
+        const auto* part = valueOfKind(&element, ShapeKind::Record);
         if (part == nullptr) {
             return {};
         }
-        const double size = std::clamp(amountIn(part->findFacet(Facet::Level)), 0.0, 1e18);
+        const double size = std::clamp(numberOrZero(part->findFacet(Facet::Level)), 0.0, 1e18);
         parts.push_back(
             {whole, whole + size, beginOfPart(*part),
              numberIn(keyFieldAt(*part, context.path("number"))).value_or(parts.size() + 1),
@@ -293,16 +293,16 @@ std::vector<MapPart> partsAt(const BoardContext& context, const trace::NodeState
 KeyMap keyMapOf(const BoardContext& context)
 {
     KeyMap map;
-    map.keeper = keeperOfParts(context);
-    if (map.keeper != nullptr) {
-        map.parts = partsAt(context, *map.keeper, "parts");
+    map.mapOwner = keeperOfParts(context);
+    if (map.mapOwner != nullptr) {
+        map.parts = partitionsAt(context, *map.mapOwner, "parts");
         readPlannedMoves(context, map);
     }
-    map.isMeasured = !map.parts.empty() && map.parts.back().to > 0;
+    map.hasSizes = !map.parts.empty() && map.parts.back().to > 0;
     map.holders = context.members("rows");
     if (context.path("rows").empty() && !map.parts.empty()) {
         std::erase_if(map.holders, [&](const auto* node) {
-            return std::ranges::none_of(map.parts, [&](const MapPart& part) {
+            return std::ranges::none_of(map.parts, [&](const KeyPartition& part) {
                 return part.owner == node->id || part.movesTo == node->id;
             });
         });
@@ -312,7 +312,7 @@ KeyMap keyMapOf(const BoardContext& context)
     return map;
 }
 
-std::string_view rowOfKey(const BoardContext& context, std::string_view key)
+std::string_view partitionKeyOf(const BoardContext& context, std::string_view key)
 {
     const auto separator = context.path("separator");
     return separator.empty() ? key : key.substr(0, key.find(separator));
@@ -324,11 +324,11 @@ std::optional<double> hashPosition(const BoardContext& context, std::string_view
         return std::nullopt;
     }
     Hasher hasher;
-    hasher.add(rowOfKey(context, key));
+    hasher.add(partitionKeyOf(context, key));
     return static_cast<double>(hasher.value() >> 32) / 4294967296.0;
 }
 
-const MapPart& partWith(const KeyMap& map, std::string_view point)
+const KeyPartition& partitionContaining(const KeyMap& map, std::string_view point)
 {
     const auto* found = &map.parts.front();
     for (const auto& part : map.parts) {
@@ -337,12 +337,12 @@ const MapPart& partWith(const KeyMap& map, std::string_view point)
     return *found;
 }
 
-Cell cellOfKey(const BoardContext& context, const HeldKey& key)
+CellSource cellOfKey(const BoardContext& context, const StoredKey& key)
 {
-    const bool inStore = key.in.part == 0;
+    const bool inStore = key.copy.part == 0;
     const auto where = inStore
         ? context.path("store", Facet::Store)
-        : context.path(key.in.copyState == CopyState::Arriving ? "arriving" : "shards");
+        : context.path(key.copy.copyState == CopyState::Arriving ? "arriving" : "shards");
     auto read = [inStore, name = key.name, where = std::string(where),
                  entries = std::string(context.path("entries"))](const Value& state) {
         if (inStore) {
@@ -356,32 +356,32 @@ Cell cellOfKey(const BoardContext& context, const HeldKey& key)
         return values;
     };
     constexpr std::size_t longestTip = 200;
-    return {key.in.node,
+    return {key.copy.node,
             std::move(read),
             {},
             key.value.size() > longestTip ? key.name : key.name + " = " + key.value};
 }
 
-Cell cellOfPart(const BoardContext& context, const KeyMap& map, const MapPart& part)
+CellSource cellOfPartition(const BoardContext& context, const KeyMap& map, const KeyPartition& part)
 {
     auto read = [begin = part.begin, where = std::string(context.path("parts"))](const Value& state) {
         for (const auto& element : partListIn(state, where)) {
-            const auto* each = heldAs(&element, ShapeKind::Record);
+            const auto* each = valueOfKind(&element, ShapeKind::Record);
             if (each != nullptr && beginOfPart(*each) == begin) {
                 return std::to_string(keyOwnerIn(each->findFacet(Facet::Peer)).value);
             }
         }
         return std::string();
     };
-    return {map.keeper->id, std::move(read), {}, context.about.nameOf(part.owner)};
+    return {map.mapOwner->id, std::move(read), {}, context.about.nameOf(part.owner)};
 }
 
 KeyMoves movesOf(const BoardContext& context, const KeyMap& map)
 {
-    KeyMoves moves{keyOwnerIn(context.field(*map.keeper, "changed"))};
+    KeyMoves moves{keyOwnerIn(context.field(*map.mapOwner, "changed"))};
     if (moves.changed) {
-        moves.joins = Scope(context.about, *map.keeper).holds(context.path("joins"));
-        moves.moved = numberIn(context.field(*map.keeper, "moved")).value_or(0);
+        moves.joins = ValueFormatter(context.about, *map.mapOwner).holds(context.path("joins"));
+        moves.moved = numberIn(context.field(*map.mapOwner, "moved")).value_or(0);
     }
     for (const auto& copy : map.copies) {
         const auto* part = copy.isCurrent ? map.part(copy.part) : nullptr;
@@ -404,8 +404,8 @@ std::vector<std::string> keyMovesText(const BoardContext& context, const KeyMap&
     }
     if (moved + moving > 0) {
         lines.push_back(
-            context.vocabulary.translate(fmt::format("{} of {} keys {}", grouped(moved + moving),
-                                         grouped(map.total), moving > 0 ? "move" : "moved")));
+            context.vocabulary.translate(fmt::format("{} of {} keys {}", withThousandsSeparators(moved + moving),
+                                         withThousandsSeparators(map.total), moving > 0 ? "move" : "moved")));
     }
     return lines;
 }

@@ -15,10 +15,10 @@ constexpr double rangeHead = 32;
 constexpr double oldMapPitch = 21;
 constexpr std::size_t maxOldMaps = 2;
 
-class KeyRanges
+class KeyRangesBoard
 {
 public:
-    KeyRanges(BoardContext& context, const KeyMap& map)
+    KeyRangesBoard(BoardContext& context, const KeyMap& map)
         : m_context(context)
         , m_map(map)
         , m_width((context.body.width - rangeGutter) / static_cast<double>(map.parts.size()))
@@ -28,7 +28,7 @@ public:
     void draw()
     {
         const auto& body = m_context.body;
-        const auto holders = m_context.shown(m_map.holders);
+        const auto holders = m_context.visibleNodes(m_map.holders);
         const auto rows = static_cast<double>(std::max<std::size_t>(holders.size(), 1));
         // The room for old maps is kept free, so that the rows stay where they are.
         const double rest = body.height - rangeHead;
@@ -39,7 +39,7 @@ public:
         }
         double y = body.y + rangeHead;
         for (const auto* node : holders) {
-            drawHolder(m_context, m_map, *node, {body.x, y + 2, rangeGutter - 4, pitch - 6});
+            drawNodeSummary(m_context, m_map, *node, {body.x, y + 2, rangeGutter - 4, pitch - 6});
             for (std::size_t column = 0; column < m_map.parts.size(); ++column) {
                 drawCopy(*node, m_map.parts[column], {left(column), y, m_width - 4, pitch - 4});
             }
@@ -64,15 +64,15 @@ private:
             : isLast                             ? part.begin + " and up"
                                                  : part.begin + " – " + parts[column + 1].begin;
         const double x = left(column) + m_width / 2 - 2;
-        const auto subject = m_context.subjectOf(cellOfPart(m_context, m_map, part));
-        m_context.text({{x, m_context.body.y + 12},
+        const auto subject = m_context.hitTargetOf(cellOfPartition(m_context, m_map, part));
+        m_context.drawText({{x, m_context.body.y + 12},
                       m_context.vocabulary.translate(range),
                       ColorRole::Text,
                       12,
                       Typeface::UiBold,
                       Align::Centre},
                      m_width - 4, subject);
-        m_context.text({{x, m_context.body.y + 26},
+        m_context.drawText({{x, m_context.body.y + 26},
                       m_context.staging.shows("shards")
                           ? m_context.vocabulary.translate(fmt::format("shard {}", part.number))
                           : "",
@@ -84,7 +84,7 @@ private:
     }
 
     /// What the copy is, unless it is simply the owner's.
-    [[nodiscard]] static std::string copyStateText(const PartCopy* copy, const MapPart& part,
+    [[nodiscard]] static std::string copyStateText(const PartitionCopy* copy, const KeyPartition& part,
                                                       NodeId node)
     {
         if (copy == nullptr) {
@@ -103,9 +103,9 @@ private:
         return !copy->isCurrent ? "still claims it" : part.movesTo ? "owner" : "";
     }
 
-    void drawCopy(const trace::NodeState& node, const MapPart& part, const Rect& box)
+    void drawCopy(const trace::NodeState& node, const KeyPartition& part, const Rect& box)
     {
-        const PartCopy* copy = nullptr;
+        const PartitionCopy* copy = nullptr;
         for (const auto& each : m_map.copies) {
             const bool isIt = each.node == node.id && each.part == part.number;
             copy = isIt && (copy == nullptr || each.copyState < copy->copyState) ? &each : copy;
@@ -123,7 +123,7 @@ private:
         auto room = box.grown(-4);
         if (!state.empty() && room.height >= 30) {
             const bool clashes = owns && copy != nullptr && !copy->isCurrent;
-            m_context.text({{room.x + room.width, room.y + room.height - 1},
+            m_context.drawText({{room.x + room.width, room.y + room.height - 1},
                           m_context.vocabulary.translate(state),
                           clashes ? ColorRole::Bad : ColorRole::Muted,
                           10.5,
@@ -133,16 +133,16 @@ private:
             room.height -= 12;
         }
         if (!node.state.exists() && owns) {
-            m_context.cell({room.x, room.y, 30, 18}, {CellStyle::Style::Unknown}, {}, {});
+            m_context.drawCell({room.x, room.y, 30, 18}, {CellStyle::Variant::Unknown}, {}, {});
         }
         std::vector<KeyChip> chips;
         for (const auto& key : m_map.keys) {
-            if (copy != nullptr && key.in.node == node.id && key.in.copyState == copy->copyState
-                && &partWith(m_map, rowOfKey(m_context, key.name)) == &part) {
+            if (copy != nullptr && key.copy.node == node.id && key.copy.copyState == copy->copyState
+                && &partitionContaining(m_map, partitionKeyOf(m_context, key.name)) == &part) {
                 chips.push_back(chipOf(m_context, m_map, key));
             }
         }
-        flowKeys(m_context, room, chips, std::max(chips.size(), copy != nullptr ? copy->keys : 0));
+        drawKeyChips(m_context, room, chips, std::max(chips.size(), copy != nullptr ? copy->keys : 0));
     }
 
     /// The copies of the map that name a wrong owner.
@@ -152,30 +152,30 @@ private:
         for (const auto& node : m_context.state.nodes) {
             KeyMap old;
             if (!m_context.path("copy").empty() && y + oldMapPitch <= body.y + body.height + 4) {
-                old.parts = partsAt(m_context, node, "copy");
+                old.parts = partitionsAt(m_context, node, "copy");
             }
-            const auto isWrong = [&](const MapPart& part) {
-                return partWith(old, part.begin).owner != part.owner;
+            const auto isWrong = [&](const KeyPartition& part) {
+                return partitionContaining(old, part.begin).owner != part.owner;
             };
             if (old.parts.empty() || !m_context.staging.shows(node.id)
                 || std::ranges::none_of(m_map.parts, isWrong)) {
                 continue;
             }
-            const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
-            m_context.text({{body.x, y + 13},
+            const HitTarget target{HitTarget::Kind::Node, node.lastStep, node.id};
+            m_context.drawText({{body.x, y + 13},
                           m_context.vocabulary.translate(m_context.about.nameOf(node.id) + " believes"),
                           ColorRole::Muted,
                           10.5},
-                         rangeGutter - 4, subject);
+                         rangeGutter - 4, target);
             for (std::size_t column = 0; column < m_map.parts.size(); ++column) {
                 const auto& part = m_map.parts[column];
-                m_context.text({{left(column) + m_width / 2 - 2, y + 13},
-                              m_context.about.nameOf(partWith(old, part.begin).owner),
+                m_context.drawText({{left(column) + m_width / 2 - 2, y + 13},
+                              m_context.about.nameOf(partitionContaining(old, part.begin).owner),
                               isWrong(part) ? ColorRole::Bad : ColorRole::Muted,
                               11.5,
                               isWrong(part) ? Typeface::UiBold : Typeface::Ui,
                               Align::Centre},
-                             m_width - 4, subject);
+                             m_width - 4, target);
             }
             y += oldMapPitch;
         }
@@ -192,8 +192,8 @@ void drawKeyRanges(BoardContext& context, const KeyMap& map)
 {
     const auto rows = static_cast<double>(map.holders.size());
     context.centreBody(rangeHead + 84 * rows + oldMapPitch * maxOldMaps);
-    KeyRanges(context, map).draw();
-    context.explain({context.vocabulary.translate("solid frame: the owner of the range")});
+    KeyRangesBoard(context, map).draw();
+    context.drawLegendText({context.vocabulary.translate("solid frame: the owner of the range")});
 }
 
 } // namespace lightcone::render

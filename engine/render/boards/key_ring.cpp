@@ -24,7 +24,7 @@ bool namesTokens(const KeyMap& map)
 }
 
 /// The owner after all planned moves.
-NodeId finalOwnerOf(const MapPart& part)
+NodeId finalOwnerOf(const KeyPartition& part)
 {
     return part.movesTo ? part.movesTo : part.owner;
 }
@@ -45,15 +45,15 @@ std::vector<double> spreadOnCircle(std::vector<double> places, double gap)
 }
 
 /// Alone on the stage, it has its nodes as discs outside, and the names of the keys inside.
-class KeyRing
+class KeyRingBoard
 {
 public:
-    KeyRing(BoardContext& context, const KeyMap& map, const Rect& room)
+    KeyRingBoard(BoardContext& context, const KeyMap& map, const Rect& room)
         : m_context(context)
         , m_map(map)
         , m_area(room)
         , m_centre(room.centre())
-        , m_isLarge(context.staging.isAlone())
+        , m_isLarge(context.staging.hasSinglePicture())
         , m_radius(std::max(30.0,
                             m_isLarge ? std::min(room.width, room.height) / 2 - 38
                                       : std::min(room.width / 2 - 42, room.height / 2 - 24)))
@@ -82,21 +82,21 @@ private:
     }
 
     /// Adds the text unless it would cover another or leave the room.
-    bool write(const TextItem& text, const Subject& subject = {})
+    bool write(const TextItem& text, const HitTarget& target = {})
     {
-        const auto box = boxOf(m_context.measure, text);
+        const auto box = textBounds(m_context.measure, text);
         if (box.x < m_area.x - 8 || box.x + box.width > m_area.x + m_area.width
             || std::ranges::any_of(
                 m_taken, [&](const Rect& other) { return other.overlaps(box.grown(1)); })) {
             return false;
         }
         m_taken.push_back(box);
-        m_context.drawing.add(text, subject);
+        m_context.drawing.add(text, target);
         return true;
     }
 
     /// Beside the ring: outside for a positive distance, otherwise inside.
-    bool writeBeside(double place, double distance, TextItem text, const Subject& subject)
+    bool writeBeside(double place, double distance, TextItem text, const HitTarget& target)
     {
         const double half = m_context.measure.width(text.text, text.face, text.size) / 2;
         const double side = distance > 0 ? 1 : -1;
@@ -105,7 +105,7 @@ private:
         text.at = {point.x + side * half * std::clamp(2 * std::sin(angle), -1.0, 1.0),
                    point.y + 3.5 - side * 5 * std::cos(angle)};
         text.align = Align::Centre;
-        return write(text, subject);
+        return write(text, target);
     }
 
     void drawMiddle()
@@ -121,7 +121,7 @@ private:
                                 first ? Typeface::UiBold : Typeface::Ui,
                                 Align::Centre};
             if (m_context.measure.width(line, text.face, text.size) > 2 * m_radius - 24) {
-                m_context.caption(line, ColorRole::Text, m_centre.x);
+                m_context.drawCaption(line, ColorRole::Text, m_centre.x);
             } else {
                 write(text);
             }
@@ -144,8 +144,8 @@ private:
             const Stroke stroke{ownerColor(m_context.about, part.owner), keyRingWidth, Dash::Solid,
                                 0.6};
             m_context.drawing.add(ArcItem{m_centre, m_radius, from, sweep, stroke},
-                                sweep > 2 ? m_context.subjectOf(cellOfPart(m_context, m_map, part))
-                                          : Subject{});
+                                sweep > 2 ? m_context.hitTargetOf(cellOfPartition(m_context, m_map, part))
+                                          : HitTarget{});
             if (part.movesTo) {
                 m_context.drawing.add(ArcItem{m_centre,
                                             m_radius - keyRingWidth / 2 - 4,
@@ -172,7 +172,7 @@ private:
     {
         const auto& parts = m_map.parts;
         const bool each = namesTokens(m_map) && areAllBordersTokens();
-        std::vector<const MapPart*> ends;
+        std::vector<const KeyPartition*> ends;
         std::vector<double> places;
         for (std::size_t i = 0; i < parts.size(); ++i) {
             const bool isLast = i + 1 == parts.size();
@@ -197,7 +197,7 @@ private:
                          {ownerColor(m_context.about, node), 2.2}});
             const auto first = m_context.drawing.items.size();
             drawDisc(node, centre);
-            m_context.drawing.name(first, fmt::format("token {} {}", node.value, ends[i]->to));
+            m_context.drawing.assignKeys(first, fmt::format("token {} {}", node.value, ends[i]->to));
         }
     }
 
@@ -205,7 +205,7 @@ private:
     {
         const auto* node = m_context.state.node(id);
         const bool crashed = node != nullptr && node->life == trace::Life::Crashed;
-        const Subject subject{Subject::Kind::Node, {}, id};
+        const HitTarget target{HitTarget::Kind::Node, {}, id};
         m_context.drawing.add(EllipseItem{centre,
                                         tokenDisc,
                                         tokenDisc,
@@ -213,14 +213,14 @@ private:
                                         true,
                                         {ColorRole::Bad, 1.5, Dash::Dashed},
                                         crashed},
-                            subject);
-        m_context.text({{centre.x, centre.y + 4},
+                            target);
+        m_context.drawText({{centre.x, centre.y + 4},
                       m_context.about.nameOf(id),
                       crashed ? ColorRole::Bad : ColorRole::Panel,
                       11.5,
                       Typeface::UiBold,
                       Align::Centre},
-                     2 * tokenDisc - 3, subject);
+                     2 * tokenDisc - 3, target);
     }
 
     void drawTokens()
@@ -243,7 +243,7 @@ private:
             if (namesTokens(m_map)) {
                 writeBeside(part.to, -keyRingWidth / 2 - 7,
                             {{}, m_context.about.nameOf(part.owner), color, 11, Typeface::UiBold},
-                            {Subject::Kind::Node, {}, part.owner});
+                            {HitTarget::Kind::Node, {}, part.owner});
             }
         }
     }
@@ -253,7 +253,7 @@ private:
     {
         const auto& parts = m_map.parts;
         const auto part = std::ranges::find_if(
-            parts, [&](const MapPart& each) { return each.from <= place && place < each.to; });
+            parts, [&](const KeyPartition& each) { return each.from <= place && place < each.to; });
         if (part == parts.end() || !namesTokens(m_map)) {
             return;
         }
@@ -268,20 +268,20 @@ private:
     }
 
     /// The colour of the node that a key moves to or has moved to; otherwise that of text.
-    [[nodiscard]] ColorRole colorOfKey(const HeldKey& key) const
+    [[nodiscard]] ColorRole colorOfKey(const StoredKey& key) const
     {
-        const auto* part = m_map.part(key.in.part);
+        const auto* part = m_map.part(key.copy.part);
         const bool moves =
             part != nullptr && (part->movesTo || (m_moves.joins && part->owner == m_moves.changed));
         return moves && m_isLarge ? ownerColor(m_context.about, finalOwnerOf(*part)) : ColorRole::Text;
     }
 
     /// Inside the large ring. A name that has no room there stands further in, on a line.
-    void nameInside(double place, const TextItem& name, const Subject& subject)
+    void nameInside(double place, const TextItem& name, const HitTarget& target)
     {
         constexpr double nearest = keyRingWidth / 2 + 6;
         for (const double further : {0.0, 14.0, 28.0, 42.0, 56.0}) {
-            if (writeBeside(place, -nearest - further, name, subject)) {
+            if (writeBeside(place, -nearest - further, name, target)) {
                 if (further > 0) {
                     m_context.drawing.add(LineItem{at(place, m_radius - keyRingWidth / 2),
                                                  at(place, m_radius - nearest - further + 2),
@@ -292,7 +292,7 @@ private:
         }
     }
 
-    void drawPoint(const std::string& key, bool highlighted, const Subject& subject, ColorRole color = ColorRole::Text)
+    void drawPoint(const std::string& key, bool highlighted, const HitTarget& target, ColorRole color = ColorRole::Text)
     {
         const auto place = hashPosition(m_context, key);
         if (!place) {
@@ -311,8 +311,8 @@ private:
                                         true,
                                         {ColorRole::Text, size / 3},
                                         true},
-                            subject);
-        m_context.drawing.name(first, "point " + key);
+                            target);
+        m_context.drawing.assignKeys(first, "point " + key);
         if (isNamed && m_isLarge) {
             nameInside(*place,
                        {{},
@@ -320,30 +320,30 @@ private:
                         color,
                         m_map.total <= 12 ? 13.0 : 10.5,
                         color == ColorRole::Text ? Typeface::Data : Typeface::UiBold},
-                       subject);
+                       target);
         } else if (isNamed) {
             writeBeside(*place, keyRingWidth / 2 + (highlighted ? 7 : 4),
                         {{}, key, ColorRole::Text, m_map.total <= 12 ? 11.0 : 10.0, Typeface::Data},
-                        subject);
+                        target);
         }
     }
 
     /// Keys that were asked for, and then those that move, get their names first.
     void drawPoints()
     {
-        const auto rank = [&](const HeldKey& key) {
-            const auto* part = m_map.part(key.in.part);
+        const auto rank = [&](const StoredKey& key) {
+            const auto* part = m_map.part(key.copy.part);
             return m_map.touched.contains(key.name) ? 0 : part != nullptr && part->movesTo ? 1 : 2;
         };
-        if (!m_map.popular.empty()) {
-            drawPoint(m_map.popular, true, {});
+        if (!m_map.hotKey.empty()) {
+            drawPoint(m_map.hotKey, true, {});
         }
         const auto every = 1 + m_map.keys.size() / maxKeysOnRing;
         for (const int requested : {0, 1, 2}) {
             for (std::size_t i = 0; i < m_map.keys.size(); i += requested == 0 ? 1 : every) {
                 const auto& key = m_map.keys[i];
-                if (key.in.isCurrent && key.name != m_map.popular && rank(key) == requested) {
-                    drawPoint(key.name, requested == 0, m_context.subjectOf(cellOfKey(m_context, key)),
+                if (key.copy.isCurrent && key.name != m_map.hotKey && rank(key) == requested) {
+                    drawPoint(key.name, requested == 0, m_context.hitTargetOf(cellOfKey(m_context, key)),
                               colorOfKey(key));
                 }
             }
@@ -366,13 +366,13 @@ void drawKeyCounts(BoardContext& context, const KeyMap& map, const Rect& room)
     constexpr double pitch = 30;
     constexpr std::size_t maximum = 5;
     double y = room.centre().y - 110;
-    for (const auto* node : context.chosen(context.shown(map.holders), maximum, maximum)) {
+    for (const auto* node : context.selectNodesToFit(context.visibleNodes(map.holders), maximum, maximum)) {
         std::size_t keys = 0;
         for (const auto& copy : map.copies) {
             keys += copy.isCurrent && copy.node == node->id ? copy.keys : 0;
         }
-        drawHolder(context, map, *node, {room.x, y, room.width / 2, pitch - 2});
-        context.text({{room.x + room.width / 2, y + 13},
+        drawNodeSummary(context, map, *node, {room.x, y, room.width / 2, pitch - 2});
+        context.drawText({{room.x + room.width / 2, y + 13},
                     node->state.exists() ? context.vocabulary.counted(keys, "1 key", "{} keys") : "?",
                     ColorRole::Text,
                     13},
@@ -387,25 +387,25 @@ void drawKeyCounts(BoardContext& context, const KeyMap& map, const Rect& room)
 void drawKeyRing(BoardContext& context, const KeyMap& map)
 {
     const auto& body = context.body;
-    if (context.staging.isAlone()) {
+    if (context.staging.hasSinglePicture()) {
         const double side = std::min(150.0, body.width / 3);
-        KeyRing(context, map, {body.x, body.y - 4, body.width - side - 12, body.height + 10}).draw();
+        KeyRingBoard(context, map, {body.x, body.y - 4, body.width - side - 12, body.height + 10}).draw();
         drawKeyCounts(context, map, {body.x + body.width - side, body.y, side, body.height});
         return;
     }
     const double width = std::min(body.width * 0.54, body.height + 40);
-    KeyRing(context, map, {body.x, body.y, width, body.height}).draw();
+    KeyRingBoard(context, map, {body.x, body.y, width, body.height}).draw();
     drawKeyRows(context, map,
                 {body.x + width + 6, body.y + 6, body.width - width - 6, body.height - 6});
     const bool moves = std::ranges::any_of(
-        map.parts, [](const MapPart& part) { return static_cast<bool>(part.movesTo); });
+        map.parts, [](const KeyPartition& part) { return static_cast<bool>(part.movesTo); });
     std::vector parts{context.vocabulary.translate("colour: owner")};
     if (moves) {
         parts.push_back(context.vocabulary.translate("dashed: incoming"));
     } else if (map.total > 0 && hashPosition(context, "")) {
         parts.push_back(context.vocabulary.translate("dot: the hash of a key"));
     }
-    context.explain(parts);
+    context.drawLegendText(parts);
 }
 
 } // namespace lightcone::render

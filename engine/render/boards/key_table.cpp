@@ -30,7 +30,7 @@ struct TableColumn
 std::vector<TableColumn> tableColumnsOf(const BoardContext& context)
 {
     const auto path = context.path("groups");
-    const auto* text = heldAs(Scope(context.about, nullptr).find(path), describe::ShapeKind::Text);
+    const auto* text = valueOfKind(ValueFormatter(context.about, nullptr).find(path), describe::ShapeKind::Text);
     std::vector<TableColumn> columns;
     for (const auto& group : analysis::requests::groupsIn(text != nullptr ? text->asText() : "")) {
         for (const auto& name : group) {
@@ -40,10 +40,10 @@ std::vector<TableColumn> tableColumnsOf(const BoardContext& context)
     return columns;
 }
 
-class KeyTable
+class KeyTableBoard
 {
 public:
-    KeyTable(BoardContext& context, const KeyMap& map)
+    KeyTableBoard(BoardContext& context, const KeyMap& map)
         : m_context(context)
         , m_map(map)
         , m_columns(tableColumnsOf(context))
@@ -51,9 +51,9 @@ public:
         const auto separator = context.path("separator").size();
         bool hasPlainKeys = false;
         for (const auto& key : map.keys) {
-            const auto row = rowOfKey(context, key.name);
+            const auto row = partitionKeyOf(context, key.name);
             const auto column = key.name.substr(std::min(key.name.size(), row.size() + separator));
-            if (key.in.isCurrent) {
+            if (key.copy.isCurrent) {
                 m_rows[std::string(row)][column] = &key;
                 hasPlainKeys = hasPlainKeys || column.empty();
             }
@@ -78,9 +78,9 @@ public:
         }
         const auto& body = m_context.body;
         for (const auto& column : m_columns) {
-            m_context.text({{column.x + column.width / 2, body.y + tableHead - 8},
+            m_context.drawText({{column.x + column.width / 2, body.y + tableHead - 8},
                           column.name.empty() ? m_context.vocabulary.translate("value")
-                                              : shownData(column.name, m_context.vocabulary),
+                                              : dataDisplayName(column.name, m_context.vocabulary),
                           ColorRole::Text,
                           12,
                           Typeface::UiBold,
@@ -90,18 +90,18 @@ public:
         double y = body.y + tableHead;
         std::size_t shown = 0;
         for (const auto& [row, cells] : m_rows) {
-            m_context.text(
-                {{body.x, y + 20}, shownData(row, m_context.vocabulary), ColorRole::Text, 12, Typeface::Data},
+            m_context.drawText(
+                {{body.x, y + 20}, dataDisplayName(row, m_context.vocabulary), ColorRole::Text, 12, Typeface::Data},
                 m_gutter - 10);
             for (const auto& column : m_columns) {
                 const Rect box{column.x, y, column.width, tablePitch - 6};
                 const auto found = cells.find(column.name);
                 if (found == cells.end()) {
-                    m_context.cell(box, {}, {}, {});
+                    m_context.drawCell(box, {}, {}, {});
                     continue;
                 }
                 auto chip = chipOf(m_context, m_map, *found->second);
-                chip.style.text = shownData(found->second->value, m_context.vocabulary);
+                chip.style.text = dataDisplayName(found->second->value, m_context.vocabulary);
                 drawChip(m_context, box, chip);
                 ++shown;
             }
@@ -112,7 +112,7 @@ public:
             parts.push_back(
                 m_context.vocabulary.counted(m_map.total - shown, "1 more cell", "{} more cells"));
         }
-        m_context.explain(parts);
+        m_context.drawLegendText(parts);
     }
 
 private:
@@ -123,7 +123,7 @@ private:
         const auto& measure = m_context.measure;
         for (const auto& [row, cells] : m_rows) {
             m_gutter = std::max(
-                m_gutter, measure.width(shownData(row, m_context.vocabulary), Typeface::Data, 12) + 12);
+                m_gutter, measure.width(dataDisplayName(row, m_context.vocabulary), Typeface::Data, 12) + 12);
         }
         m_gutter = std::min(m_gutter, body.width / 4);
         const double pitch = minTableColumn + tableGroupGap;
@@ -133,10 +133,10 @@ private:
         double requested = 0;
         for (auto& column : m_columns) {
             double width =
-                measure.width(shownData(column.name, m_context.vocabulary), Typeface::UiBold, 12);
+                measure.width(dataDisplayName(column.name, m_context.vocabulary), Typeface::UiBold, 12);
             for (const auto& [row, cells] : m_rows) {
                 if (const auto found = cells.find(column.name); found != cells.end()) {
-                    const auto value = shownData(found->second->value, m_context.vocabulary).substr(0, 40);
+                    const auto value = dataDisplayName(found->second->value, m_context.vocabulary).substr(0, 40);
                     width = std::max(width, measure.width(value, Typeface::Data, 12) + 8);
                 }
             }
@@ -158,18 +158,18 @@ private:
     void drawGroup(const TableColumn& first, const TableColumn& last)
     {
         const auto& body = m_context.body;
-        const auto& part = partWith(m_map, first.group + std::string(m_context.path("groupEnd")));
+        const auto& part = partitionContaining(m_map, first.group + std::string(m_context.path("groupEnd")));
         const auto color = ownerColor(m_context.about, part.owner);
         const auto rows = static_cast<double>(std::max<std::size_t>(m_rows.size(), 1));
         const Rect box{first.x - 4, body.y, last.x + last.width - first.x + 8,
                        tableHead + tablePitch * rows};
         m_context.drawing.add(RectItem{box, 7, {color, 0.07}, true, {color, 1.4}, true},
-                            m_context.subjectOf(cellOfPart(m_context, m_map, part)));
+                            m_context.hitTargetOf(cellOfPartition(m_context, m_map, part)));
         if (const auto* node = m_context.state.node(part.owner)) {
-            drawHolder(m_context, m_map, *node, {box.x + 6, box.y + 4, box.width - 8, 30});
+            drawNodeSummary(m_context, m_map, *node, {box.x + 6, box.y + 4, box.width - 8, 30});
         }
         if (part.movesTo) {
-            m_context.text({{box.x + box.width - 5, box.y + 17},
+            m_context.drawText({{box.x + box.width - 5, box.y + 17},
                           "→ " + m_context.about.nameOf(part.movesTo),
                           ownerColor(m_context.about, part.movesTo),
                           11,
@@ -182,7 +182,7 @@ private:
     BoardContext& m_context;
     const KeyMap& m_map;
     std::vector<TableColumn> m_columns;
-    std::map<std::string, std::map<std::string, const HeldKey*>> m_rows{};
+    std::map<std::string, std::map<std::string, const StoredKey*>> m_rows{};
     double m_gutter = 50;
 };
 
@@ -191,7 +191,7 @@ private:
 void drawKeyTable(BoardContext& context, const KeyMap& map)
 {
     context.centreBody(tableHead + 4 * tablePitch + 6);
-    KeyTable(context, map).draw();
+    KeyTableBoard(context, map).draw();
 }
 
 } // namespace lightcone::render

@@ -22,14 +22,14 @@ constexpr double holderGutter = 52;
 bool hasLeases(const BoardContext& context)
 {
     return !context.path("lease").empty()
-        && Scope(context.about, &context.about.parameters).holds(context.path("leaseIf"));
+        && ValueFormatter(context.about, &context.about.parameters).holds(context.path("leaseIf"));
 }
 
 double loadOfHolder(const BoardContext& context, const KeyMap& map, NodeId node)
 {
-    return map.keeper == nullptr
+    return map.mapOwner == nullptr
         ? 0
-        : std::clamp(amountIn(valueAbout(map.keeper->state, context.path("load"), node)), 0.0, 1e12);
+        : std::clamp(numberOrZero(valueForNode(map.mapOwner->state, context.path("load"), node)), 0.0, 1e12);
 }
 
 /// The lines below a node's name, the most important one first.
@@ -43,10 +43,10 @@ std::vector<std::pair<std::string, ColorRole>> factsOfHolder(BoardContext& conte
     }
     std::vector<std::pair<std::string, ColorRole>> facts;
     if (std::ranges::count(map.asked, node.id) > 0
-        || (context.options.request && context.options.request->asks(node.id))) {
+        || (context.options.request && context.options.request->involvesNode(node.id))) {
         facts.emplace_back(words.translate("queried"), ColorRole::Cursor);
     }
-    if (const auto* until = heldAs(context.field(node, "lease"), describe::ShapeKind::Instant);
+    if (const auto* until = valueOfKind(context.field(node, "lease"), describe::ShapeKind::Instant);
         until != nullptr && hasLeases(context)) {
         const auto left = std::chrono::ceil<std::chrono::milliseconds>(
             until->asInstant() - (context.options.now + node.clockOffset));
@@ -55,8 +55,8 @@ std::vector<std::pair<std::string, ColorRole>> factsOfHolder(BoardContext& conte
             left.count() > 0 ? ColorRole::Good : ColorRole::Bad);
         context.showsAges = true;
     }
-    if (map.isMeasured && context.staging.shows("shares")) {
-        facts.emplace_back(inPercent(map.shareOf(node.id)), ColorRole::Muted);
+    if (map.hasSizes && context.staging.shows("shares")) {
+        facts.emplace_back(percentText(map.shareOf(node.id)), ColorRole::Muted);
     }
     if (const double load = loadOfHolder(context, map, node.id); load > 0) {
         facts.emplace_back(words.translate(fmt::format("{:.0f}/s", load)), ColorRole::Text);
@@ -68,21 +68,21 @@ std::vector<std::pair<std::string, ColorRole>> factsOfHolder(BoardContext& conte
 std::size_t chipsOfHolder(const BoardContext& context, const KeyMap& map, NodeId node,
                           std::vector<KeyChip>& chips)
 {
-    const auto comes = [&](const PartCopy& copy) {
+    const auto comes = [&](const PartitionCopy& copy) {
         const auto* part = copy.isCurrent && copy.node != node ? map.part(copy.part) : nullptr;
         return part != nullptr && part->movesTo == node;
     };
     for (const bool coming : {false, true}) {
         for (const auto& key : map.keys) {
-            if (coming ? !comes(key.in) : !key.in.isCurrent || key.in.node != node) {
+            if (coming ? !comes(key.copy) : !key.copy.isCurrent || key.copy.node != node) {
                 continue;
             }
             auto& chip = chips.emplace_back(chipOf(context, map, key));
             if (context.path("shape") == "slots") {
-                chip.style.number = std::to_string(key.in.part);
+                chip.style.number = std::to_string(key.copy.part);
             }
             if (coming) {
-                chip.style.style = CellStyle::Style::Dashed;
+                chip.style.variant = CellStyle::Variant::Dashed;
                 chip.style.highlighted = false;
                 chip.name += " comes";
             }
@@ -104,7 +104,7 @@ void drawKeyStrip(BoardContext& context, const KeyMap& map, const Rect& room)
         const auto& part = map.parts[i];
         const Rect box{room.x + pitch * static_cast<double>(i), room.y + 14,
                        pitch > 6 ? pitch - 2 : pitch, 20};
-        const auto subject = pitch > 6 ? context.subjectOf(cellOfPart(context, map, part)) : Subject{};
+        const auto subject = pitch > 6 ? context.hitTargetOf(cellOfPartition(context, map, part)) : HitTarget{};
         const auto write = [&](const std::string& text, double y, ColorRole color, Typeface face) {
             const double size = pitch < 24 ? 9.5 : 11;
             if (!text.empty() && context.measure.width(text, face, size) <= box.width - 1) {
@@ -117,7 +117,7 @@ void drawKeyStrip(BoardContext& context, const KeyMap& map, const Rect& room)
         context.drawing.add(RectItem{box, 3, {colorRole, 0.3}, true, {colorRole, 1}, pitch > 6}, subject);
         if (pitch > 12) {
             write(context.about.nameOf(part.owner), box.y + 14, ColorRole::Text, Typeface::UiBold);
-            context.drawing.name(first, fmt::format("part {} {}", part.number, part.owner.value));
+            context.drawing.assignKeys(first, fmt::format("part {} {}", part.number, part.owner.value));
             write(numbered ? std::to_string(part.number) : part.begin, room.y + 10, ColorRole::Muted,
                   Typeface::Data);
         }
@@ -141,54 +141,54 @@ void concludeKeys(BoardContext& context, const KeyMap& map, bool withMoves)
     const double middle = context.body.centre().x;
     const auto moves = withMoves ? keyMovesText(context, map) : std::vector<std::string>();
     if (const auto& request = context.options.request; request && !request->key.empty()) {
-        context.caption(fill(words.translate("this request is for {}"), {request->key}), ColorRole::Cursor,
+        context.drawCaption(fillPlaceholders(words.translate("this request is for {}"), {request->key}), ColorRole::Cursor,
                       middle);
     } else if (!map.asked.empty()) {
-        context.caption(words.translate(fmt::format("the last request needed {} of {} nodes",
+        context.drawCaption(words.translate(fmt::format("the last request needed {} of {} nodes",
                                              map.asked.size(), map.holders.size())),
                       ColorRole::Cursor, middle);
-    } else if (!map.popular.empty()) {
-        context.caption(words.translate(fmt::format("{} % of the last requests were for {}",
-                                             std::lround(100 * map.popularShare), map.popular)),
+    } else if (!map.hotKey.empty()) {
+        context.drawCaption(words.translate(fmt::format("{} % of the last requests were for {}",
+                                             std::lround(100 * map.hotKeyShare), map.hotKey)),
                       ColorRole::Bad, middle);
     } else if (!moves.empty()) {
-        context.caption(fmt::format("{}", fmt::join(moves, " · ")), ColorRole::Text, middle);
+        context.drawCaption(fmt::format("{}", fmt::join(moves, " · ")), ColorRole::Text, middle);
     }
 }
 
 } // namespace
 
-KeyChip chipOf(const BoardContext& context, const KeyMap& map, const HeldKey& key)
+KeyChip chipOf(const BoardContext& context, const KeyMap& map, const StoredKey& key)
 {
     const bool isNarrow = context.path("shape") == "ranges" && map.parts.size() > 3;
     const bool withValue = !isNarrow && map.total <= maxKeysWithValues && key.value.size() <= 6;
-    const bool settled = key.in.isCurrent || key.in.copyState == CopyState::Owned;
-    CellStyle look{settled ? CellStyle::Style::Solid : CellStyle::Style::Dashed,
+    const bool settled = key.copy.isCurrent || key.copy.copyState == CopyState::Owned;
+    CellStyle look{settled ? CellStyle::Variant::Solid : CellStyle::Variant::Dashed,
                   withValue ? key.name + "=" + key.value : key.name,
-                  key.in.copyState == CopyState::Old ? ColorRole::Faint
-                                                     : ownerColor(context.about, key.in.node)};
-    look.highlighted = key.in.isCurrent && map.touched.contains(key.name);
-    const bool glides = key.in.isCurrent && key.in.part != 0;
+                  key.copy.copyState == CopyState::Old ? ColorRole::Faint
+                                                     : ownerColor(context.about, key.copy.node)};
+    look.highlighted = key.copy.isCurrent && map.touched.contains(key.name);
+    const bool glides = key.copy.isCurrent && key.copy.part != 0;
     const bool dimmed = !map.asked.empty() && !look.highlighted;
     return {&key, std::move(look),
-            fmt::format("{} at {}", key.name, glides ? 0 : key.in.node.value), dimmed};
+            fmt::format("{} at {}", key.name, glides ? 0 : key.copy.node.value), dimmed};
 }
 
 void drawChip(BoardContext& context, const Rect& rect, const KeyChip& chip)
 {
     const auto first = context.drawing.items.size();
-    context.cell(rect, chip.style, chip.name, cellOfKey(context, *chip.key));
+    context.drawCell(rect, chip.style, chip.name, cellOfKey(context, *chip.key));
     if (chip.dimmed) {
         dimFrom(context.drawing, first);
     }
 }
 
-void flowKeys(BoardContext& context, const Rect& room, std::span<const KeyChip> chips, std::size_t all)
+void drawKeyChips(BoardContext& context, const Rect& room, std::span<const KeyChip> chips, std::size_t all)
 {
-    const bool isLarge = context.staging.isAlone();
+    const bool isLarge = context.staging.hasSinglePicture();
     const double height = std::min(room.height, isLarge ? 24.0 : 18.0);
     const double fold =
-        context.measure.width(fill(context.vocabulary.more, {grouped(all)}), Typeface::UiBold, 10.5) + 2;
+        context.measure.width(fillPlaceholders(context.vocabulary.more, {withThousandsSeparators(all)}), Typeface::UiBold, 10.5) + 2;
     const double right = room.x + room.width;
     Point at{room.x, room.y};
     std::size_t shown = 0;
@@ -215,8 +215,8 @@ void flowKeys(BoardContext& context, const Rect& room, std::span<const KeyChip> 
                 && at.y + 2 * height < room.y + room.height
             ? Point{room.x, at.y + height + keyChipGap}
             : at;
-        context.text({{at.x, at.y + height / 2 + 4},
-                    fill(context.vocabulary.more, {grouped(all - shown)}),
+        context.drawText({{at.x, at.y + height / 2 + 4},
+                    fillPlaceholders(context.vocabulary.more, {withThousandsSeparators(all - shown)}),
                     ColorRole::Muted,
                     10.5,
                     Typeface::UiBold},
@@ -224,33 +224,33 @@ void flowKeys(BoardContext& context, const Rect& room, std::span<const KeyChip> 
     }
 }
 
-void drawHolder(BoardContext& context, const KeyMap& map, const trace::NodeState& node, const Rect& room)
+void drawNodeSummary(BoardContext& context, const KeyMap& map, const trace::NodeState& node, const Rect& room)
 {
-    const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
+    const HitTarget target{HitTarget::Kind::Node, node.lastStep, node.id};
     double y = room.y + 13;
-    context.text({{room.x, y},
+    context.drawText({{room.x, y},
                 context.about.nameOf(node.id),
                 ownerColor(context.about, node.id),
                 13,
                 Typeface::UiBold},
-               room.width, subject);
+               room.width, target);
     for (const auto& [text, color] : factsOfHolder(context, map, node)) {
         y += 13;
         if (y <= room.y + room.height) {
-            context.text({{room.x, y}, text, color, 10.5}, room.width, subject);
+            context.drawText({{room.x, y}, text, color, 10.5}, room.width, target);
         }
     }
 }
 
 void drawKeyRows(BoardContext& context, const KeyMap& map, const Rect& room)
 {
-    const auto all = context.shown(map.holders).size();
+    const auto all = context.visibleNodes(map.holders).size();
     const auto maximum = static_cast<std::size_t>(std::max(2.0, room.height / 20));
     const auto holders =
-        context.chosen(context.shown(map.holders), maximum, maximum - 1, [&](const trace::NodeState& node) {
+        context.selectNodesToFit(context.visibleNodes(map.holders), maximum, maximum - 1, [&](const trace::NodeState& node) {
             const bool holds = std::ranges::any_of(
-                map.keys, [&](const HeldKey& key) { return key.in.node == node.id; });
-            return std::ranges::count(map.parts, node.id, &MapPart::movesTo) > 0 ? "gets keys"
+                map.keys, [&](const StoredKey& key) { return key.copy.node == node.id; });
+            return std::ranges::count(map.parts, node.id, &KeyPartition::movesTo) > 0 ? "gets keys"
                 : holds                                                          ? "has keys"
                                                                                  : "";
         });
@@ -267,22 +267,22 @@ void drawKeyRows(BoardContext& context, const KeyMap& map, const Rect& room)
         const auto& node = *holders[i];
         const double y = room.y + pitch * static_cast<double>(i);
         const Rect keys{room.x + gutter, y, room.width - gutter, pitch - 2};
-        drawHolder(context, map, node, {room.x, y, gutter - 2, pitch - 2});
+        drawNodeSummary(context, map, node, {room.x, y, gutter - 2, pitch - 2});
         std::vector<KeyChip> chips;
         const auto count = chipsOfHolder(context, map, node.id, chips);
-        flowKeys(context, keys, chips, count);
+        drawKeyChips(context, keys, chips, count);
         if (!node.state.exists()) {
-            context.cell({keys.x, y, 30, 18}, {CellStyle::Style::Unknown}, {}, {});
+            context.drawCell({keys.x, y, 30, 18}, {CellStyle::Variant::Unknown}, {}, {});
         } else if (map.total == 0 && busiest > 0) {
             const double share = loadOfHolder(context, map, node.id) / busiest;
             const auto first = context.drawing.items.size();
             context.drawing.add(RectItem{
                 {keys.x, y + 1, keys.width * share, 16}, 4, {ownerColor(context.about, node.id), 0.6}});
-            context.drawing.name(first, fmt::format("load of {}", node.id.value));
+            context.drawing.assignKeys(first, fmt::format("load of {}", node.id.value));
         }
     }
     if (shown < all) {
-        context.text({{room.x, room.y + pitch * static_cast<double>(shown) + 12},
+        context.drawText({{room.x, room.y + pitch * static_cast<double>(shown) + 12},
                     context.vocabulary.counted(all - shown, "1 more node", "{} more nodes"),
                     ColorRole::Muted,
                     10.5},
@@ -294,11 +294,11 @@ void drawKeyMoves(BoardContext& context, const KeyMap& map, const Rect& room)
 {
     constexpr double pitch = 13;
     const auto moves = movesOf(context, map);
-    if (moves.moved + moves.moving == 0 || context.isAsking()
+    if (moves.moved + moves.moving == 0 || context.isQuestionOpen()
         || !context.staging.shows("conclusions")) {
         return;
     }
-    context.text(
+    context.drawText(
         {{room.x, room.y + 12}, keyMovesText(context, map).back(), ColorRole::Cursor, 13, Typeface::UiBold},
         room.width);
     const auto perLine = static_cast<std::size_t>(std::max(1.0, room.width / pitch));
@@ -320,11 +320,11 @@ void drawKeys(BoardContext& context)
     const auto& words = context.vocabulary;
     const auto shape = context.path("shape");
     if (map.parts.empty()) {
-        context.explain({words.translate("no node reports the key owners")});
+        context.drawLegendText({words.translate("no node reports the key owners")});
         drawKeyRows(context, map, body);
         return;
     }
-    const bool isRing = map.isMeasured && (shape == "ring" || shape.empty());
+    const bool isRing = map.hasSizes && (shape == "ring" || shape.empty());
     bool tellsMoves = !isRing;
     if (isRing) {
         drawKeyRing(context, map);
@@ -336,13 +336,13 @@ void drawKeys(BoardContext& context)
     } else {
         constexpr double strip = 60;
         drawKeyStrip(context, map, body);
-        tellsMoves = !context.staging.isAlone();
+        tellsMoves = !context.staging.hasSinglePicture();
         const double tally = tellsMoves ? 0 : 36;
         drawKeyRows(context, map, {body.x, body.y + strip, body.width, body.height - strip - tally});
         if (!tellsMoves) {
             drawKeyMoves(context, map, {body.x, body.y + body.height - tally, body.width, tally});
         }
-        context.explain({words.translate(shape == "slots" ? "number: slot" : "colour: owner"),
+        context.drawLegendText({words.translate(shape == "slots" ? "number: slot" : "colour: owner"),
                        words.translate("dashed: incoming")});
     }
     concludeKeys(context, map, tellsMoves);

@@ -32,7 +32,7 @@ void findUnwritten(const BoardContext& context, LogRow& row)
         if (id > synced && event.node == node.id && event.kind == Kind::Write && event.payload
             && event.payload->name() == name) {
             const auto value = event.payload->describe();
-            const Scope write(context.about, &value);
+            const ValueFormatter write(context.about, &value);
             const auto entries = context.path("writeEntries");
             const auto count = entries.empty() ? 1 : elementsOf(write.find(entries)).size();
             if (const auto index = numberIn(write.find(context.path("writeIndex")))) {

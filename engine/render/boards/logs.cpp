@@ -32,14 +32,14 @@ struct LogColumn
     double width = 0;
 };
 
-class Logs
+class LogsBoard
 {
 public:
-    explicit Logs(BoardContext& context)
+    explicit LogsBoard(BoardContext& context)
         : m_context(context)
-        , m_rows(context.rows(context.members("rows"), context.body.y + 17,
+        , m_rows(context.drawNodeRows(context.members("rows"), context.body.y + 17,
                             context.body.y + context.body.height - 14))
-        , m_light(context.options.highlight, context.state, context.trace, context.about.names())
+        , m_highlights(context.options.highlight, context.state, context.trace, context.about.names())
     {
         for (const auto* node : m_rows.nodes) {
             m_logs.push_back(logOf(context, *node));
@@ -57,7 +57,7 @@ public:
             drawRow(row);
             drawProgress(row);
         }
-        if (!m_context.isAsking() && m_context.staging.shows("conclusions") && !frameReplaced()
+        if (!m_context.isQuestionOpen() && m_context.staging.shows("conclusions") && !frameReplaced()
             && !m_context.options.request) {
             frameNewest();
         }
@@ -91,14 +91,14 @@ private:
     {
         const auto epoch = entryEpoch(entry);
         const bool committed = !log.committed || !m_showsCommitted || log.isCommitted(index);
-        CellStyle look{committed ? CellStyle::Style::Solid : CellStyle::Style::Dashed,
-                      shownText(entry, m_context.about, m_context.vocabulary), colorOfEpoch(epoch),
+        CellStyle look{committed ? CellStyle::Variant::Solid : CellStyle::Variant::Dashed,
+                      valueDisplayText(entry, m_context.about, m_context.vocabulary), colorOfEpoch(epoch),
                       epoch != 0 && m_showsEpochs ? std::to_string(epoch) : ""};
         shortenKey(look.text);
         look.color = colorNamedBy(look.text).value_or(look.color);
         look.struck = log.node->life == trace::Life::Crashed && log.isUnwritten(index);
         look.highlighted = m_asked.at(log.node->id) == index
-            || (m_light.isOn() && m_light.entry(entryText(entry, m_context.about.names()), epoch));
+            || (m_highlights.isActive() && m_highlights.hasEntry(entryText(entry, m_context.about.names()), epoch));
         return look;
     }
 
@@ -262,7 +262,7 @@ private:
     }
 
     /// An entry's cell leads to the event that put it there.
-    [[nodiscard]] Cell sourceOf(const LogRow& log, std::uint64_t index, std::string tip) const
+    [[nodiscard]] CellSource sourceOf(const LogRow& log, std::uint64_t index, std::string tip) const
     {
         const auto read =
             [index, logPath = std::string(m_context.path("log", Facet::Log)),
@@ -289,7 +289,7 @@ private:
             const auto word = m_context.vocabulary.translate(
                 !trace::capabilitiesOf(m_context.about).seesEachState ? "earlier" : "snapshot");
             const Rect rect{m_rows.left, y, right - m_rows.left, m_rows.height};
-            m_context.cell(rect, {CellStyle::Style::Solid, rect.width >= 50 ? word : "", ColorRole::Faint},
+            m_context.drawCell(rect, {CellStyle::Variant::Solid, rect.width >= 50 ? word : "", ColorRole::Faint},
                          fmt::format("{} snapshot {}", log.node->id.value, log.start),
                          sourceOf(log, log.start - 1, fmt::format("{} 1–{}", word, log.start - 1)));
         }
@@ -308,16 +308,16 @@ private:
                 continue;
             }
             if (entry == nullptr && !column.folded && column.first < log.last()) {
-                m_context.cell(
-                    rect, {CellStyle::Style::Empty, m_withTexts ? m_context.vocabulary.translate("hole") : ""},
+                m_context.drawCell(
+                    rect, {CellStyle::Variant::Empty, m_withTexts ? m_context.vocabulary.translate("hole") : ""},
                     {}, {});
             } else if (entry == nullptr) {
                 const bool unknown = !log.known && &column == &m_columns.front();
-                m_context.cell(rect, {unknown ? CellStyle::Style::Unknown : CellStyle::Style::Empty},
+                m_context.drawCell(rect, {unknown ? CellStyle::Variant::Unknown : CellStyle::Variant::Empty},
                              {}, {});
             } else if (column.folded) {
                 m_context.drawing.add(RectItem{rect, 4, {colorOfEpoch(entryEpoch(*entry)), 0.26}});
-                m_context.text({{rect.centre().x, rect.centre().y + 4},
+                m_context.drawText({{rect.centre().x, rect.centre().y + 4},
                               "···",
                               ColorRole::Muted,
                               10.5,
@@ -333,7 +333,7 @@ private:
             const double x = column->x + column->width + columnGap / 2;
             const auto first = m_context.drawing.items.size();
             m_context.drawing.add(LineItem{{x, y - 2}, {x, y + m_rows.height + 2}, {ColorRole::Good, 2.6}});
-            m_context.drawing.name(first, fmt::format("{} committed", log.node->id.value));
+            m_context.drawing.assignKeys(first, fmt::format("{} committed", log.node->id.value));
         }
     }
 
@@ -346,7 +346,7 @@ private:
         if (!m_withTexts) {
             look.text.clear();
         }
-        m_context.cell(rect, look, fmt::format("{} {}", log.node->id.value, index),
+        m_context.drawCell(rect, look, fmt::format("{} {}", log.node->id.value, index),
                      std::move(source));
         if (log.isUnwritten(index) && m_context.staging.shows("disks")) {
             (look.struck ? m_hasLost : m_hasUnwritten) = true;
@@ -354,9 +354,9 @@ private:
         }
     }
 
-    static MarkItem diskMark(Point at, bool lost)
+    static IconItem diskMark(Point at, bool lost)
     {
-        return {lost ? Mark::Crash : Mark::Clock, at, 12, lost ? ColorRole::Bad : ColorRole::Cursor};
+        return {lost ? IconKind::Crash : IconKind::Clock, at, 12, lost ? ColorRole::Bad : ColorRole::Cursor};
     }
     static EllipseItem matchMark(Point at) { return {at, 2.6, 2.6, {ColorRole::Strong}}; }
     static PathItem nextMark(Point at)
@@ -387,7 +387,7 @@ private:
                            m_rows.y(row) + m_rows.height + 4};
             const auto first = m_context.drawing.items.size();
             m_context.drawing.add(isMatch ? Shape(matchMark(at)) : Shape(nextMark(at)));
-            m_context.drawing.name(first, fmt::format("{} {}", node.id.value, meaning));
+            m_context.drawing.assignKeys(first, fmt::format("{} {}", node.id.value, meaning));
             (isMatch ? m_hasMatch : m_hasNext) = true;
         }
     }
@@ -405,12 +405,12 @@ private:
             if (first != nullptr && last != nullptr && m_logs[row].node->life == trace::Life::Up) {
                 const Rect cells{first->x, m_rows.y(row), last->x + last->width - first->x,
                                  m_rows.height};
-                m_context.frame(cells.grown(-0.5), ColorRole::Bad);
+                m_context.drawFrame(cells.grown(-0.5), ColorRole::Bad);
                 middle = cells.centre().x;
             }
         }
         if (middle) {
-            m_context.caption(m_context.vocabulary.translate("differs from the leader: will be replaced"),
+            m_context.drawCaption(m_context.vocabulary.translate("differs from the leader: will be replaced"),
                             ColorRole::Bad, *middle);
         }
         return middle.has_value();
@@ -432,13 +432,13 @@ private:
                 if (own != nullptr
                     && entryText(*own, names) != entryText(*knower->at(index), names)) {
                     const Rect cell{column.x, m_rows.y(row), column.width, m_rows.height};
-                    m_context.frame(cell.grown(-0.5), ColorRole::Bad);
+                    m_context.drawFrame(cell.grown(-0.5), ColorRole::Bad);
                     middle = cell.centre().x;
                 }
             }
         }
         if (middle) {
-            m_context.caption(m_context.vocabulary.translate("differs from what was chosen"), ColorRole::Bad, *middle);
+            m_context.drawCaption(m_context.vocabulary.translate("differs from what was chosen"), ColorRole::Bad, *middle);
         }
         return middle.has_value();
     }
@@ -455,9 +455,9 @@ private:
             const auto copies = copiesOf(*entry, index);
             if (copies < m_logs.size() && m_logs.size() == m_context.members("rows").size()) {
                 const auto text = fmt::format("{} is in {} of {} logs",
-                                              shownText(*entry, m_context.about, m_context.vocabulary),
+                                              valueDisplayText(*entry, m_context.about, m_context.vocabulary),
                                               copies, m_logs.size());
-                m_context.caption(m_context.vocabulary.translate(text), ColorRole::Cursor,
+                m_context.drawCaption(m_context.vocabulary.translate(text), ColorRole::Cursor,
                                 column->x + column->width / 2);
             }
             return;
@@ -500,13 +500,13 @@ private:
                 words.translate(hasSlots ? "solid: known to be chosen" : "solid: committed"));
         }
         if (const auto epoch = m_context.path("epoch", Facet::Epoch); m_hasEpochs && !epoch.empty()) {
-            parts.push_back(fill(words.translate("number and colour: {}"), {words.named(epoch)}));
+            parts.push_back(fillPlaceholders(words.translate("number and colour: {}"), {words.displayName(epoch)}));
         }
-        m_context.explain(parts);
+        m_context.drawLegendText(parts);
         Point at{m_context.body.x + 5, m_context.body.y + m_context.body.height - 4};
         const auto add = [&](bool used, Shape mark, std::string_view meaning) {
             const TextItem text{{at.x + 10, at.y + 3.8}, words.translate(meaning), ColorRole::Muted, 10.5};
-            const auto box = boxOf(m_context.measure, text);
+            const auto box = textBounds(m_context.measure, text);
             if (used && m_context.staging.shows("legend") && box.x + box.width <= m_rows.right) {
                 m_context.drawing.add(std::move(mark));
                 m_context.drawing.add(text);
@@ -520,8 +520,8 @@ private:
     }
 
     BoardContext& m_context;
-    Rows m_rows;
-    Light m_light;
+    NodeRows m_rows;
+    HighlightSet m_highlights;
     std::map<NodeId, std::uint64_t> m_asked{}; ///< see indexOfRequest()
     std::vector<LogRow> m_logs{};
     const LogRow* m_leader = nullptr;
@@ -541,8 +541,8 @@ private:
 
 void drawLogs(BoardContext& context)
 {
-    context.centreBody(31 + widestPitch * static_cast<double>(context.members("rows").size()));
-    Logs(context).draw();
+    context.centreBody(31 + maxRowPitch * static_cast<double>(context.members("rows").size()));
+    LogsBoard(context).draw();
 }
 
 } // namespace lightcone::render

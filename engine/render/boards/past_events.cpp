@@ -19,7 +19,7 @@ constexpr std::uint64_t maxPastEvents = 2000;
 constexpr std::size_t maxPastPayloads = 120;
 constexpr std::uint64_t maxEventsOfRequest = 100'000; ///< of these, only its own are read
 
-struct PastPattern
+struct EventPattern
 {
     std::string_view meaning;
     std::string_view type;
@@ -27,11 +27,11 @@ struct PastPattern
     bool heard = false;
 };
 
-std::vector<PastPattern> pastPatternsOf(const node::BoardCard& card,
+std::vector<EventPattern> pastPatternsOf(const node::BoardCard& card,
                                         std::initializer_list<std::string_view> meanings,
                                         std::initializer_list<std::string_view> heard)
 {
-    std::vector<PastPattern> patterns;
+    std::vector<EventPattern> patterns;
     for (const auto& field : card.fields) {
         if (std::ranges::find(meanings, field.meaning) == meanings.end()) {
             continue;
@@ -67,7 +67,7 @@ const node::Payload* pastPayloadOf(const trace::Trace& trace, const trace::Event
 }
 
 /// A node's disk, seen from the cursor backwards.
-struct PastDisk
+struct DiskHistory
 {
     EventId synced{};
     bool crashes = false;
@@ -80,9 +80,9 @@ struct PastDisk
 
 } // namespace
 
-bool PastEvents::knowsAllOf(NodeId node) const
+bool PastEvents::isCompleteFor(NodeId node) const
 {
-    return std::ranges::find(whole, node) != whole.end();
+    return std::ranges::find(completeNodes, node) != completeNodes.end();
 }
 
 PastEvents pastEventsOf(const BoardContext& context, std::initializer_list<std::string_view> meanings,
@@ -90,7 +90,7 @@ PastEvents pastEventsOf(const BoardContext& context, std::initializer_list<std::
 {
     const auto patterns = pastPatternsOf(context.card, meanings, heard);
     PastEvents past;
-    std::map<NodeId, PastDisk> disks;
+    std::map<NodeId, DiskHistory> disks;
     const auto& request = context.options.request;
     context.visitEventsBackwards(maxEventsOfRequest, [&](EventId id, const trace::Event& event) {
         const bool isFar = context.state.event.value - id.value >= maxPastEvents
@@ -103,10 +103,10 @@ PastEvents pastEventsOf(const BoardContext& context, std::initializer_list<std::
         } else if (event.kind == Kind::Crash) {
             disks[event.node] = {{}, true};
         } else if (event.kind == Kind::Start) {
-            past.whole.push_back(event.node);
+            past.completeNodes.push_back(event.node);
         }
         const auto* payload =
-            isFar && !request->has(id) ? nullptr : pastPayloadOf(*context.trace, event);
+            isFar && !request->hasEvent(id) ? nullptr : pastPayloadOf(*context.trace, event);
         if (payload == nullptr) {
             return event.kind != Kind::Gap;
         }
@@ -119,7 +119,7 @@ PastEvents pastEventsOf(const BoardContext& context, std::initializer_list<std::
             if (!value.exists()) {
                 value = payload->describe();
             }
-            if (Scope(context.about, &value).holds(pattern.condition)) {
+            if (ValueFormatter(context.about, &value).holds(pattern.condition)) {
                 const bool writes = event.kind == Kind::Write;
                 past.events.push_back(
                     {id, event.kind, event.node, event.peer, pattern.meaning, std::move(value),
@@ -137,13 +137,13 @@ PastEvents pastEventsOf(const BoardContext& context, std::initializer_list<std::
 CardValue CardValue::operator[](std::string_view meaning) const
 {
     const auto path = m_value != nullptr ? m_context->path(meaning) : std::string_view();
-    return {*m_context, path.empty() ? nullptr : Scope(m_context->about, m_value).find(path)};
+    return {*m_context, path.empty() ? nullptr : ValueFormatter(m_context->about, m_value).find(path)};
 }
 
-bool CardValue::is(std::string_view meaning) const
+bool CardValue::satisfies(std::string_view meaning) const
 {
     const auto condition = m_value != nullptr ? m_context->path(meaning) : std::string_view();
-    return !condition.empty() && Scope(m_context->about, m_value).holds(condition);
+    return !condition.empty() && ValueFormatter(m_context->about, m_value).holds(condition);
 }
 
 std::uint64_t CardValue::number() const
@@ -158,7 +158,7 @@ std::string CardValue::text() const
     }
     const auto& held = m_value->held();
     return held.kind() == ShapeKind::Text ? held.asText()
-                                          : shownText(held, m_context->about, m_context->vocabulary);
+                                          : valueDisplayText(held, m_context->about, m_context->vocabulary);
 }
 
 std::vector<CardValue> CardValue::elements() const
@@ -191,14 +191,14 @@ CardValue CardValue::at(std::uint64_t key) const
     return {*m_context, nullptr};
 }
 
-void Lifetime::include(EventId event)
+void ActivitySpan::include(EventId event)
 {
     first = first != 0 ? first : event.value;
     last = event.value;
 }
 
 std::vector<std::uint64_t> concurrentAmong(const BoardContext& context,
-                                           const std::map<std::uint64_t, Lifetime>& lifetimes)
+                                           const std::map<std::uint64_t, ActivitySpan>& lifetimes)
 {
     if (const auto& request = context.options.request) {
         const auto own = std::find_if(request->work.rbegin(), request->work.rend(),
@@ -228,7 +228,7 @@ std::vector<std::uint64_t> concurrentAmong(const BoardContext& context,
     return numbers;
 }
 
-Cell cellWrittenBy(NodeId node, EventId event, std::string path, std::string tip)
+CellSource cellWrittenBy(NodeId node, EventId event, std::string path, std::string tip)
 {
     return {node,
             [path = std::move(path)](const Value& state) {

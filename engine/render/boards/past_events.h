@@ -25,9 +25,9 @@ struct PastEvent
 struct PastEvents
 {
     std::vector<PastEvent> events{}; ///< the oldest first
-    std::vector<NodeId> whole{}; ///< the nodes whose first start is among them
+    std::vector<NodeId> completeNodes{}; ///< the nodes whose first start is among them
 
-    [[nodiscard]] bool knowsAllOf(NodeId) const;
+    [[nodiscard]] bool isCompleteFor(NodeId) const;
 };
 
 /// The newest messages and writes that have one of these meanings; for those in `heard` also their
@@ -52,7 +52,7 @@ public:
     [[nodiscard]] CardValue operator[](std::string_view meaning) const;
 
     /// Whether the card gives a condition for the meaning, and it holds.
-    [[nodiscard]] bool is(std::string_view meaning) const;
+    [[nodiscard]] bool satisfies(std::string_view meaning) const;
     [[nodiscard]] std::uint64_t number() const; ///< 0 if it is none
     [[nodiscard]] std::string text() const; ///< empty if there is no value
     [[nodiscard]] std::vector<CardValue> elements() const;
@@ -65,7 +65,7 @@ private:
 };
 
 /// When a transaction or a chain of steps was under way, in numbers of events.
-struct Lifetime
+struct ActivitySpan
 {
     std::uint64_t first = 0; ///< 0: before the events that are known
     std::uint64_t last = 0;
@@ -77,9 +77,9 @@ struct Lifetime
 
 /// The numbers of those that are open, or else of the last active one, and of all that ran beside
 /// them. The most important come first. If the sheet shows a request, only its own.
-std::vector<std::uint64_t> concurrentAmong(const BoardContext&, const std::map<std::uint64_t, Lifetime>&);
+std::vector<std::uint64_t> concurrentAmong(const BoardContext&, const std::map<std::uint64_t, ActivitySpan>&);
 
 /// A cell that leads to the event, or else to the last change of the state at that path.
-Cell cellWrittenBy(NodeId, EventId, std::string path, std::string tip);
+CellSource cellWrittenBy(NodeId, EventId, std::string path, std::string tip);
 
 } // namespace lightcone::render

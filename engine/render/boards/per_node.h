@@ -11,7 +11,7 @@ namespace lightcone::render {
 
 /// The value at a path whose step "*" stands for a node: "backends.*.share". In a list it stands
 /// for the element at `place`. nullptr if there is none.
-inline const describe::Value* valueAbout(const describe::Value& state, std::string_view path,
+inline const describe::Value* valueForNode(const describe::Value& state, std::string_view path,
                                          NodeId node, std::size_t place = 0)
 {
     const auto star = path.find(".*");
@@ -30,20 +30,20 @@ inline const describe::Value* valueAbout(const describe::Value& state, std::stri
 }
 
 /// What the value holds if it is of that kind; otherwise nullptr.
-inline const describe::Value* heldAs(const describe::Value* value, describe::ShapeKind kind)
+inline const describe::Value* valueOfKind(const describe::Value* value, describe::ShapeKind kind)
 {
     const bool is = value != nullptr && value->held().exists() && value->held().kind() == kind;
     return is ? &value->held() : nullptr;
 }
 
 /// Any finite number; 0 for other values.
-inline double amountIn(const describe::Value* value)
+inline double numberOrZero(const describe::Value* value)
 {
     const bool is = value != nullptr && value->held().exists() && value->held().isNumber();
     return is && std::isfinite(value->held().asReal()) ? value->held().asReal() : 0;
 }
 
-inline std::string inPercent(double share)
+inline std::string percentText(double share)
 {
     return std::to_string(std::lround(share * 100)) + " %";
 }

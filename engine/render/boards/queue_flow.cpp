@@ -30,10 +30,10 @@ double shareOfSpan(Duration part, Duration whole)
         / static_cast<double>(std::max(whole, Duration(1)).count());
 }
 
-class QueueFlow
+class QueueFlowPainter
 {
 public:
-    QueueFlow(BoardContext& context, const Queues& queues, const std::vector<QueueLane>& lanes,
+    QueueFlowPainter(BoardContext& context, const QueueBoardData& queues, const std::vector<QueueLane>& lanes,
               const Rect& room, double pitch)
         : m_context(context)
         , m_queues(queues)
@@ -45,7 +45,7 @@ public:
     {
         const auto maximum = static_cast<std::size_t>(std::max(1.0, room.height / 48));
         if (!context.path("choosers").empty()) {
-            m_choosers = context.chosen(context.shown(context.members("choosers")), maximum, maximum);
+            m_choosers = context.selectNodesToFit(context.visibleNodes(context.members("choosers")), maximum, maximum);
         }
     }
 
@@ -104,9 +104,9 @@ private:
         return alongLine({m_area.x, box.centre().y}, {box.x, box.centre().y}, share);
     }
 
-    void dot(Point centre, ColorRole color, const Subject& subject = {})
+    void dot(Point centre, ColorRole color, const HitTarget& target = {})
     {
-        m_context.drawing.add(EllipseItem{centre, flowDot, flowDot, {color}}, subject);
+        m_context.drawing.add(EllipseItem{centre, flowDot, flowDot, {color}}, target);
     }
 
     /// The way of its newest choice stands out.
@@ -125,7 +125,7 @@ private:
 
     /// Requests between a chooser and a queue. Without a stream, also those that come to a chooser,
     /// and the answers.
-    void drawFlights(const std::vector<trace::Flight>& flights, const Queues& moving, Instant now)
+    void drawFlights(const std::vector<trace::Flight>& flights, const QueueBoardData& moving, Instant now)
     {
         for (const auto& flight : flights) {
             const bool asks = std::ranges::count(moving.sendIds, flight.message) > 0;
@@ -152,22 +152,22 @@ private:
     }
 
     /// The newest requests to the choosers, as far apart as they came.
-    void drawStream(const Queues& moving, Instant now)
+    void drawStream(const QueueBoardData& moving, Instant now)
     {
         for (std::size_t i = 0; i < moving.sends.size(); ++i) {
             const auto& send = *moving.sends[i];
             const double share = shareOfSpan(now - send.at, streamSpan);
             if (const auto box = chooserBox(send.peer); box && share < 1) {
                 dot(before(*box, share), ColorRole::Calm,
-                    m_context.subjectOf({send.node, {}, moving.sendIds[i]}));
+                    m_context.hitTargetOf({send.node, {}, moving.sendIds[i]}));
             }
         }
     }
 
     /// Earlier requests travel up to their lanes, which stay as they are.
-    void drawReplay(const Replay& replay)
+    void drawReplay(const ReplayMoment& replay)
     {
-        Queues moving;
+        QueueBoardData moving;
         readLastSends(m_context, replay.event, moving);
         if (!m_streams) {
             return drawFlights(flightsAt(replay, m_context.state, *m_context.trace), moving,
@@ -200,7 +200,7 @@ private:
             }
             // The first half of the time is for the wire, and the second for the track.
             const auto start = alongLine(exitOf(*box), mouth, streamFlightShare);
-            const bool isFree = lane.arrivals.size() <= lane.atWork + 1;
+            const bool isFree = lane.arrivals.size() <= lane.inService + 1;
             dots.push_back(share < 0.5 || !isFree
                                ? alongLine(start, mouth, isFree ? 2 * share : share)
                                : alongLine(mouth, {goal, mouth.y}, 2 * share - 1));
@@ -220,7 +220,7 @@ private:
         const Rect track{m_mouth, middle - 11, card.x - 6 - m_mouth, 22};
         const auto gliding = takeGliding(lane, card.x - 20);
         const auto atWork =
-            std::min({lane.atWork, lane.length.value_or(0), std::uint64_t{maxDotsAtWork}});
+            std::min({lane.inService, lane.length.value_or(0), std::uint64_t{maxDotsAtWork}});
         const bool isFine = lane.health.empty();
         drawCard(node, card, isFine ? ColorRole::Faint : lane.healthColor,
                  {{}, lane.health, lane.healthColor, 10.5, Typeface::UiBold}, lane.briefHealth);
@@ -236,7 +236,7 @@ private:
                 lane.arrivals.erase(lane.arrivals.begin());
             }
         }
-        lane.atWork -= atWork;
+        lane.inService -= atWork;
         drawQueueTrack(m_context, lane, track, false);
         for (const auto centre : gliding) {
             dot(centre, ColorRole::Calm);
@@ -248,7 +248,7 @@ private:
                   const std::string& brief = {})
     {
         const bool crashed = node.life == trace::Life::Crashed;
-        const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
+        const HitTarget target{HitTarget::Kind::Node, node.lastStep, node.id};
         m_context.drawing.add(
             RectItem{box,
                      8,
@@ -256,23 +256,23 @@ private:
                      true,
                      {crashed ? ColorRole::Bad : border, 1.5, crashed ? Dash::Dashed : Dash::Solid},
                      true},
-            subject);
-        m_context.text({{box.x + 8, box.centre().y - 3},
+            target);
+        m_context.drawText({{box.x + 8, box.centre().y - 3},
                       m_context.about.nameOf(node.id),
                       m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       13,
                       Typeface::UiBold},
-                     box.width - 14, subject);
+                     box.width - 14, target);
         if (!brief.empty()
             && m_context.measure.width(remark.text, remark.face, 9.5) > box.width - 12) {
             remark.text = brief;
         }
         remark.at = {box.x + 8, box.centre().y + 12};
-        m_context.text(std::move(remark), box.width - 12, subject);
+        m_context.drawText(std::move(remark), box.width - 12, target);
     }
 
     BoardContext& m_context;
-    const Queues& m_queues;
+    const QueueBoardData& m_queues;
     const std::vector<QueueLane>& m_lanes;
     Rect m_area;
     double m_pitch;
@@ -283,10 +283,10 @@ private:
 
 } // namespace
 
-void drawQueueFlow(BoardContext& context, const Queues& queues, const std::vector<QueueLane>& lanes,
+void drawQueueFlow(BoardContext& context, const QueueBoardData& queues, const std::vector<QueueLane>& lanes,
                    const Rect& room, double pitch)
 {
-    QueueFlow(context, queues, lanes, room, pitch).draw();
+    QueueFlowPainter(context, queues, lanes, room, pitch).draw();
 }
 
 } // namespace lightcone::render

@@ -21,17 +21,17 @@ constexpr std::size_t maxSendsRead = 80;
 /// The first instant of each record in a list or map. A map by node is about nodes, not requests.
 std::vector<Instant> arrivalsIn(const Value& field)
 {
-    const auto* map = heldAs(&field, ShapeKind::Map);
-    const auto& elements = elementsOf(map != nullptr ? map : heldAs(&field, ShapeKind::List));
+    const auto* map = valueOfKind(&field, ShapeKind::Map);
+    const auto& elements = elementsOf(map != nullptr ? map : valueOfKind(&field, ShapeKind::List));
     if (elements.empty()
-        || (map != nullptr && heldAs(elements.data(), ShapeKind::Node) != nullptr)) {
+        || (map != nullptr && valueOfKind(elements.data(), ShapeKind::Node) != nullptr)) {
         return {};
     }
     std::vector<Instant> arrivals;
     for (std::size_t i = map != nullptr ? 1 : 0; i < elements.size(); i += map != nullptr ? 2 : 1) {
-        const auto& fields = elementsOf(heldAs(&elements[i], ShapeKind::Record));
+        const auto& fields = elementsOf(valueOfKind(&elements[i], ShapeKind::Record));
         const auto found = std::ranges::find_if(
-            fields, [](const Value& each) { return heldAs(&each, ShapeKind::Instant) != nullptr; });
+            fields, [](const Value& each) { return valueOfKind(&each, ShapeKind::Instant) != nullptr; });
         if (found == fields.end()) {
             return {};
         }
@@ -60,36 +60,36 @@ std::optional<std::uint64_t> lengthOfQueue(const Value* value)
         return std::nullopt;
     }
     if (value->held().isNumber()) {
-        return static_cast<std::uint64_t>(std::clamp(amountIn(value), 0.0, 1e15));
+        return static_cast<std::uint64_t>(std::clamp(numberOrZero(value), 0.0, 1e15));
     }
-    return elementsOf(value).size() / (heldAs(value, ShapeKind::Map) != nullptr ? 2 : 1);
+    return elementsOf(value).size() / (valueOfKind(value, ShapeKind::Map) != nullptr ? 2 : 1);
 }
 
 /// A chooser counts by the requests that it has lately sent, and its time by its share.
-void readOpinions(const BoardContext& context, const Queues& queues, QueueLane& lane)
+void readOpinions(const BoardContext& context, const QueueBoardData& queues, QueueLane& lane)
 {
     double shares = 0;
     double times = 0;
     double timed = 0;
-    for (const auto* chooser : queues.choosers) {
+    for (const auto* chooser : queues.balancers) {
         const auto about = [&](std::string_view meaning) {
-            return valueAbout(chooser->state, context.path(meaning), lane.node->id, lane.rowIndex);
+            return valueForNode(chooser->state, context.path(meaning), lane.node->id, lane.rowIndex);
         };
         const auto sent = std::ranges::count(queues.sends, chooser->id, &trace::Event::node);
         const double share =
-            std::clamp(amountIn(about("share")), 0.0, 1.0) * (static_cast<double>(sent) + 0.01);
+            std::clamp(numberOrZero(about("share")), 0.0, 1.0) * (static_cast<double>(sent) + 0.01);
         shares += share;
         lane.share = about("share") != nullptr ? std::optional(shares) : lane.share;
-        const auto* time = heldAs(about("time"), ShapeKind::Duration);
+        const auto* time = valueOfKind(about("time"), ShapeKind::Duration);
         if (time != nullptr && time->asDuration() > Duration{}) {
             times += (share + 1e-6) * static_cast<double>(time->asDuration().count());
             timed += share + 1e-6;
         }
-        const auto* health = heldAs(about("health"), ShapeKind::Enum);
+        const auto* health = valueOfKind(about("health"), ShapeKind::Enum);
         if (health != nullptr && health->asUInt() > 0 && lane.health.empty()
             && health->asUInt() < health->shape()->enumerators.size()) {
             const auto tone = health->shape()->enumerators[health->asUInt()].tone;
-            lane.health = lane.briefHealth = context.vocabulary.named(health->name());
+            lane.health = lane.briefHealth = context.vocabulary.displayName(health->name());
             lane.healthColor = tone == describe::Tone::Neutral ? ColorRole::Muted : colorOf(tone);
         }
     }
@@ -103,11 +103,11 @@ void readCondition(const BoardContext& context, QueueLane& lane)
 {
     const auto& node = *lane.node;
     const auto& words = context.vocabulary;
-    const double slower = amountIn(context.field(node, "slower"));
+    const double slower = numberOrZero(context.field(node, "slower"));
     const auto role = roleOf(context.about, node, words);
     const bool alarms = role.tone == describe::Tone::Bad || role.tone == describe::Tone::Busy;
     auto own = node.life != trace::Life::Up          ? context.roleText(node).text
-        : amountIn(context.field(node, "failing")) > 0 ? words.translate("failing")
+        : numberOrZero(context.field(node, "failing")) > 0 ? words.translate("failing")
         : slower > 1 ? words.translate(fmt::format("{:g}× slower", slower))
         : alarms     ? role.name
                      : "";
@@ -123,7 +123,7 @@ void readCondition(const BoardContext& context, QueueLane& lane)
 }
 
 /// A request's cell changes when it arrives and when it leaves.
-Cell cellOfRequest(const BoardContext& context, const QueueLane& lane, Instant arrived, Duration waited)
+CellSource cellOfRequest(const BoardContext& context, const QueueLane& lane, Instant arrived, Duration waited)
 {
     auto read = [arrived](const Value& state) {
         const bool has = std::ranges::any_of(state.children(), [&](const Value& field) {
@@ -138,7 +138,7 @@ Cell cellOfRequest(const BoardContext& context, const QueueLane& lane, Instant a
 
 } // namespace
 
-void readLastSends(const BoardContext& context, EventId last, Queues& queues)
+void readLastSends(const BoardContext& context, EventId last, QueueBoardData& queues)
 {
     std::vector<std::string_view> names;
     for (const auto& field : context.card.fields) {
@@ -157,12 +157,12 @@ void readLastSends(const BoardContext& context, EventId last, Queues& queues)
     });
 }
 
-Queues queuesOf(const BoardContext& context)
+QueueBoardData queuesOf(const BoardContext& context)
 {
-    Queues queues;
+    QueueBoardData queues;
     if (!context.path("choosers").empty()) {
-        queues.choosers = context.members("choosers");
-        std::erase_if(queues.choosers,
+        queues.balancers = context.members("choosers");
+        std::erase_if(queues.balancers,
                       [](const auto* node) { return node->life == trace::Life::Crashed; });
     }
     readLastSends(context, context.state.event, queues);
@@ -176,7 +176,7 @@ Queues queuesOf(const BoardContext& context)
         if (lane.length.value_or(0) > 0) {
             lane.arrivals = arrivalsAt(node->state, *lane.length);
             std::ranges::sort(lane.arrivals);
-            lane.atWork = lengthOfQueue(context.field(*node, "atWork")).value_or(0);
+            lane.inService = lengthOfQueue(context.field(*node, "atWork")).value_or(0);
         }
         readOpinions(context, queues, lane);
         readCondition(context, lane);
@@ -189,7 +189,7 @@ Queues queuesOf(const BoardContext& context)
     return queues;
 }
 
-std::string timeOfLane(const QueueLane& lane)
+std::string laneLatencyText(const QueueLane& lane)
 {
     return lane.time ? trace::durationText(*lane.time, std::chrono::milliseconds(1)) : "–";
 }
@@ -197,20 +197,20 @@ std::string timeOfLane(const QueueLane& lane)
 void drawQueueTrack(BoardContext& context, const QueueLane& lane, const Rect& track, bool withHealth)
 {
     if (!lane.length) {
-        context.cell(track, {CellStyle::Style::Unknown}, {}, {});
+        context.drawCell(track, {CellStyle::Variant::Unknown}, {}, {});
         return;
     }
     const auto length = *lane.length;
     auto read = [path = std::string(context.path("queue", Facet::Level))](const Value& state) {
         return std::to_string(lengthOfQueue(state.findPath(path)).value_or(0));
     };
-    const auto whole = context.subjectOf({lane.node->id, std::move(read), {}, grouped(length)});
+    const auto whole = context.hitTargetOf({lane.node->id, std::move(read), {}, withThousandsSeparators(length)});
     context.drawing.add(RectItem{track, track.height / 2, {ColorRole::Raised}, true, {ColorRole::Line, 1}, true},
                       whole);
     double left = track.x + 3;
     const auto write = [&](const std::string& text, ColorRole color) {
         auto item =
-            fit(context.measure, {{left + 5, track.centre().y + 4}, text, color, 11, Typeface::UiBold},
+            fitText(context.measure, {{left + 5, track.centre().y + 4}, text, color, 11, Typeface::UiBold},
                 track.x + track.width - left - 24);
         left += context.measure.width(item.text, item.face, item.size) + 8;
         context.drawing.add(std::move(item), whole);
@@ -227,7 +227,7 @@ void drawQueueTrack(BoardContext& context, const QueueLane& lane, const Rect& tr
     double step = pitch;
     int lines = 1;
     if (static_cast<double>(length) * pitch > room()) {
-        write(grouped(length), ColorRole::Text);
+        write(withThousandsSeparators(length), ColorRole::Text);
         const double minimum = std::min(9.0, (track.height - 2) / 2);
         step = std::max(room() / static_cast<double>(length), minimum / 2);
         lines = step < minimum ? 2 : 1;
@@ -257,11 +257,11 @@ void drawQueueTrack(BoardContext& context, const QueueLane& lane, const Rect& tr
                                       {known ? waitColor(waited, timeout) : ColorRole::Faint},
                                       true,
                                       {ColorRole::Text, pitch / 9},
-                                      i < lane.atWork},
-                          isOwn ? context.subjectOf(cellOfRequest(context, lane, arrived, waited))
+                                      i < lane.inService},
+                          isOwn ? context.hitTargetOf(cellOfRequest(context, lane, arrived, waited))
                                 : whole);
         if (isOwn && (i == 0 || lane.arrivals[i - 1] != arrived)) {
-            context.drawing.name(
+            context.drawing.assignKeys(
                 first, fmt::format("request {} {}", lane.rowIndex, (arrived - Instant{}).count()));
         }
         context.showsAges = context.showsAges || known;

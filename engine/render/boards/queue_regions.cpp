@@ -19,15 +19,15 @@ constexpr double distancePitch = 21;
 
 std::string regionText(const BoardContext& context, std::string_view meaning)
 {
-    const auto* value = Scope(context.about, nullptr).find(context.path(meaning));
-    const auto* text = heldAs(value, describe::ShapeKind::Text);
+    const auto* value = ValueFormatter(context.about, nullptr).find(context.path(meaning));
+    const auto* text = valueOfKind(value, describe::ShapeKind::Text);
     return text != nullptr ? text->asText() : "";
 }
 
-class QueueRegions
+class QueueRegionsPainter
 {
 public:
-    QueueRegions(BoardContext& context, const Queues& queues)
+    QueueRegionsPainter(BoardContext& context, const QueueBoardData& queues)
         : m_context(context)
         , m_queues(queues)
     {
@@ -108,7 +108,7 @@ private:
         m_context.drawing.add(RectItem{
             area, 12, {color, 0.06}, true, {color, 1.3, isDark ? Dash::Dashed : Dash::Solid}, true});
         const auto inside = area.grown(-8);
-        m_context.text({{area.centre().x, area.y + 19},
+        m_context.drawText({{area.centre().x, area.y + 19},
                       m_context.vocabulary.translate(m_names[region]),
                       isDark ? ColorRole::Bad : ColorRole::Text,
                       14,
@@ -126,7 +126,7 @@ private:
             drawLane(*lanes[i], {inside.x, y, inside.width, pitch - 3});
         }
         if (shown < lanes.size()) {
-            m_context.text(
+            m_context.drawText(
                 {{inside.x, y + 12},
                  m_context.vocabulary.counted(lanes.size() - shown, "1 more node", "{} more nodes"),
                  ColorRole::Muted,
@@ -146,13 +146,13 @@ private:
                 continue;
             }
             const bool crashed = node->life == trace::Life::Crashed;
-            const Subject subject{Subject::Kind::Node, node->lastStep, id};
+            const HitTarget target{HitTarget::Kind::Node, node->lastStep, id};
             const Rect box{x, line.y, pitch - 4, line.height};
             const auto color = crashed ? ColorRole::Bad : m_context.isHighlighted(id) ? ColorRole::Cursor : ColorRole::Muted;
             m_context.drawing.add(
                 RectItem{box, 5, {}, true, {color, 1, crashed ? Dash::Dashed : Dash::Solid}, true},
-                subject);
-            m_context.text({{box.centre().x, box.y + 13.5},
+                target);
+            m_context.drawText({{box.centre().x, box.y + 13.5},
                           m_context.about.nameOf(id),
                           crashed ? ColorRole::Bad : ColorRole::Text,
                           11,
@@ -160,7 +160,7 @@ private:
                           Align::Centre,
                           1,
                           crashed},
-                         box.width - 2, subject);
+                         box.width - 2, target);
             x += pitch;
         }
     }
@@ -168,20 +168,20 @@ private:
     void drawLane(const QueueLane& lane, const Rect& room)
     {
         const auto& node = *lane.node;
-        const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
+        const HitTarget target{HitTarget::Kind::Node, node.lastStep, node.id};
         const bool isTall = room.height >= 50;
         const double height = isTall ? 22 : 16;
-        m_context.text({{room.x, room.y + 12},
+        m_context.drawText({{room.x, room.y + 12},
                       m_context.about.nameOf(node.id),
                       m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       12.5,
                       Typeface::UiBold},
-                     26, subject);
+                     26, target);
         const TextItem health{
             {room.x, room.y + 28 + height}, lane.health, lane.healthColor, 10.5, Typeface::UiBold};
         const auto& staging = m_context.staging;
-        const auto share = staging.shows("shares") ? inPercent(lane.share.value_or(0)) : "";
-        const auto time = staging.shows("times") ? timeOfLane(lane) : "";
+        const auto share = staging.shows("shares") ? percentText(lane.share.value_or(0)) : "";
+        const auto time = staging.shows("times") ? laneLatencyText(lane) : "";
         TextItem figures{{room.x + room.width, room.y + 12},
                          share + (share.empty() || time.empty() ? "" : " · ") + time,
                          ColorRole::Text,
@@ -189,12 +189,12 @@ private:
                          Typeface::Ui,
                          Align::Right};
         if (isTall) {
-            m_context.text(health, room.width, subject);
+            m_context.drawText(health, room.width, target);
         } else if (!lane.health.empty()) {
             figures.text = lane.briefHealth;
             figures.color = lane.healthColor;
         }
-        m_context.text(figures, room.width - 27, subject);
+        m_context.drawText(figures, room.width - 27, target);
         drawQueueTrack(m_context, lane, {room.x, room.y + 16, room.width, height}, false);
     }
 
@@ -225,11 +225,11 @@ private:
         m_context.drawing.add(LineItem{{to, y}, {to, m_bottom + 1}, stroke, eastward});
         m_context.drawing.add(LineItem{{from, y}, {label.at.x - half, y}, stroke});
         m_context.drawing.add(LineItem{{label.at.x + half, y}, {to, y}, stroke});
-        m_context.text(std::move(label), to - from);
+        m_context.drawText(std::move(label), to - from);
     }
 
     BoardContext& m_context;
-    const Queues& m_queues;
+    const QueueBoardData& m_queues;
     std::vector<std::string> m_names{};
     std::map<NodeId, std::size_t> m_regionOf{};
     std::vector<NodeId> m_others{};
@@ -239,9 +239,9 @@ private:
 
 } // namespace
 
-bool drawQueueRegions(BoardContext& context, const Queues& queues)
+bool drawQueueRegions(BoardContext& context, const QueueBoardData& queues)
 {
-    return QueueRegions(context, queues).draw();
+    return QueueRegionsPainter(context, queues).draw();
 }
 
 } // namespace lightcone::render

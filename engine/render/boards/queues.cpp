@@ -34,14 +34,14 @@ struct QueueColumn
     std::string title;
     double width = 0;
     std::vector<std::string> texts{};
-    std::vector<Cell> cells{};
+    std::vector<CellSource> cells{};
     std::vector<bool> alarms{};
 };
 
 /// Whether the card gives the meaning, and one of its conditions holds if it has any.
 bool queueShows(const BoardContext& context, const std::string& meaning)
 {
-    const Scope parameters(context.about, &context.about.parameters);
+    const ValueFormatter parameters(context.about, &context.about.parameters);
     const auto condition = meaning + "If";
     return !context.path(meaning).empty() && context.showsField(meaning)
         && (context.path(condition).empty()
@@ -50,10 +50,10 @@ bool queueShows(const BoardContext& context, const std::string& meaning)
                }));
 }
 
-class QueueTable
+class QueueBoard
 {
 public:
-    QueueTable(BoardContext& context, const Queues& queues)
+    QueueBoard(BoardContext& context, const QueueBoardData& queues)
         : m_context(context)
         , m_queues(queues)
         , m_lanes(queues.lanes)
@@ -85,7 +85,7 @@ public:
             drawLanes();
         }
         if (m_shown < all) {
-            m_context.text({{body.x, y(m_shown) + 12},
+            m_context.drawText({{body.x, y(m_shown) + 12},
                           m_context.vocabulary.counted(all - m_shown, "1 more node", "{} more nodes"),
                           ColorRole::Muted,
                           10.5},
@@ -113,7 +113,7 @@ private:
             nodes.push_back(lane.node);
         }
         nodes =
-            m_context.chosen(std::move(nodes), maximum, maximum - 1, [this](const trace::NodeState& node) {
+            m_context.selectNodesToFit(std::move(nodes), maximum, maximum - 1, [this](const trace::NodeState& node) {
                 return std::ranges::find(m_lanes, &node, &QueueLane::node)->health;
             });
         std::erase_if(m_lanes, [&](const QueueLane& lane) {
@@ -133,7 +133,7 @@ private:
         const double left = body.x + std::min(names, body.width / 4) + 8;
         const double right = drawColumns(left + minTrack);
         const auto path = m_context.path("queue", describe::Facet::Level);
-        m_context.text({{left + 4, body.y + 11}, m_context.vocabulary.named(path), ColorRole::Muted, 10.5},
+        m_context.drawText({{left + 4, body.y + 11}, m_context.vocabulary.displayName(path), ColorRole::Muted, 10.5},
                      right - left);
         for (std::size_t i = 0; i < m_shown; ++i) {
             drawLane(m_lanes[i], {left, y(i), right - left, m_height});
@@ -143,31 +143,31 @@ private:
     void drawLane(const QueueLane& lane, const Rect& track)
     {
         const auto& node = *lane.node;
-        const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
+        const HitTarget target{HitTarget::Kind::Node, node.lastStep, node.id};
         const double x = m_context.body.x;
         const double base = track.centre().y + 4.5;
-        m_context.text({{x, base},
+        m_context.drawText({{x, base},
                       m_context.about.nameOf(node.id),
                       m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       13,
                       Typeface::UiBold},
-                     track.x - x - 6, subject);
+                     track.x - x - 6, target);
         drawQueueTrack(m_context, lane, track, true);
-        if (m_context.options.request && m_context.options.request->asks(node.id)) {
-            m_context.frame(track.grown(-2), ColorRole::Cursor);
+        if (m_context.options.request && m_context.options.request->involvesNode(node.id)) {
+            m_context.drawFrame(track.grown(-2), ColorRole::Cursor);
         }
     }
 
     /// Where a click on what a chooser knows about the lane's node leads.
-    [[nodiscard]] Cell cellAbout(const QueueLane& lane, const trace::NodeState* chooser,
+    [[nodiscard]] CellSource cellAbout(const QueueLane& lane, const trace::NodeState* chooser,
                                  std::string_view meaning) const
     {
         auto read = [path = std::string(m_context.path(meaning)), node = lane.node->id,
                      place = lane.rowIndex](const Value& state) {
-            const auto* value = valueAbout(state, path, node, place);
+            const auto* value = valueForNode(state, path, node, place);
             return value != nullptr && value->exists() ? describe::toText(*value, {}) : "";
         };
-        return chooser != nullptr ? Cell{chooser->id, std::move(read)} : Cell{};
+        return chooser != nullptr ? CellSource{chooser->id, std::move(read)} : CellSource{};
     }
 
     void addColumn(const std::string& title, double width, std::string_view meaning,
@@ -181,7 +181,7 @@ private:
         for (std::size_t i = 0; i < m_shown; ++i) {
             const auto& lane = m_lanes[i];
             const bool isKnown = chooser != nullptr && chooser->state.exists();
-            const bool isChooser = std::ranges::count(m_queues.choosers, lane.node) > 0;
+            const bool isChooser = std::ranges::count(m_queues.balancers, lane.node) > 0;
             column.texts.push_back(isChooser ? "" : isKnown ? textOf(lane) : "?");
             column.cells.push_back(cellAbout(lane, chooser, meaning));
             column.alarms.push_back(meaning == "time" && lane.time
@@ -198,7 +198,7 @@ private:
             double sum = 0;
             for (const auto& field : m_context.card.fields) {
                 sum += field.meaning == meaning
-                    ? amountIn(valueAbout(chooser->state, field.path, lane.node->id, lane.rowIndex))
+                    ? numberOrZero(valueForNode(chooser->state, field.path, lane.node->id, lane.rowIndex))
                     : 0;
             }
             return fmt::format("{:.0f}", std::round(sum * factor) + 0.0);
@@ -213,8 +213,8 @@ private:
         std::from_chars(text.data(), text.data() + text.size(), request);
         double weights = 0;
         for (const auto& lane : m_queues.lanes) {
-            weights += amountIn(
-                valueAbout(chooser.state, m_context.path("weight"), lane.node->id, lane.rowIndex));
+            weights += numberOrZero(
+                valueForNode(chooser.state, m_context.path("weight"), lane.node->id, lane.rowIndex));
         }
         return request > 0 ? weights / static_cast<double>(request) : 1;
     }
@@ -226,7 +226,7 @@ private:
         for (const auto* send : m_queues.sends) {
             if (send->peer == lane.node->id) {
                 const auto message = send->payload->describe();
-                ++counts[Scope(m_context.about, &message).text(m_context.path("key"), m_context.vocabulary)];
+                ++counts[ValueFormatter(m_context.about, &message).formatPath(m_context.path("key"), m_context.vocabulary)];
             }
         }
         std::vector<std::string> keys;
@@ -245,14 +245,14 @@ private:
     void chooseColumns()
     {
         const auto& words = m_context.vocabulary;
-        const auto& choosers = m_queues.choosers;
+        const auto& choosers = m_queues.balancers;
         const auto* first = choosers.empty() ? nullptr : choosers.front();
         if (queueShows(m_context, "time") && m_context.staging.shows("times")) {
-            addColumn(words.translate("peak time"), 58, "time", first, timeOfLane);
+            addColumn(words.translate("peak time"), 58, "time", first, laneLatencyText);
         }
         if (queueShows(m_context, "share") && m_context.staging.shows("shares")) {
             addColumn(words.translate("share"), 48, "share", first,
-                      [](const QueueLane& lane) { return inPercent(lane.share.value_or(0)); });
+                      [](const QueueLane& lane) { return percentText(lane.share.value_or(0)); });
         }
         for (const std::string meaning : {"weight", "score", "reported", "open"}) {
             const bool byName = choosers.size() > 1 && meaning != "score";
@@ -279,7 +279,7 @@ private:
             if (right - column.width < minimum) {
                 break;
             }
-            m_context.text({{right, m_context.body.y + 11},
+            m_context.drawText({{right, m_context.body.y + 11},
                           column.title,
                           ColorRole::Muted,
                           10.5,
@@ -287,13 +287,13 @@ private:
                           Align::Right},
                          column.width - 2);
             for (std::size_t i = 0; i < m_shown; ++i) {
-                m_context.text({{right, y(i) + m_height / 2 + 4},
+                m_context.drawText({{right, y(i) + m_height / 2 + 4},
                               column.texts[i],
                               column.alarms[i] ? ColorRole::Bad : ColorRole::Text,
                               12,
                               Typeface::Data,
                               Align::Right},
-                             column.width - 2, m_context.subjectOf(std::move(column.cells[i])));
+                             column.width - 2, m_context.hitTargetOf(std::move(column.cells[i])));
             }
             right -= column.width;
         }
@@ -313,11 +313,11 @@ private:
         m_context.visitEventsBackwards(1000, [&](EventId id, const trace::Event& event) {
             if (event.kind == trace::Kind::Reply && event.payload && answers.size() < maximum) {
                 const auto reply = event.payload->describe();
-                const Scope scope(m_context.about, &reply);
+                const ValueFormatter scope(m_context.about, &reply);
                 const auto* node =
-                    heldAs(scope.find(m_context.path("servedBy")), describe::ShapeKind::Node);
+                    valueOfKind(scope.find(m_context.path("servedBy")), describe::ShapeKind::Node);
                 const auto* waited =
-                    heldAs(scope.find(m_context.path("waited")), describe::ShapeKind::Duration);
+                    valueOfKind(scope.find(m_context.path("waited")), describe::ShapeKind::Duration);
                 if (node != nullptr && waited != nullptr) {
                     answers.emplace(answers.begin(), id, node->asNode(), waited->asDuration());
                 }
@@ -325,14 +325,14 @@ private:
             return answers.size() < maximum;
         });
         if (!answers.empty()) {
-            m_context.text(title, body.width);
+            m_context.drawText(title, body.width);
         }
         Rect box{left, top, pitch - 3, 20};
         for (const auto& [id, node, waited] : answers) {
-            const auto subject = m_context.subjectOf({node, {}, id});
+            const auto subject = m_context.hitTargetOf({node, {}, id});
             m_context.drawing.add(RectItem{box, 5, {ownerColor(m_context.about, node), 0.25}}, subject);
-            m_context.text({{box.centre().x, top + 14},
-                          m_context.about.nameOf(node) + " · " + timeOfLane({.time = waited}),
+            m_context.drawText({{box.centre().x, top + 14},
+                          m_context.about.nameOf(node) + " · " + laneLatencyText({.time = waited}),
                           ColorRole::Text,
                           11,
                           Typeface::Ui,
@@ -375,12 +375,12 @@ private:
         chosen.resize(std::min(chosen.size(), static_cast<std::size_t>(room / pitch)));
         std::ranges::reverse(chosen);
         if (!chosen.empty()) {
-            m_context.text(title, body.width);
+            m_context.drawText(title, body.width);
         }
         for (std::size_t place = 0; place < chosen.size(); ++place) {
             const auto& send = (*m_context.trace)[chosen[place]];
             const Rect box{left + pitch * static_cast<double>(place), top, pitch - 3, 20};
-            const auto subject = m_context.subjectOf({send.node, {}, chosen[place]});
+            const auto subject = m_context.hitTargetOf({send.node, {}, chosen[place]});
             m_context.drawing.add(RectItem{box,
                                          5,
                                          {ownerColor(m_context.about, send.peer), 0.25},
@@ -388,7 +388,7 @@ private:
                                          {ColorRole::Text, 1.3},
                                          place + 1 == chosen.size()},
                                 subject);
-            m_context.text({{box.centre().x, top + 14},
+            m_context.drawText({{box.centre().x, top + 14},
                           m_context.about.nameOf(send.peer),
                           ColorRole::Text,
                           11,
@@ -399,7 +399,7 @@ private:
     }
 
     BoardContext& m_context;
-    const Queues& m_queues;
+    const QueueBoardData& m_queues;
     std::vector<QueueLane> m_lanes; ///< those that are drawn
     bool m_flows;
     std::vector<QueueColumn> m_columns{};
@@ -447,7 +447,7 @@ void drawQueueTotals(BoardContext& context)
     const auto senders = context.members("senders");
     double x = context.body.x;
     const auto write = [&](std::string words, ColorRole color, Typeface face) {
-        const TextItem text{{x, context.captionLine()}, std::move(words), color, 12, face};
+        const TextItem text{{x, context.captionBaseline()}, std::move(words), color, 12, face};
         const double width = context.measure.width(text.text, text.face, text.size);
         if (x + width <= context.body.x + context.body.width) {
             context.drawing.add(text);
@@ -460,10 +460,10 @@ void drawQueueTotals(BoardContext& context)
         }
         std::uint64_t sum = 0;
         for (const auto* node : senders) {
-            sum += numberIn(Scope(context.about, *node).find(field.path)).value_or(0);
+            sum += numberIn(ValueFormatter(context.about, *node).find(field.path)).value_or(0);
         }
         if (sum > 0 && context.staging.shows("counts")) {
-            write(context.vocabulary.named(field.path) + " " + grouped(sum),
+            write(context.vocabulary.displayName(field.path) + " " + withThousandsSeparators(sum),
                   field.meaning == "total" ? ColorRole::Text : ColorRole::Bad, Typeface::UiBold);
         }
     }
@@ -486,7 +486,7 @@ void drawQueues(BoardContext& context)
                          + flowPitch * static_cast<double>(queues.lanes.size()));
     }
     if (flows || context.options.request || !drawQueueRegions(context, queues)) {
-        QueueTable(context, queues).draw();
+        QueueBoard(context, queues).draw();
     }
     drawQueueTotals(context);
     std::vector<std::string> parts;
@@ -501,7 +501,7 @@ void drawQueues(BoardContext& context)
             std::chrono::round<std::chrono::milliseconds>(requestTimeoutOf(context.about) * 2 / 3);
         parts.push_back(context.vocabulary.translate("red: over " + trace::millisecondsText(late)));
     }
-    context.explain(parts);
+    context.drawLegendText(parts);
 }
 
 } // namespace lightcone::render

@@ -28,7 +28,7 @@ bool isWrite(const trace::About& about, const describe::Value& entry)
     const auto isRead = [&](const describe::Value& part) {
         return part.exists() && part.kind() == describe::ShapeKind::Variant
             && std::ranges::any_of(about.card.requests, [&](const node::RequestCard& request) {
-                   return request.readOnly && spoken(request.name) == spoken(part.name());
+                   return request.readOnly && hyphenatedName(request.name) == hyphenatedName(part.name());
                });
     };
     return findDeep(entry, Facet::Key) != nullptr
@@ -39,14 +39,14 @@ bool isWrite(const trace::About& about, const describe::Value& entry)
 struct ReplicaKey
 {
     std::string key;
-    std::vector<std::vector<HeldValue>> values{};
+    std::vector<std::vector<ReplicaValue>> values{};
     std::size_t lines = 1;
 };
 
-class Replicas
+class ReplicasBoard
 {
 public:
-    explicit Replicas(BoardContext& context)
+    explicit ReplicasBoard(BoardContext& context)
         : m_context(context)
         , m_copies(context)
         , m_isStar(context.path("flow") == "star")
@@ -73,7 +73,7 @@ public:
             drawKeyRow(key, y);
             y += m_line * static_cast<double>(key.lines);
         }
-        if (!m_context.isAsking()) {
+        if (!m_context.isQuestionOpen()) {
             conclude();
         }
         drawLegend();
@@ -94,9 +94,9 @@ private:
         for (const auto& log : m_copies.replicas) {
             nodes.push_back(log.node);
         }
-        nodes = m_context.shown(std::move(nodes));
+        nodes = m_context.visibleNodes(std::move(nodes));
         const auto all = nodes.size();
-        nodes = m_context.chosen(std::move(nodes), maximum, maximum);
+        nodes = m_context.selectNodesToFit(std::move(nodes), maximum, maximum);
         m_count = nodes.size();
         m_foldedNodes = all - m_count;
         std::stable_partition(
@@ -166,7 +166,7 @@ private:
 
     void centred(const std::string& text, const Rect& box, double y, ColorRole color, double size = 10.5)
     {
-        m_context.text({{box.centre().x, y}, text, color, size, Typeface::Ui, Align::Centre},
+        m_context.drawText({{box.centre().x, y}, text, color, size, Typeface::Ui, Align::Centre},
                      box.width - 4);
     }
 
@@ -174,7 +174,7 @@ private:
     {
         const auto& node = *m_copies.replicas[column].node;
         const auto box = boxAt(column);
-        const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
+        const HitTarget target{HitTarget::Kind::Node, node.lastStep, node.id};
         const auto first = m_context.drawing.items.size();
         const bool crashed = node.life == Life::Crashed;
         m_context.drawing.add(
@@ -184,18 +184,18 @@ private:
                      false,
                      {crashed ? ColorRole::Bad : ColorRole::Faint, 1, crashed ? Dash::Dashed : Dash::Solid},
                      true});
-        m_context.text({{box.centre().x, box.y + 18},
+        m_context.drawText({{box.centre().x, box.y + 18},
                       m_context.about.nameOf(node.id),
                       m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       13,
                       Typeface::UiBold,
                       Align::Centre},
-                     box.width - 4, subject);
+                     box.width - 4, target);
         auto role = m_context.roleText(node);
         role.at = {box.centre().x, box.y + 32};
         role.align = Align::Centre;
-        m_context.text(std::move(role), box.width - 4, subject);
-        m_context.drawing.name(first, fmt::format("replica {}", node.id.value));
+        m_context.drawText(std::move(role), box.width - 4, target);
+        m_context.drawing.assignKeys(first, fmt::format("replica {}", node.id.value));
     }
 
     /// The way that writes take: from the primary to each backup, or down the chain.
@@ -250,7 +250,7 @@ private:
                                       : language::plural(count, " entry", " entries"));
         return count == 0
             ? ""
-            : m_context.vocabulary.translate(grouped(count) + (m_pitch < 120 ? "" : unit) + " behind");
+            : m_context.vocabulary.translate(withThousandsSeparators(count) + (m_pitch < 120 ? "" : unit) + " behind");
     }
 
     /// How the replica stands to the newest one, at the foot of its box.
@@ -263,8 +263,8 @@ private:
         }
         const auto& words = m_context.vocabulary;
         std::vector<std::pair<std::string, ColorRole>> lines;
-        const auto stray = m_copies.strayFrom(log);
-        if (stray != 0 && !m_context.isAsking()) {
+        const auto stray = m_copies.firstDivergentIndex(log);
+        if (stray != 0 && !m_context.isQuestionOpen()) {
             lines.emplace_back(words.translate("differs"), ColorRole::Bad);
         } else if (auto text = behind(log, *newest); stray == 0 && !text.empty()) {
             const auto* time = m_context.field(*log.node, "lagTime");
@@ -282,8 +282,8 @@ private:
                                runs ? ColorRole::Cursor : ColorRole::Bad);
         }
         const auto* waits = m_context.field(*log.node, "waitsFor", Facet::WaitingFor);
-        if (runs && !elementsOf(waits).empty() && !m_context.isAsking()) {
-            lines.emplace_back(fill(words.waitsFor, {shownText(*waits, m_context.about, words)}),
+        if (runs && !elementsOf(waits).empty() && !m_context.isQuestionOpen()) {
+            lines.emplace_back(fillPlaceholders(words.waitsFor, {valueDisplayText(*waits, m_context.about, words)}),
                                ColorRole::Cursor);
         }
         if (lines.empty() && stray == 0 && runs && log.last() > 0) {
@@ -302,13 +302,13 @@ private:
     {
         const auto& log = m_copies.replicas[column];
         const auto lag = m_copies.lagBytesOf(log);
-        const bool strays = m_copies.strays(log);
-        if (!lag || (strays && m_context.isAsking())) {
+        const bool strays = m_copies.hasDiverged(log);
+        if (!lag || (strays && m_context.isQuestionOpen())) {
             return;
         }
         const auto text = strays ? "differs"
             : *lag == 0          ? "up to date"
-                                 : grouped(*lag)
+                                 : withThousandsSeparators(*lag)
                 + std::string(m_pitch < 120
                                   ? " B behind"
                                   : language::plural(*lag, " byte behind", " bytes behind"));
@@ -327,15 +327,15 @@ private:
         }
     }
 
-    [[nodiscard]] static CellStyle styleOf(const HeldValue& held, bool crashed)
+    [[nodiscard]] static CellStyle styleOf(const ReplicaValue& held, bool crashed)
     {
-        using Is = HeldValue::Is;
-        const bool settled = held.is != Is::Coming && held.is != Is::Hint;
-        const auto color = held.is == Is::Old ? ColorRole::Cursor
-            : held.is == Is::Stray          ? ColorRole::Bad
-            : held.is == Is::Sibling        ? termColor(2 + held.sibling % 3)
+        using ValueState = ReplicaValue::State;
+        const bool settled = held.state != ValueState::Unapplied && held.state != ValueState::Hint;
+        const auto color = held.state == ValueState::Stale ? ColorRole::Cursor
+            : held.state == ValueState::Diverged          ? ColorRole::Bad
+            : held.state == ValueState::Sibling        ? termColor(2 + held.sibling % 3)
                                             : ColorRole::Calm;
-        CellStyle look{settled ? CellStyle::Style::Solid : CellStyle::Style::Dashed, held.text,
+        CellStyle look{settled ? CellStyle::Variant::Solid : CellStyle::Variant::Dashed, held.text,
                       colorNamedBy(held.text).value_or(color)};
         look.struck = crashed && held.unwritten;
         return look;
@@ -344,7 +344,7 @@ private:
     void drawKeyRow(const ReplicaKey& row, double top)
     {
         const double height = m_line - remarkSpace() - (m_line > 30 ? 6 : 3);
-        m_context.text(
+        m_context.drawText(
             {{m_context.body.x, top + height / 2 + 4.5}, row.key, ColorRole::Text, 13, Typeface::Data},
             m_left - m_context.body.x - 6);
         for (std::size_t column = 0; column < m_count; ++column) {
@@ -354,7 +354,7 @@ private:
             Rect rect{box.x + 5, top, box.width - 10, height};
             if (values.empty()) {
                 const bool known = m_copies.isKnown(log);
-                m_context.cell(rect, {known ? CellStyle::Style::Empty : CellStyle::Style::Unknown}, {},
+                m_context.drawCell(rect, {known ? CellStyle::Variant::Empty : CellStyle::Variant::Unknown}, {},
                              {});
             }
             for (std::size_t line = 0; line < std::min(values.size(), row.lines); ++line) {
@@ -369,32 +369,32 @@ private:
         }
     }
 
-    void drawValue(const HeldValue& held, const LogRow& log, const std::string& key,
+    void drawValue(const ReplicaValue& held, const LogRow& log, const std::string& key,
                    const Rect& rect)
     {
-        using Is = HeldValue::Is;
+        using ValueState = ReplicaValue::State;
         const auto node = log.node->id;
         auto look = styleOf(held, log.node->life == Life::Crashed);
-        if (held.is == Is::Old) {
+        if (held.state == ValueState::Stale) {
             // Colour alone does not say it.
             const auto word = m_context.vocabulary.translate("stale");
             const double needed = m_context.measure.width(word + look.text, Typeface::Data, 12) + 12;
             look.number = needed <= rect.width ? word : "";
         }
-        m_hasComing = m_hasComing || held.is == Is::Coming;
-        m_context.cell(rect, look, fmt::format("{} {} {}", node.value, key, held.remark),
-                     {node, m_copies.readerOf(key, held.is), {}, key + ": " + held.text});
+        m_hasComing = m_hasComing || held.state == ValueState::Unapplied;
+        m_context.drawCell(rect, look, fmt::format("{} {} {}", node.value, key, held.remark),
+                     {node, m_copies.readerOf(key, held.state), {}, key + ": " + held.text});
         if (held.unwritten && !look.struck) {
             m_context.drawing.add(
-                MarkItem{Mark::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, ColorRole::Cursor});
+                IconItem{IconKind::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, ColorRole::Cursor});
         }
         centred(held.remark, rect.grown(5), rect.y + rect.height + 11,
-                held.is == Is::Hint ? ColorRole::Calm : ColorRole::Muted, 10);
+                held.state == ValueState::Hint ? ColorRole::Calm : ColorRole::Muted, 10);
     }
 
     void tell(const std::string& text, ColorRole color)
     {
-        m_context.caption(m_context.vocabulary.translate(text), color, m_context.body.x);
+        m_context.drawCaption(m_context.vocabulary.translate(text), color, m_context.body.x);
     }
 
     void conclude()
@@ -405,7 +405,7 @@ private:
             }
         }
         for (const auto& log : m_copies.replicas) {
-            if (m_copies.strays(log)) {
+            if (m_copies.hasDiverged(log)) {
                 tell(m_context.about.nameOf(log.node->id) + " has diverged", ColorRole::Bad);
             }
         }
@@ -418,17 +418,17 @@ private:
 
     void tellOfKey(const ReplicaKey& row)
     {
-        using Is = HeldValue::Is;
+        using ValueState = ReplicaValue::State;
         std::string old;
         bool hasSiblings = false;
         for (std::size_t column = 0; column < m_count; ++column) {
             const auto& values = row.values[column];
-            const auto has = [&](Is is) {
-                return std::ranges::find(values, is, &HeldValue::is) != values.end();
+            const auto has = [&](ValueState is) {
+                return std::ranges::find(values, is, &ReplicaValue::state) != values.end();
             };
-            hasSiblings = hasSiblings || has(Is::Sibling);
+            hasSiblings = hasSiblings || has(ValueState::Sibling);
             old +=
-                has(Is::Old) ? " " + m_context.about.nameOf(m_copies.replicas[column].node->id) : "";
+                has(ValueState::Stale) ? " " + m_context.about.nameOf(m_copies.replicas[column].node->id) : "";
         }
         const auto* newest = m_copies.newest();
         if (hasSiblings) {
@@ -461,14 +461,14 @@ private:
                     && !log.isUnwritten(index));
         });
         const auto all = m_copies.replicas.size();
-        tell(fmt::format("{} is on {} of {} disks", shownText(*entry, m_context.about, m_context.vocabulary),
+        tell(fmt::format("{} is on {} of {} disks", valueDisplayText(*entry, m_context.about, m_context.vocabulary),
                          disks, all),
              static_cast<std::size_t>(disks) == all ? ColorRole::Good : ColorRole::Cursor);
     }
 
     [[nodiscard]] std::optional<std::uint64_t> parameter(std::string_view meaning) const
     {
-        return numberIn(Scope(m_context.about, nullptr).find(m_context.path(meaning)));
+        return numberIn(ValueFormatter(m_context.about, nullptr).find(m_context.path(meaning)));
     }
 
     /// Names an operation that lacks answers.
@@ -479,12 +479,12 @@ private:
             if (pairs.size() < 2 || log.node->life != Life::Up) {
                 continue;
             }
-            const Scope operation(m_context.about, &pairs.back());
+            const ValueFormatter operation(m_context.about, &pairs.back());
             const bool reads = operation.holds(m_context.path("reading"));
             const auto needed = parameter(reads ? "readQuorum" : "writeQuorum");
             if (needed && operation.holds(m_context.path("open"))) {
                 const auto answers =
-                    operation.text(m_context.path(reads ? "readAnswers" : "writeAnswers"), {});
+                    operation.formatPath(m_context.path(reads ? "readAnswers" : "writeAnswers"), {});
                 tell(fmt::format("{} has {} of {} responses", m_context.about.nameOf(log.node->id),
                                  answers, *needed),
                      ColorRole::Cursor);
@@ -516,11 +516,11 @@ private:
                 m_copies.replicas, [&](const LogRow& log) { return m_copies.isKnown(log); });
             parts.push_back(words.translate(known ? "no data yet" : "unknown"));
         }
-        m_context.explain(parts);
+        m_context.drawLegendText(parts);
     }
 
     BoardContext& m_context;
-    Copies m_copies;
+    ReplicaContents m_copies;
     bool m_isStar;
     double m_top;
     double m_bottom;
@@ -540,7 +540,7 @@ private:
 
 void drawReplicas(BoardContext& context)
 {
-    Replicas(context).draw();
+    ReplicasBoard(context).draw();
 }
 
 } // namespace lightcone::render

@@ -79,7 +79,7 @@ const Value* replicaContentOf(const Value& entry, int depth = 4)
 
 } // namespace
 
-Copies::Copies(const BoardContext& context)
+ReplicaContents::ReplicaContents(const BoardContext& context)
     : m_context(context)
 {
     for (const auto* node : context.members("rows")) {
@@ -107,7 +107,7 @@ Copies::Copies(const BoardContext& context)
     }
 }
 
-const LogRow* Copies::newest() const
+const LogRow* ReplicaContents::newest() const
 {
     if (hasVersions() || m_context.path("log", Facet::Log).empty() || replicas.empty()) {
         return nullptr;
@@ -121,37 +121,37 @@ const LogRow* Copies::newest() const
     });
 }
 
-std::uint64_t Copies::strayFrom(const LogRow& log) const
+std::uint64_t ReplicaContents::firstDivergentIndex(const LogRow& log) const
 {
     const auto* leader = leaderAmong(m_context, replicas);
     return leader != nullptr && leader != &log ? firstReplaced(log, *leader) : 0;
 }
 
-bool Copies::strays(const LogRow& log) const
+bool ReplicaContents::hasDiverged(const LogRow& log) const
 {
     const auto condition = m_context.path("strays");
-    return condition.empty() ? strayFrom(log) != 0
-                             : Scope(m_context.about, *log.node).holds(condition);
+    return condition.empty() ? firstDivergentIndex(log) != 0
+                             : ValueFormatter(m_context.about, *log.node).holds(condition);
 }
 
-std::optional<std::uint64_t> Copies::lagBytesOf(const LogRow& log) const
+std::optional<std::uint64_t> ReplicaContents::lagBytesOf(const LogRow& log) const
 {
     const bool known =
         log.node->life == trace::Life::Up && leaderAmong(m_context, replicas) != nullptr;
     return known ? numberIn(m_context.field(*log.node, "lagBytes")) : std::nullopt;
 }
 
-const Value* Copies::storeOf(const LogRow& log) const
+const Value* ReplicaContents::storeOf(const LogRow& log) const
 {
     return replicaMapIn(m_context.field(*log.node, "store", Facet::Store));
 }
 
-bool Copies::isKnown(const LogRow& log) const
+bool ReplicaContents::isKnown(const LogRow& log) const
 {
     return storeOf(log) != nullptr || log.node->life == trace::Life::NotStarted;
 }
 
-std::size_t Copies::maxKeyCount() const
+std::size_t ReplicaContents::maxKeyCount() const
 {
     std::size_t maximum = 0;
     for (const auto& log : replicas) {
@@ -160,7 +160,7 @@ std::size_t Copies::maxKeyCount() const
     return maximum;
 }
 
-std::vector<std::string> Copies::keys() const
+std::vector<std::string> ReplicaContents::keys() const
 {
     std::vector<std::string> keys;
     if (const auto& request = m_context.options.request; request && !request->key.empty()) {
@@ -197,7 +197,7 @@ std::vector<std::string> Copies::keys() const
     return keys;
 }
 
-bool Copies::differIn(const std::string& key) const
+bool ReplicaContents::differIn(const std::string& key) const
 {
     const Value* first = nullptr;
     return std::ranges::any_of(replicas, [&](const LogRow& log) {
@@ -207,15 +207,15 @@ bool Copies::differIn(const std::string& key) const
     });
 }
 
-std::string Copies::textOf(const Value* value) const
+std::string ReplicaContents::textOf(const Value* value) const
 {
     if (value == nullptr || value->isEmptyOptional()) {
         return m_context.vocabulary.translate("deleted");
     }
-    return shownText(*value, m_context.about, m_context.vocabulary);
+    return valueDisplayText(*value, m_context.about, m_context.vocabulary);
 }
 
-std::uint64_t Copies::lastWriteOf(const LogRow& log, const std::string& key) const
+std::uint64_t ReplicaContents::lastWriteOf(const LogRow& log, const std::string& key) const
 {
     for (auto index = log.last(); index >= log.start && log.last() - index < replicaEntriesRead;
          --index) {
@@ -228,52 +228,52 @@ std::uint64_t Copies::lastWriteOf(const LogRow& log, const std::string& key) con
     return 0;
 }
 
-bool Copies::isComing(const LogRow& log, std::uint64_t index) const
+bool ReplicaContents::isUnapplied(const LogRow& log, std::uint64_t index) const
 {
     const auto applied = numberIn(m_context.field(*log.node, "applied", Facet::Applied));
     return applied && index > *applied;
 }
 
-std::string Copies::finalValueOf(const LogRow& log, const std::string& key) const
+std::string ReplicaContents::finalValueOf(const LogRow& log, const std::string& key) const
 {
     const auto index = lastWriteOf(log, key);
     const auto* value =
-        isComing(log, index) ? replicaContentOf(*log.at(index)) : replicaValueAt(storeOf(log), key);
+        isUnapplied(log, index) ? replicaContentOf(*log.at(index)) : replicaValueAt(storeOf(log), key);
     return value != nullptr ? textOf(value) : std::string();
 }
 
-std::vector<HeldValue> Copies::valuesOf(const LogRow& log, const std::string& key) const
+std::vector<ReplicaValue> ReplicaContents::valuesOf(const LogRow& log, const std::string& key) const
 {
     if (hasVersions()) {
         return classifyVersions(log, key);
     }
     const auto* stored = replicaValueAt(storeOf(log), key);
     const auto index = lastWriteOf(log, key);
-    HeldValue held{stored != nullptr ? textOf(stored) : std::string()};
-    if (isComing(log, index)) {
+    ReplicaValue held{stored != nullptr ? textOf(stored) : std::string()};
+    if (isUnapplied(log, index)) {
         held.text += (held.text.empty() ? "→ " : " → ") + textOf(replicaContentOf(*log.at(index)));
-        held.is = HeldValue::Is::Coming;
+        held.state = ReplicaValue::State::Unapplied;
     } else if (stored == nullptr) {
         return {};
     }
     held.unwritten = index != 0 && log.isUnwritten(index);
     const auto* best = newest();
-    if (const auto stray = strayFrom(log); stray != 0 && index >= stray) {
-        held.is = m_context.isAsking() ? held.is : HeldValue::Is::Stray;
-    } else if (best != nullptr && isKnown(*best) && held.is == HeldValue::Is::Current
+    if (const auto stray = firstDivergentIndex(log); stray != 0 && index >= stray) {
+        held.state = m_context.isQuestionOpen() ? held.state : ReplicaValue::State::Diverged;
+    } else if (best != nullptr && isKnown(*best) && held.state == ReplicaValue::State::Current
                && finalValueOf(*best, key) != held.text) {
-        held.is = HeldValue::Is::Old;
+        held.state = ReplicaValue::State::Stale;
     } else if (const auto lag = lagBytesOf(log);
                lag && finalValueOf(*leaderAmong(m_context, replicas), key) != held.text) {
         // Copies are polled one after the other, so one that does not lag may even be ahead.
-        held.is = strays(log) && !m_context.isAsking() ? HeldValue::Is::Stray
-            : *lag > 0                               ? HeldValue::Is::Old
-                                                     : held.is;
+        held.state = hasDiverged(log) && !m_context.isQuestionOpen() ? ReplicaValue::State::Diverged
+            : *lag > 0                               ? ReplicaValue::State::Stale
+                                                     : held.state;
     }
     return {held};
 }
 
-std::vector<Copies::Version> Copies::versionsOf(const LogRow& log, const std::string& key) const
+std::vector<ReplicaContents::Version> ReplicaContents::versionsOf(const LogRow& log, const std::string& key) const
 {
     std::vector<Version> versions;
     const auto add = [&](const Value* list, NodeId owner) {
@@ -295,7 +295,7 @@ std::vector<Copies::Version> Copies::versionsOf(const LogRow& log, const std::st
     return versions;
 }
 
-bool Copies::replaces(const Value& newer, const Value& older) const
+bool ReplicaContents::supersedes(const Value& newer, const Value& older) const
 {
     const auto at = [&](const Value& version, std::string_view meaning) {
         const auto path = m_context.path(meaning);
@@ -316,7 +316,7 @@ bool Copies::replaces(const Value& newer, const Value& older) const
         || std::ranges::find(others, *dot) != others.end();
 }
 
-std::vector<HeldValue> Copies::classifyVersions(const LogRow& log, const std::string& key) const
+std::vector<ReplicaValue> ReplicaContents::classifyVersions(const LogRow& log, const std::string& key) const
 {
     const auto own = versionsOf(log, key);
     std::vector<Version> all;
@@ -326,7 +326,7 @@ std::vector<HeldValue> Copies::classifyVersions(const LogRow& log, const std::st
     }
     const auto isOld = [&](const Version& version) {
         return std::ranges::any_of(
-            all, [&](const Version& other) { return replaces(*other.value, *version.value); });
+            all, [&](const Version& other) { return supersedes(*other.value, *version.value); });
     };
     std::vector<const Value*> current;
     const auto placeOf = [&](const Version& version) {
@@ -338,11 +338,11 @@ std::vector<HeldValue> Copies::classifyVersions(const LogRow& log, const std::st
             current.push_back(version.value);
         }
     }
-    std::vector<HeldValue> values;
+    std::vector<ReplicaValue> values;
     for (const auto& version : own) {
-        const Scope scope(m_context.about, version.value);
-        HeldValue held{textOf(findDeep(*version.value, Facet::Content))};
-        held.remark = scope.say(m_context.path("version"), m_context.vocabulary);
+        const ValueFormatter scope(m_context.about, version.value);
+        ReplicaValue held{textOf(findDeep(*version.value, Facet::Content))};
+        held.remark = scope.fillTemplate(m_context.path("version"), m_context.vocabulary);
         // Timestamps may be a nanosecond apart. Wide boxes have room for all digits.
         const auto* time =
             m_context.path("time").empty() ? nullptr : scope.find(m_context.path("time"));
@@ -352,12 +352,12 @@ std::vector<HeldValue> Copies::classifyVersions(const LogRow& log, const std::st
             held.remark = fmt::format("{} ms", static_cast<double>(since.count()) / 1e6);
         }
         if (version.heldFor) {
-            held.is = HeldValue::Is::Hint;
+            held.state = ReplicaValue::State::Hint;
             held.remark = m_context.vocabulary.translate("kept for " + m_context.about.nameOf(version.heldFor));
         } else if (placeOf(version) == current.end()) {
-            held.is = HeldValue::Is::Old;
+            held.state = ReplicaValue::State::Stale;
         } else if (current.size() > 1) {
-            held.is = HeldValue::Is::Sibling;
+            held.state = ReplicaValue::State::Sibling;
             held.sibling = static_cast<std::size_t>(placeOf(version) - current.begin());
         }
         values.push_back(std::move(held));
@@ -365,11 +365,11 @@ std::vector<HeldValue> Copies::classifyVersions(const LogRow& log, const std::st
     return values;
 }
 
-std::function<std::string(const Value&)> Copies::readerOf(const std::string& key,
-                                                          HeldValue::Is is) const
+std::function<std::string(const Value&)> ReplicaContents::readerOf(const std::string& key,
+                                                          ReplicaValue::State is) const
 {
-    const bool isHint = is == HeldValue::Is::Hint;
-    if (isHint || is == HeldValue::Is::Coming) {
+    const bool isHint = is == ReplicaValue::State::Hint;
+    if (isHint || is == ReplicaValue::State::Unapplied) {
         // The newest element of the hints or of the log that is about the key.
         return [key, isHint, hintKey = std::string(m_context.path("hintKey")),
                 path = std::string(isHint ? m_context.path("hints")

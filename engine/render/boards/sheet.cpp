@@ -82,7 +82,7 @@ const describe::Value* BoardContext::field(const trace::NodeState& node, std::st
                                     Facet facet) const
 {
     const auto where = path(meaning, facet);
-    return where.empty() ? nullptr : Scope(about, node).find(where);
+    return where.empty() ? nullptr : ValueFormatter(about, node).find(where);
 }
 
 std::vector<const trace::NodeState*> BoardContext::members(std::string_view meaning) const
@@ -91,14 +91,14 @@ std::vector<const trace::NodeState*> BoardContext::members(std::string_view mean
     for (const auto& member : about.members) {
         const auto* node = state.node(member.id);
         if (node != nullptr && (!member.spare || node->life != Life::NotStarted)
-            && Scope(about, *node).holds(path(meaning))) {
+            && ValueFormatter(about, *node).holds(path(meaning))) {
             nodes.push_back(node);
         }
     }
     return nodes;
 }
 
-std::vector<const trace::NodeState*> BoardContext::shown(std::vector<const trace::NodeState*> nodes) const
+std::vector<const trace::NodeState*> BoardContext::visibleNodes(std::vector<const trace::NodeState*> nodes) const
 {
     std::erase_if(nodes, [&](const trace::NodeState* node) { return !staging.shows(node->id); });
     return nodes;
@@ -125,14 +125,14 @@ void BoardContext::centreBody(double height)
 }
 
 std::vector<const trace::NodeState*>
-BoardContext::chosen(std::vector<const trace::NodeState*> nodes, std::size_t room, std::size_t maximum,
+BoardContext::selectNodesToFit(std::vector<const trace::NodeState*> nodes, std::size_t room, std::size_t maximum,
               const std::function<std::string(const trace::NodeState&)>& more) const
 {
     constexpr std::size_t minShown = 5;
     if (nodes.size() <= room) {
         return nodes;
     }
-    auto likeness = likenessOf(about, state, options);
+    auto likeness = appearanceKeysOf(about, state, options);
     const auto behind = nodesFarBehind(*this, nodes);
     std::map<std::string, std::size_t> sizes;
     for (const auto* node : nodes) {
@@ -147,7 +147,7 @@ BoardContext::chosen(std::vector<const trace::NodeState*> nodes, std::size_t roo
         const auto& kind = likeness[node->id];
         const bool isFirst = ++seen[kind] == 1;
         const bool isAsked = options.request && options.request->nodes.size() < nodes.size()
-            && options.request->asks(node->id);
+            && options.request->involvesNode(node->id);
         const int rank = node->id == options.selected         ? 0
             : isAsked || isAlwaysDrawn(about, *node, options) ? 1
             : isFirst                                         ? 2
@@ -170,11 +170,11 @@ bool BoardContext::isHighlighted(NodeId node) const
     return std::ranges::find(options.highlight.nodes, node) != options.highlight.nodes.end();
 }
 
-void BoardContext::text(TextItem item, double room, const Subject& subject)
+void BoardContext::drawText(TextItem item, double room, const HitTarget& target)
 {
-    item = fit(measure, std::move(item), room);
+    item = fitText(measure, std::move(item), room);
     if (!item.text.empty()) {
-        drawing.add(std::move(item), subject);
+        drawing.add(std::move(item), target);
     }
 }
 
@@ -195,7 +195,7 @@ TextItem BoardContext::roleText(const trace::NodeState& node) const
         const bool isLog = trace::capabilitiesOf(about).readsLines;
         return {{}, vocabulary.translate(isLog ? "log ends here" : "no response"), ColorRole::Muted, 10.5};
     }
-    const auto& covered = options.covered;
+    const auto& covered = options.coveredFields;
     if (std::ranges::find(covered, path("role", Facet::Role)) != covered.end()) {
         return {};
     }
@@ -205,15 +205,15 @@ TextItem BoardContext::roleText(const trace::NodeState& node) const
     return {{}, repeatsName ? "" : role.name, plain ? ColorRole::Muted : colorOf(role.tone), 10.5};
 }
 
-Rows BoardContext::rows(std::vector<const trace::NodeState*> nodes, double top, double bottom)
+NodeRows BoardContext::drawNodeRows(std::vector<const trace::NodeState*> nodes, double top, double bottom)
 {
     const auto maximum = static_cast<std::size_t>(std::max(2.0, (bottom - top) / minPitch));
-    nodes = shown(std::move(nodes));
+    nodes = visibleNodes(std::move(nodes));
     const auto all = nodes.size();
-    nodes = chosen(std::move(nodes), maximum, maximum - 1);
+    nodes = selectNodesToFit(std::move(nodes), maximum, maximum - 1);
     const auto count = static_cast<double>(
         std::clamp<std::size_t>(nodes.size() + 1, 1, std::max<std::size_t>(all, 1)));
-    const double pitch = std::floor(std::min(widestPitch, (bottom - top) / count));
+    const double pitch = std::floor(std::min(maxRowPitch, (bottom - top) / count));
     const bool twoLines = pitch >= 28;
     double names = 0;
     for (const auto* node : nodes) {
@@ -221,7 +221,7 @@ Rows BoardContext::rows(std::vector<const trace::NodeState*> nodes, double top, 
     }
     names = std::min(names, body.width / 4);
     const double gutter = twoLines ? std::max(names, roleSpace) : names + 6 + roleSpace;
-    Rows rows{std::move(nodes),
+    NodeRows rows{std::move(nodes),
               std::ceil(body.x + gutter + 6),
               body.x + body.width,
               top,
@@ -229,21 +229,21 @@ Rows BoardContext::rows(std::vector<const trace::NodeState*> nodes, double top, 
               std::min(30.0, std::floor(pitch * 0.76))};
     for (std::size_t i = 0; i < rows.nodes.size(); ++i) {
         const auto& node = *rows.nodes[i];
-        const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
+        const HitTarget target{HitTarget::Kind::Node, node.lastStep, node.id};
         auto role = roleText(node);
         const double middle = rows.y(i) + rows.height / 2;
         const double base = twoLines && !role.text.empty() ? middle - 2 : middle + 4.5;
-        text({{body.x, base},
+        drawText({{body.x, base},
               about.nameOf(node.id),
               isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
               12.5,
               Typeface::UiBold},
-             names + 1, subject);
+             names + 1, target);
         role.at = twoLines ? Point{body.x, base + 12} : Point{body.x + names + 6, base};
-        text(std::move(role), (twoLines ? gutter : roleSpace) + 4, subject);
+        drawText(std::move(role), (twoLines ? gutter : roleSpace) + 4, target);
     }
     if (rows.nodes.size() < all) {
-        text({{body.x, rows.y(rows.nodes.size()) + 11},
+        drawText({{body.x, rows.y(rows.nodes.size()) + 11},
               vocabulary.counted(all - rows.nodes.size(), "1 more node", "{} more nodes"),
               ColorRole::Muted,
               10.5},
@@ -252,22 +252,22 @@ Rows BoardContext::rows(std::vector<const trace::NodeState*> nodes, double top, 
     return rows;
 }
 
-Subject BoardContext::subjectOf(Cell cell)
+HitTarget BoardContext::hitTargetOf(CellSource cell)
 {
     cells.push_back(std::move(cell));
-    return {Subject::Kind::Cell, cells.back().event, cells.back().node, {}, cells.size() - 1};
+    return {HitTarget::Kind::Cell, cells.back().event, cells.back().node, {}, cells.size() - 1};
 }
 
-void BoardContext::cell(const Rect& rect, const CellStyle& look, std::string_view name, Cell cell)
+void BoardContext::drawCell(const Rect& rect, const CellStyle& look, std::string_view name, CellSource cell)
 {
-    using Style = CellStyle::Style;
+    using Style = CellStyle::Variant;
     const double radius = std::min(5.0, rect.height / 4);
     const double size = std::clamp(std::floor(rect.height * 0.62), 9.5, 12.0);
     const double base = rect.centre().y + size * 0.36;
-    if (look.style == Style::Empty || look.style == Style::Unknown) {
+    if (look.variant == Style::Empty || look.variant == Style::Unknown) {
         drawing.add(RectItem{rect, radius, {ColorRole::Raised}});
-        text({{rect.centre().x, base},
-              look.style == Style::Unknown ? "?" : look.text,
+        drawText({{rect.centre().x, base},
+              look.variant == Style::Unknown ? "?" : look.text,
               ColorRole::Muted,
               size - 1,
               Typeface::Ui,
@@ -275,8 +275,8 @@ void BoardContext::cell(const Rect& rect, const CellStyle& look, std::string_vie
              rect.width - 4);
         return;
     }
-    const auto subject = subjectOf(std::move(cell));
-    const bool solid = look.style == Style::Solid;
+    const auto subject = hitTargetOf(std::move(cell));
+    const bool solid = look.variant == Style::Solid;
     if (look.highlighted) {
         drawing.add(RectItem{
             rect.grown(2), radius + 2, {}, false, {ColorRole::Cursor, 3, Dash::Solid, 0.55}, true});
@@ -292,7 +292,7 @@ void BoardContext::cell(const Rect& rect, const CellStyle& look, std::string_vie
     double left = rect.x + 3;
     const double right = rect.x + rect.width - 3;
     if (look.text.empty()) {
-        text({{rect.centre().x, base},
+        drawText({{rect.centre().x, base},
               look.number,
               ColorRole::Text,
               size,
@@ -308,7 +308,7 @@ void BoardContext::cell(const Rect& rect, const CellStyle& look, std::string_vie
                 subject);
             left += measure.width(look.number, Typeface::UiBold, size - 1.5) + 6;
         }
-        text({{(left + right) / 2, base},
+        drawText({{(left + right) / 2, base},
               look.text,
               ColorRole::Text,
               size,
@@ -318,22 +318,22 @@ void BoardContext::cell(const Rect& rect, const CellStyle& look, std::string_vie
               look.struck},
              right - left, subject);
     }
-    drawing.name(first,
+    drawing.assignKeys(first,
                  fmt::format("{} {} {} {} {}", name, look.number, look.text, solid, look.struck));
 }
 
-void BoardContext::frame(const Rect& around, ColorRole color)
+void BoardContext::drawFrame(const Rect& around, ColorRole color)
 {
     drawing.add(RectItem{around.grown(3), 7, {}, false, {color, 1.8}, true});
 }
 
-void BoardContext::caption(const std::string& text, ColorRole color, double x)
+void BoardContext::drawCaption(const std::string& text, ColorRole color, double x)
 {
     if (!staging.shows("conclusions")) {
         return;
     }
-    auto item = fit(measure, {{0, captionLine()}, text, color, 12, Typeface::UiBold}, body.width);
-    auto box = boxOf(measure, item);
+    auto item = fitText(measure, {{0, captionBaseline()}, text, color, 12, Typeface::UiBold}, body.width);
+    auto box = textBounds(measure, item);
     const double last = std::max(body.x, body.x + body.width - box.width);
     constexpr double gap = 14;
     const double requested = std::clamp(x - box.width / 2, body.x, last);
@@ -351,13 +351,13 @@ void BoardContext::caption(const std::string& text, ColorRole color, double x)
             item.at.x = left;
             const auto first = drawing.items.size();
             drawing.add(std::move(item));
-            drawing.name(first, text);
+            drawing.assignKeys(first, text);
             return;
         }
     }
 }
 
-void BoardContext::explain(const std::vector<std::string>& parts)
+void BoardContext::drawLegendText(const std::vector<std::string>& parts)
 {
     if (!staging.shows("legend")) {
         return;
@@ -371,7 +371,7 @@ void BoardContext::explain(const std::vector<std::string>& parts)
             line = std::move(longer);
         }
     }
-    text({{right, staging.isAlone() ? body.y - 11 : 23},
+    drawText({{right, staging.hasSinglePicture() ? body.y - 11 : 23},
           line,
           ColorRole::Muted,
           11,

@@ -16,13 +16,13 @@ namespace lightcone::render {
 /// How a cell looks. Its meaning never rests on colour alone.
 struct CellStyle
 {
-    enum class Style : std::uint8_t {
+    enum class Variant : std::uint8_t {
         Solid, ///< settled: committed, decided, done
         Dashed, ///< not yet
         Empty, ///< nothing is here
         Unknown, ///< the source does not tell
     };
-    Style style = Style::Empty;
+    Variant variant = Variant::Empty;
     std::string text{};
     ColorRole color = ColorRole::Calm;
     std::string number{}; ///< in bold before the text, such as a term
@@ -31,10 +31,10 @@ struct CellStyle
 };
 
 /// The most that rows are apart.
-constexpr double widestPitch = 44;
+constexpr double maxRowPitch = 44;
 
 /// A row for each node, right of their names.
-struct Rows
+struct NodeRows
 {
     std::vector<const trace::NodeState*> nodes; ///< as many as fit
     double left = 0;
@@ -64,9 +64,9 @@ public:
     const node::BoardCard& card;
     const Staging& staging;
 
-    AlgorithmView* algorithm = nullptr; ///< nullptr in a picture that takes no clicks
+    AlgorithmViewState* algorithm = nullptr; ///< nullptr in a picture that takes no clicks
     Drawing drawing{};
-    std::vector<Cell> cells{};
+    std::vector<CellSource> cells{};
     bool showsAges = false;
     Rect body{}; ///< below the title, above the line of captions
     double titleEnd = 0;
@@ -87,7 +87,7 @@ public:
 
     /// Without those that a lesson hides. They still count in conclusions, as in "3 of 5".
     [[nodiscard]] std::vector<const trace::NodeState*>
-        shown(std::vector<const trace::NodeState*>) const;
+        visibleNodes(std::vector<const trace::NodeState*>) const;
 
     /// The name by which parameters know the node, whatever a lesson calls it.
     [[nodiscard]] std::string ownNameOf(NodeId) const;
@@ -103,11 +103,11 @@ public:
     /// selected one, the leader, those that differ, and a few of the equal ones. `more` tells what
     /// else this board shows of a node.
     [[nodiscard]] std::vector<const trace::NodeState*>
-    chosen(std::vector<const trace::NodeState*>, std::size_t room, std::size_t maximum,
+    selectNodesToFit(std::vector<const trace::NodeState*>, std::size_t room, std::size_t maximum,
            const std::function<std::string(const trace::NodeState&)>& more = {}) const;
 
     /// Whether a question is open. The board then shows facts, but predicts and concludes nothing.
-    [[nodiscard]] bool isAsking() const { return !options.covered.empty(); }
+    [[nodiscard]] bool isQuestionOpen() const { return !options.coveredFields.empty(); }
     [[nodiscard]] bool isHighlighted(NodeId) const;
 
     /// Calls visit(id, event) from the cursor backwards while it returns true, at most `most`
@@ -120,33 +120,33 @@ public:
     }
 
     /// Adds a text that fit() has made to fit.
-    void text(TextItem, double room, const Subject& = {});
+    void drawText(TextItem, double room, const HitTarget& = {});
 
     /// The node's role, or why it does not run.
     [[nodiscard]] TextItem roleText(const trace::NodeState&) const;
 
     /// Draws the nodes' names and roles between `top` and `bottom`.
-    Rows rows(std::vector<const trace::NodeState*>, double top, double bottom);
+    NodeRows drawNodeRows(std::vector<const trace::NodeState*>, double top, double bottom);
 
     /// Draws a cell. While `name` and the look stay the same, it is the same cell, and it glides
     /// when it moves; otherwise it is animated as a new one.
-    void cell(const Rect&, const CellStyle&, std::string_view name, Cell);
+    void drawCell(const Rect&, const CellStyle&, std::string_view name, CellSource);
 
     /// The subject of other items on which a click leads to an event.
-    Subject subjectOf(Cell);
+    HitTarget hitTargetOf(CellSource);
 
     /// A frame around cells that belong together.
-    void frame(const Rect& cells, ColorRole);
+    void drawFrame(const Rect& cells, ColorRole);
 
     /// A short conclusion in the line below the body, as near to x as earlier ones allow. It is
     /// left out if they leave no room.
-    void caption(const std::string& text, ColorRole, double x);
+    void drawCaption(const std::string& text, ColorRole, double x);
 
     /// The baseline of the captions.
-    [[nodiscard]] double captionLine() const { return body.y + body.height + 16; }
+    [[nodiscard]] double captionBaseline() const { return body.y + body.height + 16; }
 
     /// How to read the board, right of the title. Parts that do not fit are left out.
-    void explain(const std::vector<std::string>& parts);
+    void drawLegendText(const std::vector<std::string>& parts);
 
 private:
     std::vector<Rect> m_captions{};

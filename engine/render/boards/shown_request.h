@@ -9,7 +9,7 @@
 namespace lightcone::render {
 
 /// What boards need to show one request, instead of the newest or the most urgent.
-struct ShownRequest
+struct FocusedRequest
 {
     RequestId id{};
     std::vector<EventId> events{}; ///< that were made for it, in order; the first is its Request
@@ -17,11 +17,11 @@ struct ShownRequest
     std::vector<NodeId> nodes{}; ///< that were asked for it
     std::string key{};
 
-    [[nodiscard]] bool has(EventId event) const
+    [[nodiscard]] bool hasEvent(EventId event) const
     {
         return std::ranges::binary_search(events, event);
     }
-    [[nodiscard]] bool asks(NodeId node) const { return std::ranges::count(nodes, node) > 0; }
+    [[nodiscard]] bool involvesNode(NodeId node) const { return std::ranges::count(nodes, node) > 0; }
 };
 
 } // namespace lightcone::render

@@ -35,7 +35,7 @@ struct StepColumns
     StepColumns(const BoardContext& context, std::size_t count, std::size_t requested)
     {
         const auto& body = context.body;
-        const double widest = context.staging.isAlone() ? body.width / 2 + stepGap / 2 : 190;
+        const double widest = context.staging.hasSinglePicture() ? body.width / 2 + stepGap / 2 : 190;
         constexpr double foldRoom = 28;
         const bool fits = static_cast<double>(count) * minStepPitch <= body.width + stepGap;
         const double room = body.width + stepGap - (fits ? 0 : 2 * foldRoom);
@@ -55,10 +55,10 @@ struct StepColumns
 };
 
 /// Draws one chain into its band.
-class StepBand
+class SagaPainter
 {
 public:
-    StepBand(BoardContext& context, const StepChain& chain, std::size_t place, double top, double height)
+    SagaPainter(BoardContext& context, const SagaInstance& chain, std::size_t place, double top, double height)
         : m_context(context)
         , m_chain(chain)
         , m_bandIndex(place)
@@ -83,26 +83,26 @@ public:
         const auto& body = m_context.body;
         const double y = m_forward + m_height / 2 + 4;
         if (m_columns.first > 0) {
-            m_context.text({{body.x, y}, "+" + grouped(m_columns.first), ColorRole::Muted, 11}, 26);
+            m_context.drawText({{body.x, y}, "+" + withThousandsSeparators(m_columns.first), ColorRole::Muted, 11}, 26);
         }
         if (const auto rest = m_chain.steps.size() - m_columns.end; rest > 0) {
-            m_context.text({{body.x + body.width - 24, y}, "+" + grouped(rest), ColorRole::Muted, 11}, 26);
+            m_context.drawText({{body.x + body.width - 24, y}, "+" + withThousandsSeparators(rest), ColorRole::Muted, 11}, 26);
         }
     }
 
 private:
-    using Is = StepExecution::Is;
-    using Style = CellStyle::Style;
+    using StepState = StepExecution::State;
+    using Style = CellStyle::Variant;
 
     /// The step that was last undone, or else the last that has begun.
     [[nodiscard]] std::size_t busiestStep() const
     {
         std::size_t busiest = 0;
         for (std::size_t i = 0; i < m_chain.steps.size(); ++i) {
-            if (m_chain.steps[i].undo.is != Is::Ahead) {
+            if (m_chain.steps[i].compensation.state != StepState::Ahead) {
                 return i;
             }
-            busiest = m_chain.steps[i].action.is != Is::Ahead ? i : busiest;
+            busiest = m_chain.steps[i].action.state != StepState::Ahead ? i : busiest;
         }
         return busiest;
     }
@@ -111,23 +111,23 @@ private:
     {
         const auto any = [&](auto test) { return std::ranges::any_of(m_chain.steps, test); };
         switch (m_chain.end) {
-        case StepChain::End::None:
+        case SagaInstance::Outcome::None:
             return {m_chain.number == 0 ? "not started" : "", ColorRole::Muted};
-        case StepChain::End::Completed:
+        case SagaInstance::Outcome::Completed:
             return {"completed", ColorRole::Good};
-        case StepChain::End::Compensated:
-            return any([](const ChainStep& step) { return step.undo.is == Is::Done; })
+        case SagaInstance::Outcome::Compensated:
+            return any([](const SagaStep& step) { return step.compensation.state == StepState::Done; })
                 ? StepRemark{"compensated", ColorRole::Cursor}
                 : StepRemark{"nothing done", ColorRole::Bad};
-        case StepChain::End::Forgotten:
+        case SagaInstance::Outcome::Forgotten:
             return {"abandoned midway", ColorRole::Bad};
-        case StepChain::End::Open:
+        case SagaInstance::Outcome::Open:
             break;
         }
-        if (any([](const ChainStep& step) { return step.undo.is == Is::Parked; })) {
+        if (any([](const SagaStep& step) { return step.compensation.state == StepState::Parked; })) {
             return {"needs an operator", ColorRole::Bad};
         }
-        return any([](const ChainStep& step) { return step.undo.is != Is::Ahead; })
+        return any([](const SagaStep& step) { return step.compensation.state != StepState::Ahead; })
             ? StepRemark{"compensating", ColorRole::Cursor}
             : StepRemark{};
     }
@@ -135,15 +135,15 @@ private:
     void drawTitle()
     {
         const auto& body = m_context.body;
-        const auto type = shownData(m_chain.type, m_context.vocabulary);
+        const auto type = dataDisplayName(m_chain.type, m_context.vocabulary);
         const auto name = m_chain.number == 0
             ? type
-            : fmt::format("{} {} · {}", m_context.vocabulary.named(m_context.path("chainWord")),
+            : fmt::format("{} {} · {}", m_context.vocabulary.displayName(m_context.path("chainWord")),
                           m_chain.number, type);
-        m_context.text({{body.x, m_top + 10}, name, ColorRole::Text, 11.5, Typeface::UiBold},
+        m_context.drawText({{body.x, m_top + 10}, name, ColorRole::Text, 11.5, Typeface::UiBold},
                      body.width * 0.6);
         const auto text = status();
-        m_context.text({{body.x + body.width, m_top + 10},
+        m_context.drawText({{body.x + body.width, m_top + 10},
                       m_context.vocabulary.translate(text.text),
                       text.color,
                       11.5,
@@ -153,11 +153,11 @@ private:
     }
 
     void centred(std::size_t index, double y, const std::string& text, ColorRole color, Typeface face,
-                 const Subject& subject = {})
+                 const HitTarget& target = {})
     {
-        m_context.text(
+        m_context.drawText(
             {{m_columns.rect(index, 0, 0).centre().x, y}, text, color, m_size, face, Align::Centre},
-            m_columns.pitch - 8, subject);
+            m_columns.pitch - 8, target);
     }
 
     void remark(std::size_t index, double cellTop, const StepRemark& text)
@@ -171,36 +171,36 @@ private:
         if (action.writeStatus == WriteStatus::Lost) {
             return {"lost in the crash", ColorRole::Bad};
         }
-        if (action.is == Is::Parked) {
+        if (action.state == StepState::Parked) {
             return {fmt::format("parked after {}×", action.failures), ColorRole::Bad};
         }
-        if (action.is == Is::Asked && action.failures > 0) {
+        if (action.state == StepState::Asked && action.failures > 0) {
             return {action.lockedOut ? "blocked" : fmt::format("failed {}×", action.failures),
                     ColorRole::Bad};
         }
-        if (action.is == Is::Asked) {
-            return {action.asks > 1 ? fmt::format("sent {}×", action.asks) : "pending"};
+        if (action.state == StepState::Asked) {
+            return {action.requestCount > 1 ? fmt::format("sent {}×", action.requestCount) : "pending"};
         }
-        if (action.is == Is::Done && action.writeStatus == WriteStatus::Writing
+        if (action.state == StepState::Done && action.writeStatus == WriteStatus::Writing
             && m_context.staging.shows("disks")) {
             return {"not on disk", ColorRole::Muted};
         }
-        if (action.is == Is::Done && action.asks > 1) {
-            return {fmt::format("sent {}×", action.asks), ColorRole::Muted};
+        if (action.state == StepState::Done && action.requestCount > 1) {
+            return {fmt::format("sent {}×", action.requestCount), ColorRole::Muted};
         }
-        return action.unanswered ? StepRemark{"no response yet"} : StepRemark{};
+        return action.isReplyPending ? StepRemark{"no response yet"} : StepRemark{};
     }
 
-    [[nodiscard]] StepRemark remarkOn(const ChainStep& step) const
+    [[nodiscard]] StepRemark remarkOn(const SagaStep& step) const
     {
         const auto& action = step.action;
-        if (action.is == Is::Refused) {
+        if (action.state == StepState::Refused) {
             return {"declined", ColorRole::Bad};
         }
-        if (action.is == Is::Withdrawn) {
+        if (action.state == StepState::Withdrawn) {
             return {"never ran", ColorRole::Muted};
         }
-        if (action.is == Is::Asked && step.undo.is != Is::Ahead) {
+        if (action.state == StepState::Asked && step.compensation.state != StepState::Ahead) {
             return {"timed out", ColorRole::Bad};
         }
         if (!step.read.empty() && action.writeStatus != WriteStatus::Lost) {
@@ -213,16 +213,16 @@ private:
     void cell(std::size_t index, bool undo, CellStyle look)
     {
         const auto& step = m_chain.steps[index];
-        const auto& action = undo ? step.undo : step.action;
+        const auto& action = undo ? step.compensation : step.action;
         look.struck = look.struck || action.writeStatus == WriteStatus::Lost;
         auto source =
             cellWrittenBy(step.node, action.event, std::string(m_context.path("entries")),
                           action.reason.empty() ? look.text : m_context.vocabulary.translate(action.reason));
-        if (action.is == Is::Ahead || action.is == Is::Asked) {
+        if (action.state == StepState::Ahead || action.state == StepState::Asked) {
             source.read = nullptr; // its service has written nothing of it
         }
-        m_context.cell(m_columns.rect(index, undo ? m_back : m_forward, m_height), look,
-                     fmt::format("{} {} {} {}", m_bandIndex, index, undo, static_cast<int>(action.is)),
+        m_context.drawCell(m_columns.rect(index, undo ? m_back : m_forward, m_height), look,
+                     fmt::format("{} {} {} {}", m_bandIndex, index, undo, static_cast<int>(action.state)),
                      std::move(source));
     }
 
@@ -234,7 +234,7 @@ private:
             const bool crashed = node->life == trace::Life::Crashed;
             const auto name = m_context.about.nameOf(step.node);
             centred(index, m_forward - 5,
-                    crashed ? fill(downNodeLabels(m_context.about, m_context.trace, step.node,
+                    crashed ? fillPlaceholders(downNodeLabels(m_context.about, m_context.trace, step.node,
                                                 m_context.state.event, m_context.vocabulary)
                                        .sign,
                                    {name})
@@ -242,18 +242,18 @@ private:
                     crashed                        ? ColorRole::Bad
                         : m_context.isHighlighted(step.node) ? ColorRole::Cursor
                                                    : ColorRole::Muted,
-                    Typeface::Ui, {Subject::Kind::Node, node->lastStep, step.node});
+                    Typeface::Ui, {HitTarget::Kind::Node, node->lastStep, step.node});
         }
-        const auto is = step.action.is;
-        CellStyle look{is == Is::Unknown                         ? Style::Unknown
-                          : is == Is::Done || is == Is::Refused ? Style::Solid
+        const auto is = step.action.state;
+        CellStyle look{is == StepState::Unknown                         ? Style::Unknown
+                          : is == StepState::Done || is == StepState::Refused ? Style::Solid
                                                                 : Style::Dashed,
-                      shownData(step.name, m_context.vocabulary),
-                      is == Is::Done          ? ColorRole::Good
-                          : is == Is::Refused ? ColorRole::Bad
-                          : is == Is::Asked   ? ColorRole::Cursor
+                      dataDisplayName(step.name, m_context.vocabulary),
+                      is == StepState::Done          ? ColorRole::Good
+                          : is == StepState::Refused ? ColorRole::Bad
+                          : is == StepState::Asked   ? ColorRole::Cursor
                                               : ColorRole::Muted};
-        look.struck = is == Is::Withdrawn;
+        look.struck = is == StepState::Withdrawn;
         cell(index, false, look);
         remark(index, m_forward, remarkOn(step));
     }
@@ -261,21 +261,21 @@ private:
     void drawUndo(std::size_t index)
     {
         const auto& step = m_chain.steps[index];
-        const auto is = step.undo.is;
+        const auto is = step.compensation.state;
         // At the end of a chain a pivot divides nothing.
         const bool divides =
             step.pivot && index + 1 < m_chain.steps.size() && m_context.staging.shows("pivot");
         const auto text = m_context.vocabulary.translate(
-            is == Is::Withdrawn ? "tombstone" : "undo " + shownData(step.name, m_context.vocabulary));
-        if (is != Is::Ahead) {
+            is == StepState::Withdrawn ? "tombstone" : "undo " + dataDisplayName(step.name, m_context.vocabulary));
+        if (is != StepState::Ahead) {
             cell(index, true,
-                 {is == Is::Asked ? Style::Dashed : Style::Solid, text,
-                  is == Is::Parked ? ColorRole::Bad : ColorRole::Cursor});
-            remark(index, m_back, troubleOf(step.undo));
-        } else if (step.undoable && m_context.staging.shows("undo")) {
+                 {is == StepState::Asked ? Style::Dashed : Style::Solid, text,
+                  is == StepState::Parked ? ColorRole::Bad : ColorRole::Cursor});
+            remark(index, m_back, troubleOf(step.compensation));
+        } else if (step.compensable && m_context.staging.shows("undo")) {
             cell(index, true, {Style::Empty, text});
         } else if (divides) {
-            const bool passed = step.action.is == Is::Done && !m_context.isAsking();
+            const bool passed = step.action.state == StepState::Done && !m_context.isQuestionOpen();
             const double y = m_back + m_height / 2 + 4;
             centred(index, y, m_context.vocabulary.translate("pivot"), ColorRole::Strong, Typeface::UiBold);
             centred(index, y + m_size + 3, passed ? m_context.vocabulary.translate("cannot undo") : "",
@@ -306,19 +306,19 @@ private:
         }
         const auto& next = steps[index + 1];
         arrow({right, rect.centre().y}, {right + stepGap - 2, rect.centre().y},
-              next.action.is == Is::Ahead ? ColorRole::Faint : ColorRole::Good);
-        if (steps[index].undo.is == Is::Ahead) {
+              next.action.state == StepState::Ahead ? ColorRole::Faint : ColorRole::Good);
+        if (steps[index].compensation.state == StepState::Ahead) {
             return;
         }
-        if (next.undo.is != Is::Ahead) {
+        if (next.compensation.state != StepState::Ahead) {
             arrow({right + stepGap - 2, low}, {right, low}, ColorRole::Cursor);
-        } else if (next.action.is == Is::Refused) {
+        } else if (next.action.state == StepState::Refused) {
             arrow({right + stepGap + 4, m_forward + m_height + 2}, {right, low}, ColorRole::Cursor);
         }
     }
 
     BoardContext& m_context;
-    const StepChain& m_chain;
+    const SagaInstance& m_chain;
     std::size_t m_bandIndex;
     StepColumns m_columns;
     double m_top;
@@ -329,10 +329,10 @@ private:
 };
 
 /// "seats 5→4→5", without as many old values as it takes to fit.
-std::string stepNumberText(const BoardContext& context, const StepNumber& number, double room)
+std::string stepNumberText(const BoardContext& context, const ServiceValue& number, double room)
 {
     for (auto first = number.values.begin();; ++first) {
-        auto text = fmt::format("{} {}{}", shownData(number.key, context.vocabulary),
+        auto text = fmt::format("{} {}{}", dataDisplayName(number.key, context.vocabulary),
                                 first == number.values.begin() ? "" : "→",
                                 fmt::join(first, number.values.end(), "→"));
         const double width = context.measure.width(text, Typeface::Data, 9.5);
@@ -346,30 +346,30 @@ std::string stepNumberText(const BoardContext& context, const StepNumber& number
     }
 }
 
-void drawNumbersOfService(BoardContext& context, NodeId node, const std::vector<StepNumber>& numbers,
+void drawNumbersOfService(BoardContext& context, NodeId node, const std::vector<ServiceValue>& numbers,
                           const Rect& place, bool locks)
 {
     const auto* state = context.state.node(node);
     const auto shown = std::min<std::size_t>(numbers.size(), 2);
-    const auto more = numbers.size() > shown ? " +" + grouped(numbers.size() - shown) : "";
-    context.text({{place.centre().x, place.y + 8},
+    const auto more = numbers.size() > shown ? " +" + withThousandsSeparators(numbers.size() - shown) : "";
+    context.drawText({{place.centre().x, place.y + 8},
                 context.about.nameOf(node) + more,
                 context.isHighlighted(node) ? ColorRole::Cursor : ColorRole::Muted,
                 10.5,
                 Typeface::Ui,
                 Align::Centre},
-               place.width, {Subject::Kind::Node, state->lastStep, node});
+               place.width, {HitTarget::Kind::Node, state->lastStep, node});
     Rect rect{place.x, place.y + 12, place.width, shown > 1 ? 15.0 : 26.0};
     if (numbers.empty()) {
         const bool unknown = !state->state.exists() && state->life != trace::Life::NotStarted;
-        context.cell(rect, {unknown ? CellStyle::Style::Unknown : CellStyle::Style::Empty}, {}, {});
+        context.drawCell(rect, {unknown ? CellStyle::Variant::Unknown : CellStyle::Variant::Empty}, {}, {});
     }
     for (std::size_t i = 0; i < shown; ++i, rect.y += rect.height + 2) {
         const auto& number = numbers[i];
         const auto path =
             fmt::format("{}.{}", context.path("store", describe::Facet::Store), number.key);
-        context.cell(rect,
-                   {number.pending ? CellStyle::Style::Dashed : CellStyle::Style::Solid,
+        context.drawCell(rect,
+                   {number.pending ? CellStyle::Variant::Dashed : CellStyle::Variant::Solid,
                     stepNumberText(context, number, rect.width - 6),
                     number.pending && locks                          ? warningColor(context.vocabulary)
                         : number.pending || number.values.size() > 1 ? ColorRole::Calm
@@ -381,10 +381,10 @@ void drawNumbersOfService(BoardContext& context, NodeId node, const std::vector<
 }
 
 /// Returns the first number that is locked.
-std::string drawNumbersOfSteps(BoardContext& context, const StepFacts& facts, double top)
+std::string drawNumbersOfSteps(BoardContext& context, const SagaBoardData& facts, double top)
 {
     const auto& body = context.body;
-    const bool locks = CardValue(context, &context.about.parameters).is("locks");
+    const bool locks = CardValue(context, &context.about.parameters).satisfies("locks");
     context.drawing.add(LineItem{{body.x, top}, {body.x + body.width, top}, {ColorRole::Line, 1}});
     std::size_t busiest = 0;
     std::size_t index = 0;
@@ -408,36 +408,36 @@ std::string drawNumbersOfSteps(BoardContext& context, const StepFacts& facts, do
         ++index;
     }
     if (const auto rest = facts.numbers.size() - (columns.end - columns.first); rest > 0) {
-        context.text({{body.x + body.width - 20, top + 34}, "+" + grouped(rest), ColorRole::Muted, 11}, 26);
+        context.drawText({{body.x + body.width - 20, top + 34}, "+" + withThousandsSeparators(rest), ColorRole::Muted, 11}, 26);
     }
     return locked;
 }
 
 /// The counters that the card calls warnings, and then why a step was refused.
-void drawCaptionsOfSteps(BoardContext& context, const StepFacts& facts, const std::string& locked)
+void drawCaptionsOfSteps(BoardContext& context, const SagaBoardData& facts, const std::string& locked)
 {
     const auto& words = context.vocabulary;
     const double right = context.body.x + context.body.width;
     if (!locked.empty()) {
-        context.caption(words.translate(shownData(locked, words) + " is locked"), warningColor(words), 0);
+        context.drawCaption(words.translate(dataDisplayName(locked, words) + " is locked"), warningColor(words), 0);
     }
     for (const auto& field : context.card.fields) {
         std::uint64_t count = 0;
         for (const auto& node : context.state.nodes) {
             count += field.meaning == "warning"
-                ? numberIn(Scope(context.about, node).find(field.path)).value_or(0)
+                ? numberIn(ValueFormatter(context.about, node).find(field.path)).value_or(0)
                 : 0;
         }
-        if (count > 0 && !context.isAsking()) {
-            auto name = spoken(field.path);
+        if (count > 0 && !context.isQuestionOpen()) {
+            auto name = hyphenatedName(field.path);
             std::ranges::replace(name, '-', ' ');
-            context.caption(fmt::format("{} ×{}", words.translate(name), count), warningColor(words), 0);
+            context.drawCaption(fmt::format("{} ×{}", words.translate(name), count), warningColor(words), 0);
         }
     }
     for (const auto& chain : facts.chains) {
         for (const auto& step : chain.steps) {
-            if (step.action.is == StepExecution::Is::Refused && !step.action.reason.empty()) {
-                context.caption(words.translate(step.action.reason), ColorRole::Bad, right);
+            if (step.action.state == StepExecution::State::Refused && !step.action.reason.empty()) {
+                context.drawCaption(words.translate(step.action.reason), ColorRole::Bad, right);
                 return;
             }
         }
@@ -451,14 +451,14 @@ void drawSteps(BoardContext& context)
     context.centreBody(stepNumbersHeight + 2.2 * minChainHeight);
     const double room = context.body.height - stepNumbersHeight;
     const auto maximum = static_cast<std::size_t>(std::clamp(room / minChainHeight, 1.0, 3.0));
-    const auto facts = stepFactsOf(context, maximum);
+    const auto facts = sagaBoardDataOf(context, maximum);
     if (facts.chains.empty()) {
         drawProgressOfNodes(context);
         return;
     }
     const double height = std::floor(room / static_cast<double>(facts.chains.size()));
     for (std::size_t i = 0; i < facts.chains.size(); ++i) {
-        StepBand(context, facts.chains[i], i, context.body.y + height * static_cast<double>(i), height)
+        SagaPainter(context, facts.chains[i], i, context.body.y + height * static_cast<double>(i), height)
             .draw();
     }
     drawCaptionsOfSteps(context, facts, drawNumbersOfSteps(context, facts, context.body.y + room));
@@ -467,7 +467,7 @@ void drawSteps(BoardContext& context)
         parts.insert(parts.begin(),
                      context.vocabulary.translate(fmt::format("{} more in progress", facts.hidden)));
     }
-    context.explain(parts);
+    context.drawLegendText(parts);
 }
 
 } // namespace lightcone::render

@@ -9,13 +9,13 @@ namespace lightcone::render {
 namespace {
 
 /// The plans, with the members that they name.
-struct StepPlans
+struct SagaPlans
 {
-    std::vector<StepChain> chains{};
+    std::vector<SagaInstance> chains{};
     std::map<std::pair<NodeId, std::string>, std::string> values{}; ///< at the first start
 };
 
-StepPlans stepPlansOf(const BoardContext& context)
+SagaPlans stepPlansOf(const BoardContext& context)
 {
     const auto text = CardValue(context, &context.about.parameters)["plan"].text();
     const auto parsed =
@@ -27,9 +27,9 @@ StepPlans stepPlansOf(const BoardContext& context)
             });
         return found != context.about.members.end() ? found->id : NodeId{};
     };
-    StepPlans plans;
+    SagaPlans plans;
     for (const auto& chain : parsed.chains) {
-        auto& steps = plans.chains.emplace_back(StepChain{chain.type}).steps;
+        auto& steps = plans.chains.emplace_back(SagaInstance{chain.type}).steps;
         for (const auto& step : chain.steps) {
             steps.push_back({step.name, nodeNamed(step.member), step.isUndoable, step.isPivot});
         }
@@ -40,10 +40,10 @@ StepPlans stepPlansOf(const BoardContext& context)
     return plans;
 }
 
-class StepReader
+class SagaReader
 {
 public:
-    StepReader(const BoardContext& context, StepPlans plans)
+    SagaReader(const BoardContext& context, SagaPlans plans)
         : m_context(context)
         , m_plans(std::move(plans))
         , m_past(pastEventsOf(
@@ -52,7 +52,7 @@ public:
     {
     }
 
-    StepFacts read(std::size_t maximum)
+    SagaBoardData read(std::size_t maximum)
     {
         for (const auto& event : m_past.events) {
             replay(event);
@@ -65,7 +65,7 @@ public:
         if (m_lifetimes.empty()) {
             noteEntriesAlone();
         }
-        StepFacts facts;
+        SagaBoardData facts;
         auto numbers = concurrentAmong(m_context, m_lifetimes);
         facts.hidden = numbers.size() - std::min(numbers.size(), maximum);
         numbers.resize(numbers.size() - facts.hidden);
@@ -79,7 +79,7 @@ public:
                         std::back_inserter(facts.chains));
         }
         std::ranges::stable_sort(facts.chains, {},
-                                 [](const StepChain& chain) { return chain.number - 1; });
+                                 [](const SagaInstance& chain) { return chain.number - 1; });
         auto since = m_context.state.event.value + 1;
         for (auto& chain : facts.chains) {
             if (chain.number != 0) {
@@ -94,16 +94,16 @@ public:
     }
 
 private:
-    using Is = StepExecution::Is;
+    using StepState = StepExecution::State;
 
     /// The chain that a value is about. nullptr if neither it nor an earlier one names a plan.
-    StepChain* chainOf(const CardValue& value)
+    SagaInstance* chainOf(const CardValue& value)
     {
         const auto number = value["number"].number();
         if (const auto known = m_chains.find(number); known != m_chains.end()) {
             return &known->second;
         }
-        const auto plan = std::ranges::find(m_plans.chains, value["type"].text(), &StepChain::type);
+        const auto plan = std::ranges::find(m_plans.chains, value["type"].text(), &SagaInstance::type);
         if (number == 0 || plan == m_plans.chains.end()) {
             return nullptr;
         }
@@ -114,21 +114,21 @@ private:
     }
 
     /// A value names its step, or gives its index.
-    static ChainStep* stepOf(StepChain& chain, const CardValue& value)
+    static SagaStep* stepOf(SagaInstance& chain, const CardValue& value)
     {
         const auto given = value["step"];
         if (const auto index = numberIn(given.get())) {
             return *index < chain.steps.size() ? &chain.steps[*index] : nullptr;
         }
-        const auto found = std::ranges::find(chain.steps, given.text(), &ChainStep::name);
+        const auto found = std::ranges::find(chain.steps, given.text(), &SagaStep::name);
         return found != chain.steps.end() ? &*found : nullptr;
     }
 
-    static StepChain::End endOf(const CardValue& value)
+    static SagaInstance::Outcome endOf(const CardValue& value)
     {
-        return value.is("isCompleted")  ? StepChain::End::Completed
-            : value.is("isCompensated") ? StepChain::End::Compensated
-                                        : StepChain::End::Open;
+        return value.satisfies("isCompleted")  ? SagaInstance::Outcome::Completed
+            : value.satisfies("isCompensated") ? SagaInstance::Outcome::Compensated
+                                        : SagaInstance::Outcome::Open;
     }
 
     void replay(const PastEvent& event)
@@ -148,7 +148,7 @@ private:
         if (step == nullptr) {
             return;
         }
-        auto& action = meaning == "askUndo" || meaning == "undoFails" ? step->undo : step->action;
+        auto& action = meaning == "askUndo" || meaning == "undoFails" ? step->compensation : step->action;
         if (meaning == "record") {
             auto& written = takeEntry(*step, value);
             written.event = event.id;
@@ -158,14 +158,14 @@ private:
         // Earlier attempts may lie before the events that are read.
         const auto attempt = value["attempt"].number();
         if (meaning == "ask" || meaning == "askUndo") {
-            action.asks = std::max(action.asks + 1, attempt);
-            action.is = action.is == Is::Ahead ? Is::Asked : action.is;
+            action.requestCount = std::max(action.requestCount + 1, attempt);
+            action.state = action.state == StepState::Ahead ? StepState::Asked : action.state;
         } else {
             action.failures = std::max(action.failures + 1, attempt);
             action.lockedOut = meaning == "lockedOut";
             action.reason = value["reason"].text();
         }
-        action.event = action.is == Is::Asked ? event.id : action.event;
+        action.event = action.state == StepState::Asked ? event.id : action.event;
     }
 
     /// Whether it is a write that a crash took, and its node has started without it.
@@ -177,40 +177,40 @@ private:
     }
 
     /// Takes over what a service says of its step. Returns the deed that came last.
-    static StepExecution& takeEntry(ChainStep& step, const CardValue& entry)
+    static StepExecution& takeEntry(SagaStep& step, const CardValue& entry)
     {
         for (const auto& touch : entry["touches"].elements()) {
-            if (touch.is("isKept") && step.read.empty()) {
+            if (touch.satisfies("isKept") && step.read.empty()) {
                 step.read = touch["value"].text();
-                step.dirty = touch.is("isDirty");
+                step.dirty = touch.satisfies("isDirty");
             }
         }
-        if (entry.is("isRefused")) {
-            step.action.is = Is::Refused;
+        if (entry.satisfies("isRefused")) {
+            step.action.state = StepState::Refused;
             step.action.reason = entry["reason"].text();
             return step.action;
         }
-        if (entry.is("isWithdrawn")) {
-            step.action.is = step.undo.is = Is::Withdrawn;
-            return step.undo;
+        if (entry.satisfies("isWithdrawn")) {
+            step.action.state = step.compensation.state = StepState::Withdrawn;
+            return step.compensation;
         }
-        step.action.is = step.action.is == Is::Refused ? Is::Refused : Is::Done;
-        if (entry.is("isDone")) {
+        step.action.state = step.action.state == StepState::Refused ? StepState::Refused : StepState::Done;
+        if (entry.satisfies("isDone")) {
             return step.action;
         }
-        step.undo.is = entry.is("isParked") ? Is::Parked : Is::Done;
-        if (step.undo.is == Is::Parked) {
-            step.undo.failures = entry["tries"].number();
-            step.undo.reason = entry["reason"].text();
+        step.compensation.state = entry.satisfies("isParked") ? StepState::Parked : StepState::Done;
+        if (step.compensation.state == StepState::Parked) {
+            step.compensation.failures = entry["tries"].number();
+            step.compensation.reason = entry["reason"].text();
         }
-        return step.undo;
+        return step.compensation;
     }
 
     void noteRun(const CardValue& run)
     {
         if (auto* chain = chainOf(run)) {
             chain->end = endOf(run);
-            m_lifetimes[chain->number].open = chain->end == StepChain::End::Open;
+            m_lifetimes[chain->number].open = chain->end == SagaInstance::Outcome::Open;
         }
     }
 
@@ -225,11 +225,11 @@ private:
     }
 
     /// While there is room, each other type shows its newest chain, or its plan.
-    void addOtherTypes(std::vector<StepChain>& chains, std::size_t maximum) const
+    void addOtherTypes(std::vector<SagaInstance>& chains, std::size_t maximum) const
     {
         for (const auto& plan : m_plans.chains) {
             if (chains.size() >= maximum
-                || std::ranges::find(chains, plan.type, &StepChain::type) != chains.end()) {
+                || std::ranges::find(chains, plan.type, &SagaInstance::type) != chains.end()) {
                 continue;
             }
             const auto newest = std::find_if(m_chains.rbegin(), m_chains.rend(), [&](auto& each) {
@@ -239,7 +239,7 @@ private:
         }
     }
 
-    void readStates(StepChain& chain) const
+    void readStates(SagaInstance& chain) const
     {
         std::vector<CardValue> marks;
         std::uint64_t tries = 0;
@@ -257,8 +257,8 @@ private:
                     } else if (step != nullptr && meaning == std::string_view("entries")) {
                         takeEntry(*step, each);
                     } else if (step != nullptr) {
-                        auto& action = each.is("isUndo") ? step->undo : step->action;
-                        action.is = Is::Asked;
+                        auto& action = each.satisfies("isUndo") ? step->compensation : step->action;
+                        action.state = StepState::Asked;
                         action.failures = each["tries"].number();
                     }
                 }
@@ -274,73 +274,73 @@ private:
 
     /// What the chain's leader knows fills the gaps in what the services say. `tries` are its
     /// attempts at the step that is under way.
-    static void takeMark(ChainStep& step, const CardValue& mark, std::uint64_t tries)
+    static void takeMark(SagaStep& step, const CardValue& mark, std::uint64_t tries)
     {
         auto& action = step.action;
-        auto& undo = step.undo;
-        if (mark.is("isAsked")) {
-            action.asks = std::max(action.asks, tries);
-            action.unanswered = action.is == Is::Done;
-            action.is = action.is == Is::Ahead ? Is::Asked : action.is;
-        } else if (mark.is("isParked")) {
-            undo.is = undo.is == Is::Done ? Is::Done : Is::Parked;
-        } else if (mark.is("isUndoing")) {
-            undo.asks = std::max(undo.asks, tries);
-            undo.is = undo.is == Is::Ahead ? Is::Asked : undo.is;
-        } else if (mark.is("isRefused") && action.is <= Is::Asked) {
-            action.is = Is::Refused;
-            undo.is = undo.is == Is::Asked ? Is::Ahead : undo.is;
-        } else if (mark.is("isDone") || mark.is("isUndone")) {
-            action.is = action.is <= Is::Asked ? Is::Done : action.is;
-            undo.is = mark.is("isUndone") && step.undoable ? Is::Done : undo.is;
+        auto& undo = step.compensation;
+        if (mark.satisfies("isAsked")) {
+            action.requestCount = std::max(action.requestCount, tries);
+            action.isReplyPending = action.state == StepState::Done;
+            action.state = action.state == StepState::Ahead ? StepState::Asked : action.state;
+        } else if (mark.satisfies("isParked")) {
+            undo.state = undo.state == StepState::Done ? StepState::Done : StepState::Parked;
+        } else if (mark.satisfies("isUndoing")) {
+            undo.requestCount = std::max(undo.requestCount, tries);
+            undo.state = undo.state == StepState::Ahead ? StepState::Asked : undo.state;
+        } else if (mark.satisfies("isRefused") && action.state <= StepState::Asked) {
+            action.state = StepState::Refused;
+            undo.state = undo.state == StepState::Asked ? StepState::Ahead : undo.state;
+        } else if (mark.satisfies("isDone") || mark.satisfies("isUndone")) {
+            action.state = action.state <= StepState::Asked ? StepState::Done : action.state;
+            undo.state = mark.satisfies("isUndone") && step.compensable ? StepState::Done : undo.state;
         }
     }
 
     /// Without a leader nobody says which step is next. It follows from the others.
-    void conclude(StepChain& chain) const
+    void conclude(SagaInstance& chain) const
     {
         for (auto& step : chain.steps) {
             const auto* node = m_context.state.node(step.node);
-            if (step.action.is <= Is::Asked && chain.end == StepChain::End::Completed) {
-                step.action.is = Is::Done;
-            } else if (step.action.is == Is::Ahead && (node == nullptr || !node->state.exists())) {
-                step.action.is = Is::Unknown;
+            if (step.action.state <= StepState::Asked && chain.end == SagaInstance::Outcome::Completed) {
+                step.action.state = StepState::Done;
+            } else if (step.action.state == StepState::Ahead && (node == nullptr || !node->state.exists())) {
+                step.action.state = StepState::Unknown;
             }
         }
         const auto next = std::ranges::find_if(
-            chain.steps, [](const ChainStep& step) { return step.action.is != Is::Done; });
-        if (chain.end == StepChain::End::None && next != chain.steps.end()
-            && next->action.is <= Is::Asked
+            chain.steps, [](const SagaStep& step) { return step.action.state != StepState::Done; });
+        if (chain.end == SagaInstance::Outcome::None && next != chain.steps.end()
+            && next->action.state <= StepState::Asked
             && std::ranges::all_of(m_context.state.nodes, [](const auto& node) {
                    return isClient(node.id) || node.state.exists();
                })) {
-            chain.end = StepChain::End::Forgotten;
-            next->action.is = Is::Ahead;
+            chain.end = SagaInstance::Outcome::Forgotten;
+            next->action.state = StepState::Ahead;
         }
-        if (chain.end != StepChain::End::Open || next == chain.steps.end()) {
+        if (chain.end != SagaInstance::Outcome::Open || next == chain.steps.end()) {
             return;
         }
-        if (next->action.is == Is::Ahead) {
-            next->action.is = Is::Asked;
+        if (next->action.state == StepState::Ahead) {
+            next->action.state = StepState::Asked;
         }
-        const bool turned = next->action.is == Is::Refused || next->action.is == Is::Withdrawn;
+        const bool turned = next->action.state == StepState::Refused || next->action.state == StepState::Withdrawn;
         const auto last = std::find_if(
             std::make_reverse_iterator(next), chain.steps.rend(),
-            [](const ChainStep& step) { return step.undoable && step.undo.is != Is::Done; });
-        if (turned && last != chain.steps.rend() && last->undo.is == Is::Ahead) {
-            last->undo.is = Is::Asked;
+            [](const SagaStep& step) { return step.compensable && step.compensation.state != StepState::Done; });
+        if (turned && last != chain.steps.rend() && last->compensation.state == StepState::Ahead) {
+            last->compensation.state = StepState::Asked;
         }
     }
 
-    [[nodiscard]] std::vector<StepNumber> numbersOf(const trace::NodeState& node,
+    [[nodiscard]] std::vector<ServiceValue> numbersOf(const trace::NodeState& node,
                                                     std::uint64_t since) const
     {
         const auto changed = changesOf(node.id, since);
         const auto pending = CardValue(m_context, &node.state)["pending"].elements();
         const CardValue store(m_context, m_context.field(node, "store", describe::Facet::Store));
-        std::vector<StepNumber> numbers;
+        std::vector<ServiceValue> numbers;
         for (const auto& [key, value] : store.pairs()) {
-            StepNumber number{key.text()};
+            ServiceValue number{key.text()};
             if (const auto found = changed.find(number.key); found != changed.end()) {
                 number.values = found->second;
             }
@@ -351,7 +351,7 @@ private:
                 pending, [&](const CardValue& each) { return each.text() == number.key; });
             numbers.push_back(std::move(number));
         }
-        std::stable_partition(numbers.begin(), numbers.end(), [](const StepNumber& number) {
+        std::stable_partition(numbers.begin(), numbers.end(), [](const ServiceValue& number) {
             return number.values.size() > 1 || number.pending;
         });
         return numbers;
@@ -373,7 +373,7 @@ private:
                     values.clear();
                 } else if (values.empty()) {
                     const auto first = m_plans.values.find({node, key});
-                    values.push_back(!m_past.knowsAllOf(node)            ? "?"
+                    values.push_back(!m_past.isCompleteFor(node)            ? "?"
                                          : first != m_plans.values.end() ? first->second
                                                                          : "");
                 }
@@ -384,18 +384,18 @@ private:
     }
 
     const BoardContext& m_context;
-    StepPlans m_plans;
+    SagaPlans m_plans;
     PastEvents m_past;
-    std::map<std::uint64_t, StepChain> m_chains{};
-    std::map<std::uint64_t, Lifetime> m_lifetimes{};
+    std::map<std::uint64_t, SagaInstance> m_chains{};
+    std::map<std::uint64_t, ActivitySpan> m_lifetimes{};
 };
 
 } // namespace
 
-StepFacts stepFactsOf(const BoardContext& context, std::size_t maximum)
+SagaBoardData sagaBoardDataOf(const BoardContext& context, std::size_t maximum)
 {
     auto plans = stepPlansOf(context);
-    return plans.chains.empty() ? StepFacts{} : StepReader(context, std::move(plans)).read(maximum);
+    return plans.chains.empty() ? SagaBoardData{} : SagaReader(context, std::move(plans)).read(maximum);
 }
 
 } // namespace lightcone::render

@@ -44,10 +44,10 @@ ProgressMark progressMarkOf(const BoardContext& context, const describe::Value& 
     return mark;
 }
 
-void drawProgressRow(BoardContext& context, const Rows& rows, std::size_t row, std::size_t columns)
+void drawProgressRow(BoardContext& context, const NodeRows& rows, std::size_t row, std::size_t columns)
 {
     using describe::Tone;
-    using Style = CellStyle::Style;
+    using Style = CellStyle::Variant;
     constexpr double gap = 14;
     const auto& node = *rows.nodes[row];
     const auto path = context.path("progress", describe::Facet::Progress);
@@ -58,7 +58,7 @@ void drawProgressRow(BoardContext& context, const Rows& rows, std::size_t row, s
     Rect rect{rows.left, rows.y(row), pitch - gap, rows.height};
     if (steps.empty()) {
         const bool unknown = list == nullptr && node.life != trace::Life::NotStarted;
-        context.cell(rect, {unknown ? Style::Unknown : Style::Empty}, {}, {});
+        context.drawCell(rect, {unknown ? Style::Unknown : Style::Empty}, {}, {});
         return;
     }
     // A long list shows the steps up to the last one that has begun.
@@ -77,14 +77,14 @@ void drawProgressRow(BoardContext& context, const Rows& rows, std::size_t row, s
         const bool settled =
             mark.tone == Tone::Good || mark.tone == Tone::Bad || mark.tone == Tone::Calm;
         const auto color = mark.tone == Tone::Neutral ? ColorRole::Muted : colorOf(mark.tone);
-        context.cell(rect,
+        context.drawCell(rect,
                    {settled ? Style::Solid : Style::Dashed, mark.name, color,
                     steps.size() > columns ? std::to_string(i + 1) : ""},
                    fmt::format("{} {}", node.id.value, i),
                    cellWrittenBy(node.id, {}, fmt::format("{}.{}", path, i),
                                  mark.name + " " + mark.state));
         if (rows.pitch - rows.height >= 12) {
-            context.text({{rect.centre().x, rect.y + rect.height + 10.5},
+            context.drawText({{rect.centre().x, rect.y + rect.height + 10.5},
                         mark.state,
                         color,
                         10,
@@ -101,7 +101,7 @@ void drawProgressOfNodes(BoardContext& context)
 {
     constexpr double minPitch = 84;
     const auto rows =
-        context.rows(context.members("rows"), context.body.y + 6, context.body.y + context.body.height);
+        context.drawNodeRows(context.members("rows"), context.body.y + 6, context.body.y + context.body.height);
     std::size_t longest = 1;
     for (const auto* node : rows.nodes) {
         longest = std::max(
@@ -112,7 +112,7 @@ void drawProgressOfNodes(BoardContext& context)
     for (std::size_t row = 0; row < rows.nodes.size(); ++row) {
         drawProgressRow(context, rows, row, std::min(longest, fitting));
     }
-    context.explain({context.vocabulary.translate("dashed: pending")});
+    context.drawLegendText({context.vocabulary.translate("dashed: pending")});
 }
 
 } // namespace lightcone::render

@@ -19,7 +19,7 @@ public:
     explicit TransactionBoard(BoardContext& context)
         : m_context(context)
         , m_vocabulary(context.vocabulary)
-        , m_nodes(context.shown(context.members("rows")))
+        , m_nodes(context.visibleNodes(context.members("rows")))
         , m_shown(transactionsOf(context, context.members("rows")))
         , m_count(m_shown.size())
     {
@@ -34,17 +34,17 @@ public:
                 drawLane(row, lane);
             }
         }
-        if (!m_context.isAsking() && !sayDisagreement() && !sayDeadlock() && !sayWait()) {
+        if (!m_context.isQuestionOpen() && !sayDisagreement() && !sayDeadlock() && !sayWait()) {
             sayCost();
         }
         drawKey();
     }
 
 private:
-    using Is = VoteOrDecision::Is;
-    using Style = CellStyle::Style;
+    using VoteKind = VoteOrDecision::Kind;
+    using Style = CellStyle::Variant;
     enum Column : std::uint8_t { Vote, PreCommit, Decision, Locks, Data };
-    enum Sign : std::uint8_t { Forced, Writing, Lost, ByHand };
+    enum RecordBadge : std::uint8_t { Forced, Writing, Lost, Manual };
 
     static constexpr double gap = 6;
     static constexpr double arrowSpace = 8;
@@ -60,7 +60,7 @@ private:
         const double pitch = std::floor(std::min(78.0, (bottom - top) / count));
         const auto fitting = static_cast<std::size_t>(std::max(1.0, (pitch - 6) / minLane));
         m_shown.resize(std::clamp<std::size_t>(m_count, 1, std::min(fitting, maxLanes)));
-        std::ranges::sort(m_shown, {}, &TransactionFacts::number);
+        std::ranges::sort(m_shown, {}, &TransactionSummary::number);
         if (pitch < 36) {
             layOutManyRows(top, bottom);
             return;
@@ -69,7 +69,7 @@ private:
         m_height = std::floor(std::min(32.0, (pitch - 10) / lanes - 3));
         for (std::size_t row = 0; row < m_nodes.size(); ++row) {
             m_tops.push_back(top + pitch * static_cast<double>(row));
-            const auto one = m_context.rows({m_nodes[row]}, m_tops.back(), m_tops.back() + 40);
+            const auto one = m_context.drawNodeRows({m_nodes[row]}, m_tops.back(), m_tops.back() + 40);
             m_left = std::max(m_left, one.left);
             if (row > 0 && m_shown.size() > 1) {
                 const double y = m_tops.back() - 6;
@@ -85,11 +85,11 @@ private:
             std::stable_partition(m_nodes.begin(), m_nodes.end(),
                                   [&](const trace::NodeState* node) {
                                       const auto& part = m_shown.front().parts[node->id];
-                                      return part.open || part.vote.is != Is::Nothing
-                                          || part.decision.is != Is::Nothing;
+                                      return part.open || part.vote.kind != VoteKind::Nothing
+                                          || part.decision.kind != VoteKind::Nothing;
                                   });
         }
-        const auto rows = m_context.rows(m_nodes, top, bottom);
+        const auto rows = m_context.drawNodeRows(m_nodes, top, bottom);
         m_nodes = rows.nodes;
         m_left = rows.left;
         m_height = rows.height;
@@ -102,7 +102,7 @@ private:
     {
         const auto third = m_context.path("threePhases");
         m_threePhases =
-            !third.empty() && Scope(m_context.about, &m_context.about.parameters).holds(third);
+            !third.empty() && ValueFormatter(m_context.about, &m_context.about.parameters).holds(third);
         const std::array titles{"vote", "pre-commit", "decision", "locks", "data"};
         const std::array shares{0.9, m_threePhases ? 0.9 : 0, 1.0, 0.9, 1.3};
         double x = m_left + (m_shown.size() > 1 ? labelWidth() + 5 : 0);
@@ -112,7 +112,7 @@ private:
             const double width = std::floor(room * shares[i] / (4.1 + shares[PreCommit]));
             m_columns[i] = {x, 0, width, m_height};
             if (width > 0) {
-                m_context.text({{x + width / 2, m_context.body.y + 11},
+                m_context.drawText({{x + width / 2, m_context.body.y + 11},
                               shows(static_cast<Column>(i)) ? m_vocabulary.translate(titles[i]) : "",
                               ColorRole::Muted,
                               11,
@@ -164,14 +164,14 @@ private:
         if (meaning == "locks") {
             source.read = locksReader(path, number);
         }
-        m_context.cell(rectOf(row, lane, column), look,
+        m_context.drawCell(rectOf(row, lane, column), look,
                      fmt::format("{} {} {}", node.value, meaning == "store" ? 0 : number,
                                  static_cast<int>(column)),
                      std::move(source));
     }
 
     /// Reads one transaction's locks, so that those of others do not count as a change.
-    [[nodiscard]] decltype(Cell::read) locksReader(std::string path, std::uint64_t number) const
+    [[nodiscard]] decltype(CellSource::read) locksReader(std::string path, std::uint64_t number) const
     {
         return [path = std::move(path), owner = std::string(m_context.path("number")),
                 number](const describe::Value& state) {
@@ -189,7 +189,7 @@ private:
         const auto& part = m_shown[lane].parts[node.id];
         if (m_shown.size() > 1) {
             const auto number = m_shown[lane].number;
-            m_context.text({{m_left, rectOf(row, lane, Vote).centre().y + 4},
+            m_context.drawText({{m_left, rectOf(row, lane, Vote).centre().y + 4},
                           fmt::format("T{}", number),
                           termColor(number),
                           11,
@@ -207,8 +207,8 @@ private:
             drawCoordinator(row, lane, part);
         } else {
             // Who has committed has voted yes, even if that is too long ago to be found.
-            const bool implied = part.vote.is == Is::Nothing && part.decision.is == Is::Commit;
-            drawVoteOrDecision(row, lane, Vote, implied ? VoteOrDecision{Is::Yes} : part.vote,
+            const bool implied = part.vote.kind == VoteKind::Nothing && part.decision.kind == VoteKind::Commit;
+            drawVoteOrDecision(row, lane, Vote, implied ? VoteOrDecision{VoteKind::Yes} : part.vote,
                                part.open ? "branches" : "outcomes");
             if (m_threePhases) {
                 cell(row, lane, PreCommit,
@@ -236,12 +236,12 @@ private:
             {"commit", ColorRole::Good},
             {"abort", ColorRole::Bad},
         }};
-        if (position.is == Is::Nothing) {
+        if (position.kind == VoteKind::Nothing) {
             cell(row, lane, column, {});
             return;
         }
-        const auto& [text, color] = looks.at(static_cast<std::size_t>(position.is));
-        const bool unsettled = position.is == Is::InDoubt || position.writeStatus == WriteStatus::Lost
+        const auto& [text, color] = looks.at(static_cast<std::size_t>(position.kind));
+        const bool unsettled = position.kind == VoteKind::InDoubt || position.writeStatus == WriteStatus::Lost
             || (position.writeStatus == WriteStatus::Writing && position.forced);
         CellStyle look{unsettled ? Style::Dashed : Style::Solid, m_vocabulary.translate(text), color};
         look.struck = position.writeStatus == WriteStatus::Lost;
@@ -249,12 +249,12 @@ private:
         drawRecord(row, lane, column, position);
     }
 
-    static MarkItem markOf(Sign sign, Point at)
+    static IconItem markOf(RecordBadge sign, Point at)
     {
-        static constexpr std::array<std::pair<Mark, ColorRole>, 4> marks{{{Mark::Disk, ColorRole::Text},
-                                                                    {Mark::Clock, ColorRole::Cursor},
-                                                                    {Mark::Crash, ColorRole::Bad},
-                                                                    {Mark::Rule, ColorRole::Bad}}};
+        static constexpr std::array<std::pair<IconKind, ColorRole>, 4> marks{{{IconKind::Disk, ColorRole::Text},
+                                                                    {IconKind::Clock, ColorRole::Cursor},
+                                                                    {IconKind::Crash, ColorRole::Bad},
+                                                                    {IconKind::Rule, ColorRole::Bad}}};
         return {marks.at(sign).first, at, 13, marks.at(sign).second};
     }
 
@@ -265,7 +265,7 @@ private:
             return;
         }
         const auto rect = rectOf(row, lane, column);
-        const auto add = [&](Sign sign, double x) {
+        const auto add = [&](RecordBadge sign, double x) {
             m_signs.at(sign) = true;
             m_context.drawing.add(EllipseItem{{x, rect.y + 1}, 7, 7, {ColorRole::Panel}});
             m_context.drawing.add(markOf(sign, {x, rect.y + 1}));
@@ -276,8 +276,8 @@ private:
         } else if (position.forced) {
             add(Forced, corner);
         }
-        if (position.byHand) {
-            add(ByHand, rect.x + 4);
+        if (position.isManual) {
+            add(Manual, rect.x + 4);
         }
     }
 
@@ -291,7 +291,7 @@ private:
                 some >= all ? complete : ColorRole::Cursor};
     }
 
-    void drawCoordinator(std::size_t row, std::size_t lane, const TransactionPart& part)
+    void drawCoordinator(std::size_t row, std::size_t lane, const NodeTransactionState& part)
     {
         cell(row, lane, Vote, tally(part.agreed.size(), part.asked.size(), ColorRole::Good),
              part.vote.event, "coordinated");
@@ -302,7 +302,7 @@ private:
                  part.preCommit, "coordinated");
         }
         drawVoteOrDecision(row, lane, Decision, part.decision, "coordinated");
-        if (m_nodes[row]->life == trace::Life::Crashed || m_context.isAsking()
+        if (m_nodes[row]->life == trace::Life::Crashed || m_context.isQuestionOpen()
             || !m_context.staging.shows("conclusions")
             || (part.decision.forced && part.decision.writeStatus == WriteStatus::Writing)) {
             return;
@@ -312,11 +312,11 @@ private:
             memory = m_context.about.nameOf(part.unconfirmed.front()) + " has not acked";
         } else if (!part.unconfirmed.empty()) {
             memory = fmt::format("{} have not acked", part.unconfirmed.size());
-        } else if (!part.open && (part.decision.is != Is::Nothing || !part.asked.empty())) {
+        } else if (!part.open && (part.decision.kind != VoteKind::Nothing || !part.asked.empty())) {
             memory = "forgotten";
         }
         const auto rect = rectOf(row, lane, Locks);
-        m_context.text({{rect.x + 4, rect.centre().y + 4},
+        m_context.drawText({{rect.x + 4, rect.centre().y + 4},
                       m_vocabulary.translate(memory),
                       part.open ? ColorRole::Cursor : ColorRole::Muted,
                       11},
@@ -330,10 +330,10 @@ private:
         const auto line = fmt::format("{}", fmt::join(texts, " "));
         const bool fits = texts.size() == all
             && m_context.measure.width(line, Typeface::Data, 10.5) <= m_columns[column].width - 6;
-        return fits || all <= 1 ? line : m_vocabulary.translate(grouped(all) + " keys");
+        return fits || all <= 1 ? line : m_vocabulary.translate(withThousandsSeparators(all) + " keys");
     }
 
-    void drawLocks(std::size_t row, std::size_t lane, const TransactionPart& part)
+    void drawLocks(std::size_t row, std::size_t lane, const NodeTransactionState& part)
     {
         const auto requested = std::ranges::find_if(part.locks, &TransactionLock::waits);
         if (requested != part.locks.end() && shows(Locks)) {
@@ -376,13 +376,13 @@ private:
         }
     }
 
-    static bool changesData(const TransactionPart& part)
+    static bool changesData(const NodeTransactionState& part)
     {
-        return !part.writes.empty() && (part.installed || (part.open && !part.decision.byHand));
+        return !part.writes.empty() && (part.installed || (part.open && !part.decision.isManual));
     }
 
     /// What the transaction changes here. Without any change, the first lane has the node's data.
-    void drawData(std::size_t row, std::size_t lane, const TransactionPart& part)
+    void drawData(std::size_t row, std::size_t lane, const NodeTransactionState& part)
     {
         constexpr std::size_t maxKeys = 6;
         const auto& node = *m_nodes[row];
@@ -399,7 +399,7 @@ private:
             return;
         }
         const bool untouched = std::ranges::none_of(
-            m_shown, [&](TransactionFacts& each) { return changesData(each.parts[node.id]); });
+            m_shown, [&](TransactionSummary& each) { return changesData(each.parts[node.id]); });
         const auto& store = elementsOf(m_context.field(node, "store", describe::Facet::Store));
         for (std::size_t i = 0; i + 1 < store.size() && texts.size() < maxKeys; i += 2) {
             texts.push_back(CardValue(m_context, &store[i]).text() + " "
@@ -414,23 +414,23 @@ private:
 
     bool say(const std::string& text, ColorRole color, Column column)
     {
-        m_context.caption(m_vocabulary.translate(text), color, m_columns[column].centre().x);
+        m_context.drawCaption(m_vocabulary.translate(text), color, m_columns[column].centre().x);
         return true;
     }
 
     bool sayDisagreement()
     {
         for (const auto& facts : m_shown) {
-            std::map<Is, NodeId> deciders;
+            std::map<VoteKind, NodeId> deciders;
             for (const auto& [node, part] : facts.parts) {
                 if (part.decision.writeStatus != WriteStatus::Lost) {
-                    deciders[part.decision.is] = node;
+                    deciders[part.decision.kind] = node;
                 }
             }
-            if (deciders.contains(Is::Commit) && deciders.contains(Is::Abort)) {
+            if (deciders.contains(VoteKind::Commit) && deciders.contains(VoteKind::Abort)) {
                 return say(fmt::format("{} has committed, but {} has aborted",
-                                       m_context.about.nameOf(deciders[Is::Commit]),
-                                       m_context.about.nameOf(deciders[Is::Abort])),
+                                       m_context.about.nameOf(deciders[VoteKind::Commit]),
+                                       m_context.about.nameOf(deciders[VoteKind::Abort])),
                            ColorRole::Bad, Decision);
             }
         }
@@ -503,7 +503,7 @@ private:
     void sayCost()
     {
         const auto& facts = m_shown.back();
-        if (m_context.staging.shows("cost") && m_count == 1 && facts.whole && !facts.open
+        if (m_context.staging.shows("cost") && m_count == 1 && facts.isComplete && !facts.open
             && std::ranges::any_of(facts.parts,
                                    [](const auto& each) { return !each.second.asked.empty(); })) {
             say(fmt::format("messages: {} · forced writes: {}", facts.messages, facts.forcedWrites),
@@ -525,14 +525,14 @@ private:
                 m_vocabulary.translate(fmt::format("{} more in progress", m_count - m_shown.size())));
         }
         parts.push_back(m_vocabulary.translate("dashed: pending"));
-        m_context.explain(parts);
+        m_context.drawLegendText(parts);
         const std::array meanings{"forced to disk", "not on disk", "lost in the crash",
                                   "manual decision"};
         Point at{m_context.body.x + 6, m_context.body.y + m_context.body.height - 4};
-        for (const auto sign : {Forced, Writing, Lost, ByHand}) {
+        for (const auto sign : {Forced, Writing, Lost, Manual}) {
             const TextItem text{
                 {at.x + 10, at.y + 3.8}, m_vocabulary.translate(meanings.at(sign)), ColorRole::Muted, 10.5};
-            const auto box = boxOf(m_context.measure, text);
+            const auto box = textBounds(m_context.measure, text);
             if (m_signs.at(sign) && m_context.staging.shows("legend")
                 && box.x + box.width <= m_context.body.x + m_context.body.width) {
                 m_context.drawing.add(markOf(sign, at));
@@ -545,7 +545,7 @@ private:
     BoardContext& m_context;
     const Vocabulary& m_vocabulary;
     std::vector<const trace::NodeState*> m_nodes;
-    std::vector<TransactionFacts> m_shown; ///< an empty one before the first transaction
+    std::vector<TransactionSummary> m_shown; ///< an empty one before the first transaction
     std::size_t m_count; ///< of the transactions, those without a lane included
     std::vector<double> m_tops{};
     double m_left = 0;

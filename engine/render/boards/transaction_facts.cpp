@@ -21,7 +21,7 @@ public:
     {
     }
 
-    std::vector<TransactionFacts> read(const std::vector<const trace::NodeState*>& nodes)
+    std::vector<TransactionSummary> read(const std::vector<const trace::NodeState*>& nodes)
     {
         for (const auto* node : nodes) {
             if (coordinatesTransactions(m_context, *node)) {
@@ -34,7 +34,7 @@ public:
         for (const auto* node : nodes) {
             findOpen(*node);
         }
-        std::vector<TransactionFacts> shown;
+        std::vector<TransactionSummary> shown;
         auto numbers = concurrentAmong(m_context, m_lifetimes);
         if (m_context.options.request && !numbers.empty()) {
             const auto& holders = m_all[numbers.front()].waitsFor;
@@ -57,22 +57,22 @@ public:
     }
 
 private:
-    using Is = VoteOrDecision::Is;
+    using VoteKind = VoteOrDecision::Kind;
 
     /// A message repeats what a record has said, and must not hide what became of the record.
-    static void take(VoteOrDecision& position, Is is, const PastEvent& event)
+    static void take(VoteOrDecision& position, VoteKind is, const PastEvent& event)
     {
-        if (!position.byHand && (position.is != is || event.kind == Kind::Write)) {
+        if (!position.isManual && (position.kind != is || event.kind == Kind::Write)) {
             position = {is, event.id, event.writeStatus, event.forced};
         }
     }
 
-    static void correct(VoteOrDecision& position, Is is, bool byHand = false)
+    static void correct(VoteOrDecision& position, VoteKind is, bool byHand = false)
     {
-        if (position.is != is) {
+        if (position.kind != is) {
             position = {is};
         }
-        position.byHand = byHand;
+        position.isManual = byHand;
     }
 
     static std::optional<Instant> instantIn(const CardValue& value)
@@ -95,7 +95,7 @@ private:
             return;
         }
         auto& facts = m_all[number];
-        facts.whole = facts.whole || (event.meaning == "begin" && !m_lifetimes.contains(number));
+        facts.isComplete = facts.isComplete || (event.meaning == "begin" && !m_lifetimes.contains(number));
         m_lifetimes[number].include(event.id);
         const bool isWork = event.meaning == "begin" || event.meaning == "givesUp";
         facts.messages += event.kind == Kind::Send && !isWork ? 1 : 0;
@@ -107,11 +107,11 @@ private:
         }
     }
 
-    static void replayCoordinator(TransactionPart& part, const PastEvent& event)
+    static void replayCoordinator(NodeTransactionState& part, const PastEvent& event)
     {
         const auto meaning = event.meaning;
         if (meaning == "ask" && event.kind == Kind::Write) {
-            take(part.vote, Is::Yes, event);
+            take(part.vote, VoteKind::Yes, event);
         } else if (meaning == "ask") {
             part.asked.insert(event.peer);
             part.vote.event = part.agreed.empty() ? event.id : part.vote.event;
@@ -124,17 +124,17 @@ private:
                 part.ready.insert(event.peer);
             }
         } else if ((meaning == "commit" || meaning == "abort") && event.kind != Kind::Deliver) {
-            take(part.decision, meaning == "commit" ? Is::Commit : Is::Abort, event);
+            take(part.decision, meaning == "commit" ? VoteKind::Commit : VoteKind::Abort, event);
         } else if (meaning == "givesUp") {
-            take(part.decision, Is::Abort, event);
+            take(part.decision, VoteKind::Abort, event);
         }
     }
 
-    void replayParticipant(TransactionPart& part, const PastEvent& event, const CardValue& value)
+    void replayParticipant(NodeTransactionState& part, const PastEvent& event, const CardValue& value)
     {
         const auto meaning = event.meaning;
         if (meaning == "yes") {
-            take(part.vote, Is::Yes, event);
+            take(part.vote, VoteKind::Yes, event);
             if (event.kind == Kind::Write) {
                 part.writes.clear();
                 for (const auto& [key, content] : value["writes"].pairs()) {
@@ -142,34 +142,34 @@ private:
                 }
             }
         } else if (meaning == "readOnly") {
-            take(part.vote, Is::ReadOnly, event);
+            take(part.vote, VoteKind::ReadOnly, event);
         } else if (meaning == "no") {
-            take(part.vote, Is::No, event);
-            take(part.decision, Is::Abort, event);
+            take(part.vote, VoteKind::No, event);
+            take(part.decision, VoteKind::Abort, event);
         } else if (meaning == "preCommit" || meaning == "preCommitted") {
             part.preCommit = part.preCommitted ? part.preCommit : event.id;
             part.preCommitted = true;
         } else if (meaning == "abort" || meaning == "givesUp" || meaning == "abortByHand") {
-            if (event.kind == Kind::Write || part.decision.is == Is::Nothing) {
-                take(part.decision, Is::Abort, event);
+            if (event.kind == Kind::Write || part.decision.kind == VoteKind::Nothing) {
+                take(part.decision, VoteKind::Abort, event);
             }
         } else if (meaning == "commit" || meaning == "commitByHand") {
-            take(part.decision, Is::Commit, event);
-            if (part.decision.is == Is::Commit && event.writeStatus != WriteStatus::Lost) {
+            take(part.decision, VoteKind::Commit, event);
+            if (part.decision.kind == VoteKind::Commit && event.writeStatus != WriteStatus::Lost) {
                 install(part, event.node);
             }
         }
-        part.decision.byHand = part.decision.byHand || meaning.ends_with("ByHand");
+        part.decision.isManual = part.decision.isManual || meaning.ends_with("ByHand");
     }
 
-    void install(TransactionPart& part, NodeId node)
+    void install(NodeTransactionState& part, NodeId node)
     {
         if (std::exchange(part.installed, true)) {
             return;
         }
         for (auto& write : part.writes) {
             const auto [known, isNew] = m_values.try_emplace({node, write.key});
-            write.before = isNew && !m_past.knowsAllOf(node) ? "?" : known->second;
+            write.before = isNew && !m_past.isCompleteFor(node) ? "?" : known->second;
             known->second = write.after;
         }
     }
@@ -189,14 +189,14 @@ private:
         }
         const auto locks = state["locks"].elements();
         for (const auto& lock : locks) {
-            if (!lock.is("waits")) {
+            if (!lock.satisfies("waits")) {
                 continue;
             }
             const auto waiter = lock["number"].number();
             const auto key = lock["key"].text();
             for (const auto& other : locks) {
                 const auto holder = other["number"].number();
-                if (holder != waiter && !other.is("waits") && other["key"].text() == key) {
+                if (holder != waiter && !other.satisfies("waits") && other["key"].text() == key) {
                     m_all[waiter].waitsFor.insert(holder);
                     m_lifetimes[waiter].urgent = m_lifetimes[holder].urgent = true;
                 }
@@ -204,7 +204,7 @@ private:
         }
     }
 
-    void readCoordinator(TransactionFacts& facts, const trace::NodeState& node) const
+    void readCoordinator(TransactionSummary& facts, const trace::NodeState& node) const
     {
         const auto own = CardValue(m_context, &node.state)["coordinated"].at(facts.number);
         if (!own) {
@@ -212,35 +212,35 @@ private:
         }
         auto& part = facts.parts[node.id];
         part.open = true;
-        part.preCommitted = part.preCommitted || own.is("isPreCommitted");
-        const bool decided = own.is("isCommitted") || own.is("isAborted");
+        part.preCommitted = part.preCommitted || own.satisfies("isPreCommitted");
+        const bool decided = own.satisfies("isCommitted") || own.satisfies("isAborted");
         if (decided) {
-            correct(part.decision, own.is("isCommitted") ? Is::Commit : Is::Abort);
+            correct(part.decision, own.satisfies("isCommitted") ? VoteKind::Commit : VoteKind::Abort);
         }
         for (const auto& [key, other] : own["parts"].pairs()) {
             if (!key || key.get()->kind() != describe::ShapeKind::Node) {
                 continue;
             }
             const auto peer = key.get()->asNode();
-            if (own.is("hasAsked")) {
+            if (own.satisfies("hasAsked")) {
                 part.asked.insert(peer);
             }
-            if (other.is("hasAgreed")) {
+            if (other.satisfies("hasAgreed")) {
                 part.agreed.insert(peer);
             }
-            if (decided && !other.is("hasConfirmed")) {
+            if (decided && !other.satisfies("hasConfirmed")) {
                 part.unconfirmed.push_back(peer);
             }
         }
     }
 
-    void readParticipant(TransactionFacts& facts, const trace::NodeState& node) const
+    void readParticipant(TransactionSummary& facts, const trace::NodeState& node) const
     {
         const CardValue state(m_context, &node.state);
         auto& part = facts.parts[node.id];
         for (const auto& lock : state["locks"].elements()) {
             if (lock["number"].number() == facts.number) {
-                part.locks.push_back({lock["key"].text(), lock.is("shared"), lock.is("waits"),
+                part.locks.push_back({lock["key"].text(), lock.satisfies("shared"), lock.satisfies("waits"),
                                       instantIn(lock["since"])});
             }
         }
@@ -250,21 +250,21 @@ private:
         if (outcome) {
             const auto& held = outcome.get()->held();
             const bool commits = held.exists() && held.name() == m_context.path("committed");
-            correct(part.decision, commits ? Is::Commit : Is::Abort, static_cast<bool>(byHand));
+            correct(part.decision, commits ? VoteKind::Commit : VoteKind::Abort, static_cast<bool>(byHand));
         }
         if (!branch) {
             return;
         }
         part.open = true;
-        part.preCommitted = part.preCommitted || branch.is("isPreCommitted");
-        if (branch.is("hasVotedYes")) {
-            correct(part.vote, Is::Yes);
+        part.preCommitted = part.preCommitted || branch.satisfies("isPreCommitted");
+        if (branch.satisfies("hasVotedYes")) {
+            correct(part.vote, VoteKind::Yes);
         }
         if (byHand) {
             return;
         }
-        const bool doubts = part.vote.is == Is::Yes && part.vote.writeStatus != WriteStatus::Lost;
-        part.decision = {doubts ? Is::InDoubt : Is::Nothing, part.vote.event};
+        const bool doubts = part.vote.kind == VoteKind::Yes && part.vote.writeStatus != WriteStatus::Lost;
+        part.decision = {doubts ? VoteKind::InDoubt : VoteKind::Nothing, part.vote.event};
         part.doubtsSince = doubts ? instantIn(branch["since"]) : std::nullopt;
         part.installed = false;
         part.writes.clear();
@@ -279,8 +279,8 @@ private:
     const BoardContext& m_context;
     PastEvents m_past;
     std::set<NodeId> m_coordinators{};
-    std::map<std::uint64_t, TransactionFacts> m_all{};
-    std::map<std::uint64_t, Lifetime> m_lifetimes{};
+    std::map<std::uint64_t, TransactionSummary> m_all{};
+    std::map<std::uint64_t, ActivitySpan> m_lifetimes{};
     std::map<std::pair<NodeId, std::string>, std::string> m_values{}; ///< as the past leaves them
 };
 
@@ -289,10 +289,10 @@ private:
 bool coordinatesTransactions(const BoardContext& context, const trace::NodeState& node)
 {
     const auto condition = context.path("coordinators");
-    return !condition.empty() && Scope(context.about, node).holds(condition);
+    return !condition.empty() && ValueFormatter(context.about, node).holds(condition);
 }
 
-std::vector<TransactionFacts> transactionsOf(const BoardContext& context,
+std::vector<TransactionSummary> transactionsOf(const BoardContext& context,
                                              const std::vector<const trace::NodeState*>& nodes)
 {
     return TransactionReader(context).read(nodes);

@@ -11,12 +11,12 @@ namespace lightcone::render {
 /// A vote or a decision of one node.
 struct VoteOrDecision
 {
-    enum class Is : std::uint8_t { Nothing, Yes, No, ReadOnly, InDoubt, Commit, Abort };
-    Is is = Is::Nothing;
+    enum class Kind : std::uint8_t { Nothing, Yes, No, ReadOnly, InDoubt, Commit, Abort };
+    Kind kind = Kind::Nothing;
     EventId event{};
     WriteStatus writeStatus = WriteStatus::Unknown; ///< of its record
     bool forced = false;
-    bool byHand = false;
+    bool isManual = false;
 };
 
 struct TransactionLock
@@ -35,7 +35,7 @@ struct TransactionWrite
 };
 
 /// One node's part in one transaction.
-struct TransactionPart
+struct NodeTransactionState
 {
     VoteOrDecision vote{}; ///< of a coordinator: only its record of whom it asks
     VoteOrDecision decision{};
@@ -54,19 +54,19 @@ struct TransactionPart
     std::vector<NodeId> unconfirmed{};
 };
 
-struct TransactionFacts
+struct TransactionSummary
 {
     std::uint64_t number = 0;
-    std::map<NodeId, TransactionPart> parts{};
+    std::map<NodeId, NodeTransactionState> parts{};
     std::set<std::uint64_t> waitsFor{}; ///< the transactions that hold what it wants
     bool open = false;
-    bool whole = false; ///< its beginning is known, so the counts are complete
+    bool isComplete = false; ///< its beginning is known, so the counts are complete
     std::uint64_t messages = 0; ///< without those of the work
     std::uint64_t forcedWrites = 0;
 };
 
 /// The transactions to show, the most important first.
-std::vector<TransactionFacts> transactionsOf(const BoardContext&,
+std::vector<TransactionSummary> transactionsOf(const BoardContext&,
                                              const std::vector<const trace::NodeState*>&);
 
 bool coordinatesTransactions(const BoardContext&, const trace::NodeState&);

@@ -9,7 +9,7 @@ namespace lightcone::render {
 
 namespace {
 
-using ItemsByKey = std::map<std::uint64_t, const Item*>;
+using ItemsByKey = std::map<std::uint64_t, const DrawingItem*>;
 
 ItemsByKey byKey(const Drawing& drawing)
 {
@@ -23,7 +23,7 @@ ItemsByKey byKey(const Drawing& drawing)
 }
 
 /// The point by which a shape moves.
-struct Anchor
+struct AnchorVisitor
 {
     Point operator()(const LineItem& line) const { return line.to; }
     Point operator()(const PathItem& path) const
@@ -39,7 +39,7 @@ struct Anchor
     }
 };
 
-struct Fade
+struct FadeVisitor
 {
     double share;
 
@@ -47,7 +47,7 @@ struct Fade
     void operator()(ArcItem& arc) const { arc.stroke.opacity *= share; }
     void operator()(TextItem& text) const { text.opacity *= share; }
     /// Painters keep a picture of each mark's size, so there are few sizes.
-    void operator()(MarkItem& mark) const { mark.size = std::ceil(mark.size * share); }
+    void operator()(IconItem& mark) const { mark.size = std::ceil(mark.size * share); }
     template <class Area>
     void operator()(Area& area) const
     {
@@ -57,10 +57,10 @@ struct Fade
 };
 
 /// The new item, moved back by that share of the way to the old one.
-Item glided(const Item& old, const Item& item, double back)
+DrawingItem glided(const DrawingItem& old, const DrawingItem& item, double back)
 {
-    const auto from = std::visit(Anchor{}, old.shape);
-    const auto to = std::visit(Anchor{}, item.shape);
+    const auto from = std::visit(AnchorVisitor{}, old.shape);
+    const auto to = std::visit(AnchorVisitor{}, item.shape);
     Drawing one{0, 0, {item}};
     auto* rect = std::get_if<RectItem>(&one.items[0].shape);
     auto* line = std::get_if<LineItem>(&one.items[0].shape);
@@ -85,11 +85,11 @@ Item glided(const Item& old, const Item& item, double back)
 
 } // namespace
 
-bool changes(const Drawing& from, const Drawing& to)
+bool needsAnimation(const Drawing& from, const Drawing& to)
 {
     return !std::ranges::equal(byKey(from), byKey(to), [](const auto& a, const auto& b) {
-        const auto one = std::visit(Anchor{}, a.second->shape);
-        const auto other = std::visit(Anchor{}, b.second->shape);
+        const auto one = std::visit(AnchorVisitor{}, a.second->shape);
+        const auto other = std::visit(AnchorVisitor{}, b.second->shape);
         return a.first == b.first && std::abs(one.x - other.x) + std::abs(one.y - other.y) < 1;
     });
 }
@@ -110,9 +110,9 @@ Drawing blend(const Drawing& from, const Drawing& to, double share)
             drawing.items.push_back(old ? glided(*old.mapped(), item, 1 - eased) : item);
             continue;
         }
-        std::visit(Fade{eased}, drawing.items.emplace_back(item).shape);
+        std::visit(FadeVisitor{eased}, drawing.items.emplace_back(item).shape);
         const auto* cell = std::get_if<RectItem>(&item.shape);
-        if (cell != nullptr && cell->stroked && item.subject.kind == Subject::Kind::Cell) {
+        if (cell != nullptr && cell->stroked && item.hitTarget.kind == HitTarget::Kind::Cell) {
             drawing.add(RectItem{cell->rect.grown(1 + 3 * share),
                                  cell->radius + 2,
                                  {},
@@ -123,8 +123,8 @@ Drawing blend(const Drawing& from, const Drawing& to, double share)
     }
     for (const auto& item : from.items) {
         if (eased < 1 && before.contains(item.key)) {
-            auto& leaving = drawing.items.emplace_back(Item{item.shape});
-            std::visit(Fade{1 - eased}, leaving.shape);
+            auto& leaving = drawing.items.emplace_back(DrawingItem{item.shape});
+            std::visit(FadeVisitor{1 - eased}, leaving.shape);
         }
     }
     return drawing;

@@ -82,7 +82,7 @@ double toRect(Point point, const Rect& rect)
 }
 
 /// The distance of a point from what is painted; 0 inside it.
-struct Distance
+struct DistanceVisitor
 {
     Point point;
 
@@ -130,14 +130,14 @@ struct Distance
         return toRect(point, {left, text.at.y - text.size, width, text.size * 1.3});
     }
 
-    double operator()(const MarkItem& mark) const
+    double operator()(const IconItem& mark) const
     {
         return std::max(0.0, distance(point, mark.centre) - mark.size / 2);
     }
 };
 
 /// Enlarges and moves one shape.
-struct Enlarge
+struct EnlargeVisitor
 {
     double factor;
     Point offset;
@@ -186,7 +186,7 @@ struct Enlarge
         (*this)(text.at);
         text.size *= factor;
     }
-    void operator()(MarkItem& mark) const
+    void operator()(IconItem& mark) const
     {
         (*this)(mark.centre);
         mark.size *= factor;
@@ -195,7 +195,7 @@ struct Enlarge
 
 } // namespace
 
-void Drawing::name(std::size_t first, std::string_view name)
+void Drawing::assignKeys(std::size_t first, std::string_view name)
 {
     Hasher hasher;
     hasher.add(name);
@@ -216,30 +216,30 @@ void Drawing::enlarge(double factor, Point offset)
     if (factor == 1 && offset.x == 0 && offset.y == 0) {
         return;
     }
-    const Enlarge enlarge{factor, offset};
+    const EnlargeVisitor enlarge{factor, offset};
     for (auto& item : items) {
         std::visit(enlarge, item.shape);
     }
 }
 
-Subject Drawing::hit(Point point, double slack) const
+HitTarget Drawing::hitTest(Point point, double slack) const
 {
-    Subject nearest;
+    HitTarget nearest;
     double best = nowhere;
     for (auto item = items.rbegin(); item != items.rend(); ++item) {
-        if (item->subject.kind == Subject::Kind::None) {
+        if (item->hitTarget.kind == HitTarget::Kind::None) {
             continue;
         }
-        const double away = std::visit(Distance{point}, item->shape);
+        const double away = std::visit(DistanceVisitor{point}, item->shape);
         const bool area = !std::holds_alternative<LineItem>(item->shape)
             && !std::holds_alternative<PathItem>(item->shape);
         if (away == 0 && area) {
             // An item above, slightly beside the point, wins over an item below it.
-            return best <= slack ? nearest : item->subject;
+            return best <= slack ? nearest : item->hitTarget;
         }
         if (away <= slack && away < best) {
             best = away;
-            nearest = item->subject;
+            nearest = item->hitTarget;
         }
     }
     return nearest;

@@ -89,7 +89,7 @@ enum class Typeface : std::uint8_t { Ui, UiBold, Data };
 enum class Align : std::uint8_t { Left, Centre, Right };
 
 /// What an item stands for. Hit-testing returns it.
-struct Subject
+struct HitTarget
 {
     enum class Kind : std::uint8_t {
         None,
@@ -118,7 +118,7 @@ struct Subject
     NodeId peer{};
     std::uint64_t count = 0; ///< for a Bundle: the number of its elements
     EventId last{}; ///< for a Bundle: its last element
-    friend bool operator==(const Subject&, const Subject&) = default;
+    friend bool operator==(const HitTarget&, const HitTarget&) = default;
 };
 
 struct LineItem
@@ -183,14 +183,14 @@ struct TextItem
     friend bool operator==(const TextItem&, const TextItem&) = default;
 };
 /// Small symbols. A painter draws each within a square of the item's size.
-enum class Mark : std::uint8_t {
+enum class IconKind : std::uint8_t {
     Crash, ///< a cross in a circle
     Restart, ///< a turning arrow
     Pause,
     Resume,
     Cut, ///< scissors in a circle
     Heal, ///< two links of a chain
-    Death, ///< a cross: a message was lost here
+    MessageLost, ///< a cross: a message was lost here
     Rule, ///< a hand
     Link, ///< waves: a slow or lossy link
     Clock,
@@ -205,23 +205,23 @@ enum class Mark : std::uint8_t {
     Pointer, ///< a triangle that points down: the cursor's head
     Star, ///< an emphasised event
 };
-constexpr std::size_t markCount = static_cast<std::size_t>(Mark::Star) + 1;
+constexpr std::size_t iconCount = static_cast<std::size_t>(IconKind::Star) + 1;
 
-struct MarkItem
+struct IconItem
 {
-    Mark mark = Mark::Star;
+    IconKind icon = IconKind::Star;
     Point centre{};
     double size = 12;
     ColorRole color = ColorRole::Bad;
-    friend bool operator==(const MarkItem&, const MarkItem&) = default;
+    friend bool operator==(const IconItem&, const IconItem&) = default;
 };
 
-using Shape = std::variant<LineItem, PathItem, RectItem, EllipseItem, ArcItem, TextItem, MarkItem>;
+using Shape = std::variant<LineItem, PathItem, RectItem, EllipseItem, ArcItem, TextItem, IconItem>;
 
-struct Item
+struct DrawingItem
 {
     Shape shape;
-    Subject subject{};
+    HitTarget hitTarget{};
     bool dimmed = false; ///< outside the highlighted part
     std::uint64_t key = 0; ///< equal for the same thing in two drawings, see blend(); 0: none
 };
@@ -231,15 +231,15 @@ struct Drawing
 {
     double width = 0;
     double height = 0;
-    std::vector<Item> items;
+    std::vector<DrawingItem> items;
 
-    void add(Shape shape, Subject subject = {}, bool dimmed = false)
+    void add(Shape shape, HitTarget target = {}, bool dimmed = false)
     {
-        items.push_back({std::move(shape), subject, dimmed});
+        items.push_back({std::move(shape), target, dimmed});
     }
 
     /// Gives the items from `first` on keys that follow from the name and their order.
-    void name(std::size_t first, std::string_view name);
+    void assignKeys(std::size_t first, std::string_view name);
 
     /// Adds the items of another drawing, moved by the offset.
     void addDrawing(Drawing other, Point offset);
@@ -249,7 +249,7 @@ struct Drawing
     void enlarge(double factor, Point offset);
 
     /// What the topmost item within `slack` pixels of the point stands for.
-    [[nodiscard]] Subject hit(Point, double slack = 4) const;
+    [[nodiscard]] HitTarget hitTest(Point, double slack = 4) const;
 };
 
 /// Measures the width of a text in pixels. The window uses its fonts, the SVG writer its own

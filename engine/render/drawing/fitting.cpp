@@ -61,7 +61,7 @@ std::string shortForm(const std::string& text)
     return text.substr(0, end);
 }
 
-std::string fitted(const TextMeasure& measure, const std::string& text, Typeface face, double size,
+std::string elideText(const TextMeasure& measure, const std::string& text, Typeface face, double size,
                    double room)
 {
     if (measure.width(text, face, size) <= room) {
@@ -82,7 +82,7 @@ std::string fitted(const TextMeasure& measure, const std::string& text, Typeface
     return tooWide == ends.begin() ? std::string() : cutAt(*std::prev(tooWide));
 }
 
-TextItem fit(const TextMeasure& measure, TextItem item, double room, double minimum)
+TextItem fitText(const TextMeasure& measure, TextItem item, double room, double minimum)
 {
     const auto width = [&] { return measure.width(item.text, item.face, item.size); };
     if (width() <= room) {
@@ -102,11 +102,11 @@ TextItem fit(const TextMeasure& measure, TextItem item, double room, double mini
     while (item.size - 0.5 >= minimum && width() > room) {
         item.size -= 0.5;
     }
-    item.text = fitted(measure, item.text, item.face, item.size, room);
+    item.text = elideText(measure, item.text, item.face, item.size, room);
     return item;
 }
 
-std::vector<std::string> wrapped(const TextMeasure& measure, const std::string& text, Typeface face,
+std::vector<std::string> wrapText(const TextMeasure& measure, const std::string& text, Typeface face,
                                  double size, double room)
 {
     std::vector<std::string> lines;
@@ -128,7 +128,7 @@ std::vector<std::string> wrapped(const TextMeasure& measure, const std::string& 
     return lines;
 }
 
-Rect boxOf(const TextMeasure& measure, const TextItem& item)
+Rect textBounds(const TextMeasure& measure, const TextItem& item)
 {
     const double width = measure.width(item.text, item.face, item.size);
     const double before = item.align == Align::Left ? 0 : item.align == Align::Centre ? 0.5 : 1;

@@ -25,8 +25,8 @@ struct Gauge
     NodeId node{}; ///< none: it stands below the pictures
     std::string key{}; ///< for a Mark: the key or value that it marks; empty: the node
     double value = 0;
-    double whole = 0;
-    std::optional<double> needs{}; ///< a threshold, such as a majority
+    double maxValue = 0;
+    std::optional<double> threshold{}; ///< a threshold, such as a majority
     ColorRole color = ColorRole::Calm;
     std::size_t line = 0; ///< of the scenario; with the node it identifies the gauge
     friend bool operator==(const Gauge&, const Gauge&) = default;

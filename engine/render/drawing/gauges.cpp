@@ -20,12 +20,12 @@ bool resemblesData(const std::string& text)
     return text.find('=') != std::string::npos && std::ranges::count(text, ' ') <= 2;
 }
 
-void drawValueBox(Drawing& drawing, const Gauge& gauge, const Rect& row, const Subject& subject,
+void drawValueBox(Drawing& drawing, const Gauge& gauge, const Rect& row, const HitTarget& target,
                   const TextMeasure& measure)
 {
     const Rect box{row.x, row.y, row.width, row.height - 6};
-    drawing.add(RectItem{box, 5, {gauge.color, 0.16}, true, {gauge.color, 1.1}, true}, subject);
-    auto text = fit(measure,
+    drawing.add(RectItem{box, 5, {gauge.color, 0.16}, true, {gauge.color, 1.1}, true}, target);
+    auto text = fitText(measure,
                     {{},
                      gauge.text,
                      gauge.color == ColorRole::Calm ? ColorRole::Text : gauge.color,
@@ -34,42 +34,42 @@ void drawValueBox(Drawing& drawing, const Gauge& gauge, const Rect& row, const S
                      Align::Centre},
                     box.width - 8, 8);
     text.at = {box.centre().x, box.centre().y + 0.35 * text.size};
-    drawing.add(std::move(text), subject);
+    drawing.add(std::move(text), target);
 }
 
-void drawTallyDots(Drawing& drawing, const Gauge& gauge, const Rect& track, const Subject& subject)
+void drawTallyDots(Drawing& drawing, const Gauge& gauge, const Rect& track, const HitTarget& target)
 {
-    const double pitch = std::min(14.0, track.width / gauge.whole);
+    const double pitch = std::min(14.0, track.width / gauge.maxValue);
     const double radius = std::min(track.height / 2, 0.4 * pitch);
-    for (int dot = 0; dot < static_cast<int>(gauge.whole); ++dot) {
+    for (int dot = 0; dot < static_cast<int>(gauge.maxValue); ++dot) {
         const Fill fill = dot < gauge.value ? Fill{gauge.color} : Fill{ColorRole::Faint, 0.3};
         drawing.add(
             EllipseItem{{track.x + radius + pitch * dot, track.centre().y}, radius, radius, fill},
-            subject);
+            target);
     }
-    if (gauge.needs && *gauge.needs > 0 && *gauge.needs < gauge.whole) {
-        const double x = track.x + radius + pitch * (*gauge.needs - 0.5);
+    if (gauge.threshold && *gauge.threshold > 0 && *gauge.threshold < gauge.maxValue) {
+        const double x = track.x + radius + pitch * (*gauge.threshold - 0.5);
         drawing.add(LineItem{{x, track.y - 1}, {x, track.y + track.height + 1}, {ColorRole::Muted, 1}},
-                    subject);
+                    target);
     }
 }
 
-void drawGaugeBar(Drawing& drawing, const Gauge& gauge, const Rect& track, const Subject& subject)
+void drawGaugeBar(Drawing& drawing, const Gauge& gauge, const Rect& track, const HitTarget& target)
 {
     const auto widthOf = [&](double value) {
-        return gauge.whole > 0 ? track.width * std::clamp(value / gauge.whole, 0.0, 1.0) : 0;
+        return gauge.maxValue > 0 ? track.width * std::clamp(value / gauge.maxValue, 0.0, 1.0) : 0;
     };
-    drawing.add(RectItem{track, 3, {gauge.color == ColorRole::Bad ? ColorRole::Bad : ColorRole::Faint, 0.22}}, subject);
+    drawing.add(RectItem{track, 3, {gauge.color == ColorRole::Bad ? ColorRole::Bad : ColorRole::Faint, 0.22}}, target);
     if (const double width = widthOf(gauge.value); width > 0) {
         drawing.add(RectItem{{track.x, track.y, width, track.height},
                              std::min(3.0, width / 2),
                              {gauge.color}},
-                    subject);
+                    target);
     }
-    if (gauge.needs) {
-        const double x = track.x + widthOf(*gauge.needs);
+    if (gauge.threshold) {
+        const double x = track.x + widthOf(*gauge.threshold);
         drawing.add(LineItem{{x, track.y - 1}, {x, track.y + track.height + 1}, {ColorRole::Text, 1}},
-                    subject);
+                    target);
     }
 }
 
@@ -80,31 +80,31 @@ std::size_t bandRows(const Staging& staging)
 
 } // namespace
 
-void drawGauge(Drawing& drawing, const Gauge& gauge, const Rect& row, const Subject& subject,
+void drawGauge(Drawing& drawing, const Gauge& gauge, const Rect& row, const HitTarget& target,
                const TextMeasure& measure)
 {
     if (gauge.kind == GaugeKind::Value || gauge.kind == GaugeKind::Mark) {
-        return drawValueBox(drawing, gauge, row, subject, measure);
+        return drawValueBox(drawing, gauge, row, target, measure);
     }
     const auto color = gauge.color == ColorRole::Calm ? ColorRole::Text : gauge.color;
     drawing.add(
-        fit(measure, {{row.x, row.y + 9.5}, gauge.text, color, 11, Typeface::UiBold}, row.width, 8),
-        subject);
+        fitText(measure, {{row.x, row.y + 9.5}, gauge.text, color, 11, Typeface::UiBold}, row.width, 8),
+        target);
     const Rect track{row.x, row.y + 14, row.width, 9};
-    if (gauge.kind == GaugeKind::Tally && gauge.whole >= 1 && gauge.whole <= maxTallyDots) {
-        drawTallyDots(drawing, gauge, track, subject);
+    if (gauge.kind == GaugeKind::Tally && gauge.maxValue >= 1 && gauge.maxValue <= maxTallyDots) {
+        drawTallyDots(drawing, gauge, track, target);
     } else {
-        drawGaugeBar(drawing, gauge, track, subject);
+        drawGaugeBar(drawing, gauge, track, target);
     }
 }
 
 double gaugeBandHeight(const Staging& staging)
 {
     const auto rows = static_cast<double>(bandRows(staging));
-    return rows > 0 ? std::round(rows * gaugeRow * bandScale + bandMargin) : 0;
+    return rows > 0 ? std::round(rows * gaugeRowHeight * bandScale + bandMargin) : 0;
 }
 
-Drawing gaugeBand(std::span<const Gauge> gauges, const Staging& staging, double width,
+Drawing drawGaugeBand(std::span<const Gauge> gauges, const Staging& staging, double width,
                   const TextMeasure& measure)
 {
     constexpr double gap = 12;
@@ -134,7 +134,7 @@ Drawing gaugeBand(std::span<const Gauge> gauges, const Staging& staging, double 
         const auto row = i / columns;
         drawGauge(band, *shown[i],
                   {left + pitch * static_cast<double>(i % columns),
-                   gaugeRow * static_cast<double>(row), std::max(1.0, pitch - gap), gaugeRow},
+                   gaugeRowHeight * static_cast<double>(row), std::max(1.0, pitch - gap), gaugeRowHeight},
                   {}, measure);
     }
     band.enlarge(scale, {0, bandMargin});

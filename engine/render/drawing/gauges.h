@@ -9,15 +9,15 @@
 namespace lightcone::render {
 
 /// The height of a gauge with type of normal size, including the gap below it.
-constexpr double gaugeRow = 29;
+constexpr double gaugeRowHeight = 29;
 
 /// Draws a gauge into a row of that height.
-void drawGauge(Drawing&, const Gauge&, const Rect& row, const Subject&, const TextMeasure&);
+void drawGauge(Drawing&, const Gauge&, const Rect& row, const HitTarget&, const TextMeasure&);
 
 /// Zero if the staging has no gauges below its pictures.
 double gaugeBandHeight(const Staging&);
 
 /// The gauges that stand on no card, large and side by side.
-Drawing gaugeBand(std::span<const Gauge>, const Staging&, double width, const TextMeasure&);
+Drawing drawGaugeBand(std::span<const Gauge>, const Staging&, double width, const TextMeasure&);
 
 } // namespace lightcone::render

@@ -33,7 +33,7 @@ Voice ownVoice(const trace::About& about, const node::Payload& payload)
         return Voice::Plain;
     }
     const auto value = payload.describe();
-    const auto* card = Scope(about, &value).choose(about.card.pictures.messages, payload.name());
+    const auto* card = ValueFormatter(about, &value).choose(about.card.pictures.messages, payload.name());
     return card != nullptr ? card->voice : Voice::Plain;
 }
 
@@ -105,7 +105,7 @@ std::optional<node::Reason> firstNoteOf(const trace::Trace& trace, EventId step)
 bool isLabelled(const node::Payload& payload, Channel channel, const Vocabulary& vocabulary)
 {
     const auto& labels = stagingOf(vocabulary).labels;
-    return channel == Channel::Message ? labels.has(payload.name())
+    return channel == Channel::Message ? labels.isVisible(payload.name())
                                        : !labels.except.contains(payload.name());
 }
 
@@ -130,15 +130,15 @@ const std::string* newNameOf(const trace::About& about, const node::Payload& pay
 
 std::string refusalFor(const std::string& reason, const Vocabulary& vocabulary)
 {
-    return stagingOf(vocabulary).shows("reasons") ? fill(vocabulary.refused, {vocabulary.translate(reason)})
+    return stagingOf(vocabulary).shows("reasons") ? fillPlaceholders(vocabulary.refused, {vocabulary.translate(reason)})
                                              : vocabulary.translate("refused");
 }
 
-Label ownLabel(const trace::About& about, const node::Payload& payload, Channel channel,
+MessageLabel ownLabel(const trace::About& about, const node::Payload& payload, Channel channel,
                const Vocabulary& vocabulary)
 {
     const auto value = payload.describe();
-    const Scope scope(about, &value);
+    const ValueFormatter scope(about, &value);
     if (payload.name() == refusalName) {
         const auto* reason = scope.find("reason");
         const bool known = reason != nullptr && reason->kind() == describe::ShapeKind::Text;
@@ -146,11 +146,11 @@ Label ownLabel(const trace::About& about, const node::Payload& payload, Channel 
                 Voice::Refusal};
     }
     if (payload.name() == redirectName && channel == Channel::Reply) {
-        return {scope.say(scope.holds("to") ? "ask {to}" : "ask another", vocabulary), ColorRole::Muted};
+        return {scope.fillTemplate(scope.holds("to") ? "ask {to}" : "ask another", vocabulary), ColorRole::Muted};
     }
     const auto* card = scope.choose(about.card.pictures.messages, payload.name());
-    Label label{card != nullptr && !card->words.empty() ? scope.say(card->words, vocabulary)
-                                                        : vocabulary.content(payload, about.names()),
+    MessageLabel label{card != nullptr && !card->words.empty() ? scope.fillTemplate(card->words, vocabulary)
+                                                        : vocabulary.payloadSummary(payload, about.names()),
                 typeColor(payload, channel), card != nullptr ? card->voice : Voice::Plain};
     if (card == nullptr && channel == Channel::Reply && label.text == "done") {
         label.text = vocabulary.translate(label.text);
@@ -158,7 +158,7 @@ Label ownLabel(const trace::About& about, const node::Payload& payload, Channel 
     if (label.voice == Voice::Refusal) {
         label.text = card->words.empty() || !stagingOf(vocabulary).shows("reasons")
             ? vocabulary.translate("refused")
-            : fill(vocabulary.refused, {label.text});
+            : fillPlaceholders(vocabulary.refused, {label.text});
         label.color = ColorRole::Bad;
     } else if (label.voice == Voice::Routine) {
         label.color = ColorRole::Faint;
@@ -171,7 +171,7 @@ Label ownLabel(const trace::About& about, const node::Payload& payload, Channel 
 
 } // namespace
 
-Label labelOf(const trace::About& about, const node::Payload& payload, Channel channel,
+MessageLabel labelOf(const trace::About& about, const node::Payload& payload, Channel channel,
               const Vocabulary& vocabulary)
 {
     auto label = ownLabel(about, payload, channel, vocabulary);
@@ -180,7 +180,7 @@ Label labelOf(const trace::About& about, const node::Payload& payload, Channel c
     }
     if (const auto* name = newNameOf(about, payload, label.voice, vocabulary)) {
         const auto value = payload.describe();
-        label.text = Scope(about, &value).say(*name, vocabulary);
+        label.text = ValueFormatter(about, &value).fillTemplate(*name, vocabulary);
     }
     label.text = isLabelled(payload, channel, vocabulary)
         ? Vocabulary{.staging = vocabulary.staging}.translate(label.text)
@@ -188,7 +188,7 @@ Label labelOf(const trace::About& about, const node::Payload& payload, Channel c
     return label;
 }
 
-Label labelOf(const trace::Trace& trace, EventId id, const Vocabulary& vocabulary)
+MessageLabel labelOf(const trace::Trace& trace, EventId id, const Vocabulary& vocabulary)
 {
     const auto& event = trace[id];
     const auto* payload = payloadAt(trace, id);
@@ -242,10 +242,10 @@ std::optional<node::Reason> reasonOf(const trace::Trace& trace, EventId id)
 std::string textOf(const node::Reason& reason, const Vocabulary& vocabulary)
 {
     const bool refuses = reason.kind == node::Reason::Kind::Refuses;
-    return fill(refuses ? vocabulary.refused : vocabulary.translate("ignored: {}"), {vocabulary.translate(reason.text)});
+    return fillPlaceholders(refuses ? vocabulary.refused : vocabulary.translate("ignored: {}"), {vocabulary.translate(reason.text)});
 }
 
-bool gotNoAnswer(const trace::Trace& trace, EventId reply)
+bool isUnlabelledTimeout(const trace::Trace& trace, EventId reply)
 {
     const auto& event = trace[reply];
     const auto isItsCard = [&](const auto& card) { return card.name == event.payload->name(); };

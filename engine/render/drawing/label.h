@@ -10,7 +10,7 @@
 namespace lightcone::render {
 
 /// What pictures write on a message. shortForm() of its text is the least that still tells it.
-struct Label
+struct MessageLabel
 {
     std::string text; ///< "append x=5", "refused: its log is longer, up to 4"
     ColorRole color = ColorRole::Calm;
@@ -19,13 +19,13 @@ struct Label
 
 /// The label of a payload alone: a refusal lacks its reason, and a heartbeat's answer is not known
 /// as one.
-Label labelOf(const trace::About&, const node::Payload&, trace::Channel, const Vocabulary&);
+MessageLabel labelOf(const trace::About&, const node::Payload&, trace::Channel, const Vocabulary&);
 
 /// The label of a Send, Duplicate, Deliver, Drop, Request or Reply.
-Label labelOf(const trace::Trace&, EventId, const Vocabulary&);
+MessageLabel labelOf(const trace::Trace&, EventId, const Vocabulary&);
 
 /// Whether the outcome of a Reply is unknown, and the card has no words for what came instead.
-bool gotNoAnswer(const trace::Trace&, EventId reply);
+bool isUnlabelledTimeout(const trace::Trace&, EventId reply);
 
 /// Its voice, without the cost of the words.
 node::Voice voiceOf(const trace::Trace&, EventId);

@@ -26,10 +26,10 @@ constexpr double lineHeight = 17;
 constexpr double minColumn = 300; ///< a column's width before it is enlarged
 
 /// Makes the samples. Each has the sizes and inks of the real mark.
-class Samples
+class LegendSampleBuilder
 {
 public:
-    Samples(std::vector<LegendEntry>& entries, const TextMeasure& measure)
+    LegendSampleBuilder(std::vector<LegendEntry>& entries, const TextMeasure& measure)
         : m_entries(entries)
         , m_measure(measure)
     {
@@ -71,9 +71,9 @@ public:
         add(LineItem{{4, middle}, {legendSampleWidth - 4, middle}, stroke, arrow});
     }
 
-    void mark(Mark mark, double size, ColorRole color, double x = legendSampleWidth / 2)
+    void mark(IconKind kind, double size, ColorRole color, double x = legendSampleWidth / 2)
     {
-        add(MarkItem{mark, {x, middle}, size, color});
+        add(IconItem{kind, {x, middle}, size, color});
     }
 
     void dot(double x, ColorRole color, double radius, double opacity = 1)
@@ -95,26 +95,26 @@ std::string rolesInCharge(const describe::Shape& state, const Vocabulary& terms)
         for (const auto& each : state.fields[*role].shape->enumerators) {
             const auto& staging = stagingOf(terms);
             if (each.tone == describe::Tone::Strong
-                && (staging.roles.has(each.name) || staging.roleNames.contains(each.name))) {
-                text += (text.empty() ? "" : ", ") + terms.named(each.name);
+                && (staging.roles.isVisible(each.name) || staging.roleNames.contains(each.name))) {
+                text += (text.empty() ? "" : ", ") + terms.displayName(each.name);
             }
         }
     }
     return text;
 }
 
-void explainCards(Samples& samples, const node::Card& card, const LegendTexts& words)
+void explainCards(LegendSampleBuilder& samples, const node::Card& card, const LegendTexts& words)
 {
     const auto& state = *card.state;
     if (const auto roles = rolesInCharge(state, words.terms); !roles.empty()) {
-        samples.next(fill(words.authority, {roles}));
+        samples.next(fillPlaceholders(words.authority, {roles}));
         samples.card({ColorRole::Strong, 2.6});
     }
     const auto& staging = stagingOf(words.terms);
     if (const auto epoch = state.fieldWith(Facet::Epoch);
         epoch && staging.showsField(state.fields[*epoch].name)) {
-        const auto name = words.terms.named(state.fields[*epoch].name);
-        samples.next(fill(words.epoch, {name}));
+        const auto name = words.terms.displayName(state.fields[*epoch].name);
+        samples.next(fillPlaceholders(words.epoch, {name}));
         samples.text(name + " 3", ColorRole::Muted);
     }
     const bool namesTimers = std::ranges::any_of(
@@ -128,7 +128,7 @@ void explainCards(Samples& samples, const node::Card& card, const LegendTexts& w
     }
 }
 
-void explainMessages(Samples& samples, const node::Card& card, const LegendTexts& words)
+void explainMessages(LegendSampleBuilder& samples, const node::Card& card, const LegendTexts& words)
 {
     samples.next(words.client);
     samples.add(RectItem{{8, 0, 68, 26}, 8, {ColorRole::Panel}, true, {ColorRole::Faint, 1}, true});
@@ -152,9 +152,9 @@ void explainMessages(Samples& samples, const node::Card& card, const LegendTexts
         samples.dot(20, ColorRole::Calm, 3.2);
         samples.dot(42, ColorRole::Cursor, 3.8);
         samples.dot(64, ColorRole::Bad, 4.5);
-        samples.next(words.answers);
+        samples.next(words.responses);
         samples.dot(31, ColorRole::Good, 3.2);
-        samples.mark(Mark::Death, 9, ColorRole::Bad, 53);
+        samples.mark(IconKind::MessageLost, 9, ColorRole::Bad, 53);
     }
     samples.next(words.lost);
     samples.pill("× Ping", {ColorRole::Panel}, {ColorRole::Bad, 1.3, Dash::Dashed}, ColorRole::Bad);
@@ -162,29 +162,29 @@ void explainMessages(Samples& samples, const node::Card& card, const LegendTexts
     samples.pill("Ping", {ColorRole::Panel}, {ColorRole::Calm, 1.2, Dash::Dashed}, ColorRole::Calm);
 }
 
-void explainFaults(Samples& samples, const LegendTexts& words)
+void explainFaults(LegendSampleBuilder& samples, const LegendTexts& words)
 {
-    samples.next(words.wall);
+    samples.next(words.partition);
     samples.add(RectItem{{12, 1, 30, 24}, 0, {ColorRole::Owner1, 0.11}});
     samples.add(LineItem{{42, 1}, {42, 25}, {ColorRole::Bad, 4.5}});
     samples.next(words.cut);
     samples.link({ColorRole::Bad, 1.5, Dash::Dashed});
-    samples.mark(Mark::Cut, 18, ColorRole::Bad);
+    samples.mark(IconKind::Cut, 18, ColorRole::Bad);
     samples.next(words.changed);
     samples.link({ColorRole::Strong, 1.1, Dash::Dotted});
-    samples.mark(Mark::Link, 15, ColorRole::Strong);
+    samples.mark(IconKind::Link, 15, ColorRole::Strong);
     samples.next(words.crashed);
     samples.card({ColorRole::Bad, 1.4, Dash::Dashed}, ColorRole::Panel);
-    samples.mark(Mark::Crash, 14, ColorRole::Bad, 12);
+    samples.mark(IconKind::Crash, 14, ColorRole::Bad, 12);
     samples.next(words.paused);
     samples.card({ColorRole::Muted, 1.6, Dash::Dotted});
-    samples.mark(Mark::Pause, 14, ColorRole::Strong, 12);
+    samples.mark(IconKind::Pause, 14, ColorRole::Strong, 12);
     samples.next(words.faulty);
-    samples.mark(Mark::Disk, 14, ColorRole::Bad, 31);
-    samples.mark(Mark::Clock, 14, ColorRole::Bad, 53);
+    samples.mark(IconKind::Disk, 14, ColorRole::Bad, 31);
+    samples.mark(IconKind::Clock, 14, ColorRole::Bad, 53);
 }
 
-void explainGuesses(Samples& samples, const trace::About& about, const LegendTexts& words)
+void explainGuesses(LegendSampleBuilder& samples, const trace::About& about, const LegendTexts& words)
 {
     if (trace::capabilitiesOf(about).readsLines) {
         samples.next(words.logged);
@@ -195,17 +195,17 @@ void explainGuesses(Samples& samples, const trace::About& about, const LegendTex
     if (trace::guessesCauses(about)) {
         samples.next(words.guessed);
         samples.link({ColorRole::Calm, 1.5}, true);
-        samples.add(guessedCauseMark({6, middle}, ColorRole::Calm));
+        samples.add(guessedCauseMarker({6, middle}, ColorRole::Calm));
     }
 }
 
 } // namespace
 
-std::vector<LegendEntry> legend(const trace::About& about, const LegendTexts& words,
+std::vector<LegendEntry> legendEntries(const trace::About& about, const LegendTexts& words,
                                 const TextMeasure& measure)
 {
     std::vector<LegendEntry> entries;
-    Samples samples(entries, measure);
+    LegendSampleBuilder samples(entries, measure);
     if (about.card.state && about.card.state->kind == ShapeKind::Record) {
         explainCards(samples, about.card, words);
     }
@@ -234,7 +234,7 @@ Drawing drawLegend(const std::vector<LegendEntry>& entries, double width, double
     std::vector<double> heights;
     double whole = 0;
     for (const auto& entry : entries) {
-        texts.push_back(wrapped(measure, entry.text, Typeface::Ui, textSize,
+        texts.push_back(wrapText(measure, entry.text, Typeface::Ui, textSize,
                                 std::max(40.0, column - left - gap)));
         heights.push_back(
             std::max(legendSampleHeight, lineHeight * static_cast<double>(texts.back().size()))

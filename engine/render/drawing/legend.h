@@ -23,10 +23,10 @@ struct LegendTexts
     std::string refusal = "A refusal";
     std::string heartbeat = "A heartbeat";
     std::string stream = "Many requests: fresh, waiting, waiting for long";
-    std::string answers = "Their responses: succeeded, refused";
+    std::string responses = "Their responses: succeeded, refused";
     std::string lost = "A lost message falls down";
     std::string held = "A message that a message rule holds back";
-    std::string wall =
+    std::string partition =
         "A partition. Drag a line between nodes to make one; a click on the wall heals it.";
     std::string cut = "A cut link";
     std::string changed = "A link that is slow or loses messages";
@@ -52,7 +52,7 @@ constexpr double legendSampleWidth = 84;
 constexpr double legendSampleHeight = 26;
 
 /// Explains each mark that the topology of this protocol can show.
-std::vector<LegendEntry> legend(const trace::About&, const LegendTexts&, const TextMeasure&);
+std::vector<LegendEntry> legendEntries(const trace::About&, const LegendTexts&, const TextMeasure&);
 
 /// The legend as a picture of that width, in as many columns as fit. `scale` enlarges samples and
 /// type. The picture is as high as it needs to be.

@@ -5,10 +5,10 @@ namespace lightcone::render {
 namespace {
 
 /// Draws in a square from -1 to 1 around the symbol's centre.
-class Sign
+class IconPainter
 {
 public:
-    explicit Sign(const MarkItem& mark)
+    explicit IconPainter(const IconItem& mark)
         : m_centre(mark.centre)
         , m_color(mark.color)
         , m_unit(mark.size / 2)
@@ -86,13 +86,13 @@ private:
     std::vector<Shape> m_shapes;
 };
 
-void cross(Sign& sign, double reach)
+void cross(IconPainter& sign, double reach)
 {
     sign.line(-reach, -reach, reach, reach);
     sign.line(-reach, reach, reach, -reach);
 }
 
-void scissors(Sign& sign)
+void scissors(IconPainter& sign)
 {
     sign.badge();
     sign.stroke(1.1);
@@ -102,7 +102,7 @@ void scissors(Sign& sign)
     sign.circle(0.3, 0.38, 0.2);
 }
 
-void turningArrow(Sign& sign)
+void turningArrow(IconPainter& sign)
 {
     sign.badge();
     sign.stroke(1.4);
@@ -110,7 +110,7 @@ void turningArrow(Sign& sign)
     sign.fill({{0.02, -0.78}, {0.5, -0.48}, {0.05, -0.16}});
 }
 
-void chain(Sign& sign)
+void chain(IconPainter& sign)
 {
     sign.badge();
     sign.stroke(1.3);
@@ -118,7 +118,7 @@ void chain(Sign& sign)
     sign.box(-0.08, -0.22, 0.74, 0.44, 0.22);
 }
 
-void bars(Sign& sign)
+void bars(IconPainter& sign)
 {
     sign.badge();
     sign.stroke(1.7);
@@ -126,7 +126,7 @@ void bars(Sign& sign)
     sign.line(0.22, -0.38, 0.22, 0.38);
 }
 
-void waves(Sign& sign)
+void waves(IconPainter& sign)
 {
     sign.badge();
     sign.stroke(1.2);
@@ -137,7 +137,7 @@ void waves(Sign& sign)
     }
 }
 
-void face(Sign& sign)
+void face(IconPainter& sign)
 {
     sign.badge();
     sign.stroke(1.2);
@@ -145,7 +145,7 @@ void face(Sign& sign)
     sign.line(0, 0, 0.4, 0.15);
 }
 
-void barrel(Sign& sign)
+void barrel(IconPainter& sign)
 {
     sign.badge();
     sign.stroke(1.1);
@@ -154,7 +154,7 @@ void barrel(Sign& sign)
     sign.line(-0.42, 0.18, 0.42, 0.18);
 }
 
-void speech(Sign& sign, bool question)
+void speech(IconPainter& sign, bool question)
 {
     sign.stroke(1.2);
     sign.box(-0.85, -0.75, 1.7, 1.15, 0.3);
@@ -171,7 +171,7 @@ void speech(Sign& sign, bool question)
     }
 }
 
-void hand(Sign& sign)
+void hand(IconPainter& sign)
 {
     sign.badge();
     sign.stroke(1.5);
@@ -181,82 +181,82 @@ void hand(Sign& sign)
 
 } // namespace
 
-std::vector<Shape> shapesOf(const MarkItem& mark)
+std::vector<Shape> shapesOf(const IconItem& mark)
 {
-    Sign sign(mark);
-    switch (mark.mark) {
-    case Mark::Crash:
+    IconPainter sign(mark);
+    switch (mark.icon) {
+    case IconKind::Crash:
         sign.badge();
         sign.stroke(1.6);
         cross(sign, 0.36);
         return sign.take();
-    case Mark::Death:
+    case IconKind::MessageLost:
         sign.stroke(1.7);
         cross(sign, 0.75);
         return sign.take();
-    case Mark::Restart:
+    case IconKind::Restart:
         turningArrow(sign);
         return sign.take();
-    case Mark::Pause:
+    case IconKind::Pause:
         bars(sign);
         return sign.take();
-    case Mark::Resume:
+    case IconKind::Resume:
         sign.badge();
         sign.fill({{-0.28, -0.45}, {0.5, 0}, {-0.28, 0.45}});
         return sign.take();
-    case Mark::Cut:
+    case IconKind::Cut:
         scissors(sign);
         return sign.take();
-    case Mark::Heal:
+    case IconKind::Heal:
         chain(sign);
         return sign.take();
-    case Mark::Rule:
+    case IconKind::Rule:
         hand(sign);
         return sign.take();
-    case Mark::Link:
+    case IconKind::Link:
         waves(sign);
         return sign.take();
-    case Mark::Clock:
+    case IconKind::Clock:
         face(sign);
         return sign.take();
-    case Mark::Disk:
+    case IconKind::Disk:
         barrel(sign);
         return sign.take();
-    case Mark::Say:
+    case IconKind::Say:
         speech(sign, false);
         return sign.take();
-    case Mark::Ask:
+    case IconKind::Ask:
         speech(sign, true);
         return sign.take();
-    case Mark::Held:
+    case IconKind::Held:
         sign.stroke(1.8);
         sign.line(-0.6, 0.05, -0.15, 0.5);
         sign.line(-0.15, 0.5, 0.65, -0.5);
         return sign.take();
-    case Mark::Failed:
+    case IconKind::Failed:
         sign.badge();
         sign.stroke(1.6);
         cross(sign, 0.36);
         return sign.take();
-    case Mark::Violation:
+    case IconKind::Violation:
         sign.fill({{0, -0.95}, {1.0, 0.85}, {-1.0, 0.85}});
         sign.stroke(1.6, ColorRole::Background);
         sign.line(0, -0.3, 0, 0.2);
         sign.dot(0, 0.55, 0.13, ColorRole::Background);
         return sign.take();
-    case Mark::Act:
+    case IconKind::Act:
         sign.fill({{-0.4, -0.7}, {0.6, 0.25}, {0.1, 0.3}, {-0.05, 0.75}});
         return sign.take();
-    case Mark::Gap:
+    case IconKind::Gap:
         sign.badge();
         sign.dot(-0.42, 0, 0.14);
         sign.dot(0, 0, 0.14);
         sign.dot(0.42, 0, 0.14);
         return sign.take();
-    case Mark::Pointer:
+    case IconKind::Pointer:
         sign.fill({{-1, -1}, {1, -1}, {0, 0.7}});
         return sign.take();
-    case Mark::Star:
+    case IconKind::Star:
         sign.fill({{0, -0.8}, {0.8, 0}, {0, 0.8}, {-0.8, 0}});
         return sign.take();
     }

@@ -7,6 +7,6 @@
 namespace lightcone::render {
 
 /// The lines, discs and polygons of a symbol.
-std::vector<Shape> shapesOf(const MarkItem& mark);
+std::vector<Shape> shapesOf(const IconItem& mark);
 
 } // namespace lightcone::render

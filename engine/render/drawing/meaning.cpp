@@ -117,12 +117,12 @@ std::optional<ColorRole> colorNamedBy(std::string_view text)
     return std::nullopt;
 }
 
-std::string shownText(const Value& value, const trace::About& about, const Vocabulary& vocabulary)
+std::string valueDisplayText(const Value& value, const trace::About& about, const Vocabulary& vocabulary)
 {
-    return Scope(about, nullptr).shown(value, vocabulary);
+    return ValueFormatter(about, nullptr).formatValue(value, vocabulary);
 }
 
-std::string shownData(const std::string& name, const Vocabulary& vocabulary)
+std::string dataDisplayName(const std::string& name, const Vocabulary& vocabulary)
 {
     const auto& renames = stagingOf(vocabulary).phrases;
     const auto found = renames.find(name);
@@ -130,26 +130,26 @@ std::string shownData(const std::string& name, const Vocabulary& vocabulary)
 }
 
 /// The card's words for the command that an entry carries; nothing if it has none.
-std::optional<std::string> Scope::commandIn(const Value& entry, const Vocabulary& vocabulary) const
+std::optional<std::string> ValueFormatter::commandIn(const Value& entry, const Vocabulary& vocabulary) const
 {
     for (const auto& part : entry.children()) {
         if (m_inCommand || !part.exists() || part.kind() != ShapeKind::Variant) {
             continue;
         }
-        Scope scope(about(), &part);
+        ValueFormatter scope(about(), &part);
         scope.m_inCommand = true;
         const auto& renames = stagingOf(vocabulary).messageNames;
         if (const auto renamed = renames.find(part.name()); renamed != renames.end()) {
-            return scope.say(renamed->second, vocabulary);
+            return scope.fillTemplate(renamed->second, vocabulary);
         }
         if (const auto* card = scope.choose(about().card.pictures.messages, part.name())) {
-            return scope.say(card->words, vocabulary);
+            return scope.fillTemplate(card->words, vocabulary);
         }
     }
     return std::nullopt;
 }
 
-std::string Scope::shown(const Value& value, const Vocabulary& vocabulary) const
+std::string ValueFormatter::formatValue(const Value& value, const Vocabulary& vocabulary) const
 {
     const auto& about = this->about();
     constexpr std::size_t maxElements = 3;
@@ -158,7 +158,7 @@ std::string Scope::shown(const Value& value, const Vocabulary& vocabulary) const
         return vocabulary.translate("none");
     }
     if (held.kind() == ShapeKind::Enum) {
-        return vocabulary.named(held.name());
+        return vocabulary.displayName(held.name());
     }
     if (held.kind() == ShapeKind::Record) {
         if (auto command = commandIn(held, vocabulary)) {
@@ -167,34 +167,34 @@ std::string Scope::shown(const Value& value, const Vocabulary& vocabulary) const
         const auto text = entryText(held, about.names());
         const bool isPeoples =
             findDeep(held, Facet::Key) != nullptr || findDeep(held, Facet::Content) != nullptr;
-        return isPeoples ? text : vocabulary.named(text);
+        return isPeoples ? text : vocabulary.displayName(text);
     }
     if (held.kind() != ShapeKind::List && held.kind() != ShapeKind::Set) {
-        return shownData(describe::brief(held, about.names()), vocabulary);
+        return dataDisplayName(describe::brief(held, about.names()), vocabulary);
     }
     const auto& elements = held.children();
     const auto count = elements.size() > maxElements ? maxElements - 1 : elements.size();
     std::string text;
     for (std::size_t i = 0; i < count; ++i) {
-        text += (i > 0 ? " " : "") + shown(elements[i], vocabulary);
+        text += (i > 0 ? " " : "") + formatValue(elements[i], vocabulary);
     }
-    return count < elements.size() ? text + " (+" + grouped(elements.size() - count) + ")" : text;
+    return count < elements.size() ? text + " (+" + withThousandsSeparators(elements.size() - count) + ")" : text;
 }
 
-std::string Scope::text(std::string_view path, const Vocabulary& vocabulary) const
+std::string ValueFormatter::formatPath(std::string_view path, const Vocabulary& vocabulary) const
 {
     const auto* value = find(path);
-    return value != nullptr ? shown(*value, vocabulary) : word(path).value_or("?");
+    return value != nullptr ? formatValue(*value, vocabulary) : word(path).value_or("?");
 }
 
-std::string Scope::say(std::string_view words, const Vocabulary& language) const
+std::string ValueFormatter::fillTemplate(std::string_view words, const Vocabulary& language) const
 {
     constexpr std::size_t longest = 400;
     std::string text;
     while (!words.empty() && text.size() < longest) {
         text += takeUpTo(words, "{");
         if (!words.empty()) {
-            text += text(takeUpTo(words, "}"), language);
+            text += formatPath(takeUpTo(words, "}"), language);
         }
     }
     return language.translate(text);
@@ -205,7 +205,7 @@ ColorRole warningColor(const Vocabulary& vocabulary)
     return vocabulary.staging ? ColorRole::Bad : ColorRole::Cursor;
 }
 
-bool isPassingRole(const trace::About& about, std::string_view enumerator)
+bool isTransientRole(const trace::About& about, std::string_view enumerator)
 {
     for (const auto& row : about.card.pictures.episodes) {
         for (auto roles = trace::meaningOf(row, "role"); !roles.empty();) {
@@ -218,32 +218,32 @@ bool isPassingRole(const trace::About& about, std::string_view enumerator)
     return false;
 }
 
-ShownRole roleOf(const trace::About& about, const trace::NodeState& node, const Vocabulary& vocabulary)
+RoleLabel roleOf(const trace::About& about, const trace::NodeState& node, const Vocabulary& vocabulary)
 {
-    ShownRole role;
+    RoleLabel role;
     const auto* field = node.state.exists() ? node.state.findFacet(Facet::Role) : nullptr;
     const auto member = std::ranges::find(about.members, node.id, &node::Member::id);
     if (field != nullptr && field->held().exists() && field->held().kind() == ShapeKind::Enum
         && field->held().asUInt() < field->held().shape()->enumerators.size()) {
         const auto& enumerator = field->held().shape()->enumerators[field->held().asUInt()];
         role = {enumerator.name, enumerator.tone};
-        if (role.tone == describe::Tone::Bad && !vocabulary.staging && isPassingRole(about, role.name)) {
+        if (role.tone == describe::Tone::Bad && !vocabulary.staging && isTransientRole(about, role.name)) {
             role.tone = describe::Tone::Busy;
         }
     } else if (member != about.members.end()) {
         role.name = member->role;
     }
-    const Scope scope(about, node);
+    const ValueFormatter scope(about, node);
     const auto& staging = stagingOf(vocabulary);
     const auto* card = scope.choose(about.card.pictures.roles, role.name);
     const auto key = staging.roleKey(role.name, card != nullptr ? card->words : role.name);
     if (const auto renamed = staging.roleNames.find(key); renamed != staging.roleNames.end()) {
-        return {scope.say(renamed->second, vocabulary), role.tone};
+        return {scope.fillTemplate(renamed->second, vocabulary), role.tone};
     }
-    if (!staging.roles.has(key)) {
+    if (!staging.roles.isVisible(key)) {
         return {};
     }
-    role.name = card != nullptr ? scope.say(card->words, vocabulary) : vocabulary.named(role.name);
+    role.name = card != nullptr ? scope.fillTemplate(card->words, vocabulary) : vocabulary.displayName(role.name);
     return role;
 }
 

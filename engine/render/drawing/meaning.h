@@ -38,18 +38,18 @@ std::uint64_t entryEpoch(const describe::Value& entry);
 std::optional<ColorRole> colorNamedBy(std::string_view text);
 
 /// Words the values that a card's paths lead to.
-class Scope : public trace::CardScope
+class ValueFormatter : public trace::CardScope
 {
 public:
     using CardScope::CardScope;
 
     /// The value as people read it: "n2", "x=5 y=1", "pre-candidate". "?" if it is unknown.
-    [[nodiscard]] std::string text(std::string_view path, const Vocabulary&) const;
+    [[nodiscard]] std::string formatPath(std::string_view path, const Vocabulary&) const;
 
-    [[nodiscard]] std::string shown(const describe::Value&, const Vocabulary&) const;
+    [[nodiscard]] std::string formatValue(const describe::Value&, const Vocabulary&) const;
 
     /// The words with the values in them, translated.
-    [[nodiscard]] std::string say(std::string_view words, const Vocabulary&) const;
+    [[nodiscard]] std::string fillTemplate(std::string_view words, const Vocabulary&) const;
 
 private:
     [[nodiscard]] std::optional<std::string> commandIn(const describe::Value&, const Vocabulary&) const;
@@ -58,25 +58,25 @@ private:
 };
 
 /// A value as people read it: see Scope::text().
-std::string shownText(const describe::Value&, const trace::About&, const Vocabulary&);
+std::string valueDisplayText(const describe::Value&, const trace::About&, const Vocabulary&);
 
 /// A name from people's data, as a lesson has renamed it. Nothing else translates such names.
-std::string shownData(const std::string& name, const Vocabulary&);
+std::string dataDisplayName(const std::string& name, const Vocabulary&);
 
 /// For what is part of healthy work, but has a price: a lock, a dirty read. It is red only in a
 /// lesson, which is about it.
 ColorRole warningColor(const Vocabulary&);
 
 /// Whether each request can bring this role for a moment, so that it is no trouble in itself.
-bool isPassingRole(const trace::About&, std::string_view enumerator);
+bool isTransientRole(const trace::About&, std::string_view enumerator);
 
 /// A node's role as its paper names it.
-struct ShownRole
+struct RoleLabel
 {
     std::string name; ///< translated; empty if the node has none
     describe::Tone tone = describe::Tone::Neutral;
 };
-ShownRole roleOf(const trace::About&, const trace::NodeState&, const Vocabulary&);
+RoleLabel roleOf(const trace::About&, const trace::NodeState&, const Vocabulary&);
 
 /// The colour of a node that owns keys, from its index among the members of its tier. It is the
 /// same in all pictures.

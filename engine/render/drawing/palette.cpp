@@ -31,14 +31,14 @@ std::optional<Rgb> parseColour(std::string_view text)
 
 } // namespace
 
-Result<Palette> Palette::read(std::string_view tokens, Shade shade)
+Result<Palette> Palette::read(std::string_view tokens, ColorScheme shade)
 {
     boost::system::error_code problem;
     const auto document = boost::json::parse(tokens, problem);
     if (problem) {
         return fail("the theme is not valid JSON: " + problem.message());
     }
-    const std::string name = shade == Shade::Dark ? "dark" : "light";
+    const std::string name = shade == ColorScheme::Dark ? "dark" : "light";
     const auto* object = document.if_object();
     const auto* set = object != nullptr ? object->if_contains(name) : nullptr;
     if (set == nullptr || !set->is_object()) {
@@ -53,7 +53,7 @@ Result<Palette> Palette::read(std::string_view tokens, Shade shade)
             return fail("the colour " + name + "." + std::string(tokenNames[i])
                         + " is missing or invalid: expected a value such as #0F131A");
         }
-        palette.colours[i] = *colour;
+        palette.colors[i] = *colour;
     }
     const auto* owners = set->get_object().if_contains("owners");
     const auto* list = owners != nullptr ? owners->if_array() : nullptr;
@@ -64,7 +64,7 @@ Result<Palette> Palette::read(std::string_view tokens, Shade shade)
             return fail("the colour " + name + ".owners[" + std::to_string(i)
                         + "] is missing or invalid: expected a value such as #0F131A");
         }
-        palette.colours[static_cast<std::size_t>(ColorRole::Owner0) + i] = *colour;
+        palette.colors[static_cast<std::size_t>(ColorRole::Owner0) + i] = *colour;
     }
     return palette;
 }

@@ -9,7 +9,7 @@
 
 namespace lightcone::render {
 
-enum class Shade : std::uint8_t { Dark, Light };
+enum class ColorScheme : std::uint8_t { Dark, Light };
 
 struct Rgb
 {
@@ -22,12 +22,12 @@ struct Rgb
 /// RGB values for inks, for output without a window.
 struct Palette
 {
-    std::array<Rgb, colorRoleCount> colours{};
+    std::array<Rgb, colorRoleCount> colors{};
 
-    [[nodiscard]] Rgb of(ColorRole color) const { return colours[static_cast<std::size_t>(color)]; }
+    [[nodiscard]] Rgb rgbOf(ColorRole color) const { return colors[static_cast<std::size_t>(color)]; }
 
     /// Reads resources/theme/tokens.json. The error names a token that is missing or invalid.
-    static Result<Palette> read(std::string_view tokens, Shade shade);
+    static Result<Palette> read(std::string_view tokens, ColorScheme shade);
 };
 
 } // namespace lightcone::render

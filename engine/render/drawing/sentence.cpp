@@ -127,7 +127,7 @@ std::string linkText(const Value& link)
 
 } // namespace
 
-std::string noteOf(const trace::About& about, NodeId node, std::string_view note,
+std::string noteWithNodeName(const trace::About& about, NodeId node, std::string_view note,
                    std::string_view shown)
 {
     if (!node) {
@@ -137,7 +137,7 @@ std::string noteOf(const trace::About& about, NodeId node, std::string_view note
                        shown);
 }
 
-std::string conditionOf(const trace::Event& event)
+std::string conditionText(const trace::Event& event)
 {
     if (!event.payload) {
         return {};

@@ -33,7 +33,7 @@ constexpr std::array switchedParts{
 
 } // namespace
 
-bool Staging::isAlone() const
+bool Staging::hasSinglePicture() const
 {
     return std::ranges::count(std::array{nodesPicture, boardPicture, timelinePicture}, true) == 1;
 }
@@ -49,7 +49,7 @@ bool Staging::shows(std::string_view part) const
 
 bool Staging::showsField(std::string_view path) const
 {
-    return fields.has(path.substr(0, path.find('.')));
+    return fields.isVisible(path.substr(0, path.find('.')));
 }
 
 std::string Staging::roleKey(const std::string& state, const std::string& drawn) const
@@ -82,7 +82,7 @@ bool Staging::showsMessage(const trace::Trace& trace, EventId id) const
     if (ofClient) {
         return !messages.except.contains(event.payload->name());
     }
-    return messages.has(event.payload->name())
+    return messages.isVisible(event.payload->name())
         && (shows("heartbeats") || voiceOf(trace, id) != node::Voice::Routine);
 }
 
@@ -97,7 +97,7 @@ std::span<const StagePart> stageParts()
     return switchedParts;
 }
 
-std::optional<trace::About> withShownNames(const trace::About& about, const Vocabulary& vocabulary)
+std::optional<trace::About> withDisplayNames(const trace::About& about, const Vocabulary& vocabulary)
 {
     auto shown = withShortNames(about);
     for (const auto& [node, name] : stagingOf(vocabulary).nodeNames) {

@@ -17,13 +17,13 @@
 namespace lightcone::render {
 
 /// Which things of one kind are shown: all or none, with exceptions.
-struct ShownNames
+struct VisibilityFilter
 {
     bool all = true;
     std::set<std::string, std::less<>> except{};
 
-    [[nodiscard]] bool has(std::string_view name) const { return except.contains(name) != all; }
-    friend bool operator==(const ShownNames&, const ShownNames&) = default;
+    [[nodiscard]] bool isVisible(std::string_view name) const { return except.contains(name) != all; }
+    friend bool operator==(const VisibilityFilter&, const VisibilityFilter&) = default;
 };
 
 /// New names by the old ones. The new ones are translated.
@@ -38,10 +38,10 @@ struct Staging
     bool timelinePicture = true;
     std::string board{}; ///< the kind of the board, or a view of it; empty: the main one
 
-    ShownNames messages{}; ///< by type; requests and answers of clients stay unless they are named
-    ShownNames labels{}; ///< the words on messages, by type, likewise
-    ShownNames fields{}; ///< by the first step of their path
-    ShownNames roles{}; ///< by enumerator or fixed role; a renamed role is always shown
+    VisibilityFilter messages{}; ///< by type; requests and answers of clients stay unless they are named
+    VisibilityFilter labels{}; ///< the words on messages, by type, likewise
+    VisibilityFilter fields{}; ///< by the first step of their path
+    VisibilityFilter roles{}; ///< by enumerator or fixed role; a renamed role is always shown
     std::set<NodeId> hiddenNodes{}; ///< members and clients; their messages are hidden too
     std::map<std::string, bool, std::less<>> parts{}; ///< those that the lesson has switched
 
@@ -58,7 +58,7 @@ struct Staging
     std::size_t gaugesBelow = 0;
 
     /// Whether one picture has the whole stage.
-    [[nodiscard]] bool isAlone() const;
+    [[nodiscard]] bool hasSinglePicture() const;
 
     /// Whether a part of stageParts() or of a board is shown.
     [[nodiscard]] bool shows(std::string_view part) const;
@@ -91,6 +91,6 @@ std::span<const StagePart> stageParts();
 
 /// A copy whose members and clients have the lesson's names, or else short ones; nothing if no name
 /// changes. Hidden nodes stay in it.
-std::optional<trace::About> withShownNames(const trace::About&, const Vocabulary&);
+std::optional<trace::About> withDisplayNames(const trace::About&, const Vocabulary&);
 
 } // namespace lightcone::render

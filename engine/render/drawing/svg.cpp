@@ -66,10 +66,10 @@ std::string escaped(std::string_view text)
     return out;
 }
 
-class Writer
+class SvgWriter
 {
 public:
-    explicit Writer(const Palette& palette)
+    explicit SvgWriter(const Palette& palette)
         : m_palette(palette)
     {
     }
@@ -85,7 +85,7 @@ public:
 
     [[nodiscard]] std::string hex(ColorRole color) const
     {
-        const auto rgb = m_palette.of(color);
+        const auto rgb = m_palette.rgbOf(color);
         return fmt::format("#{:02X}{:02X}{:02X}", rgb.red, rgb.green, rgb.blue);
     }
 
@@ -216,7 +216,7 @@ private:
             share("fill-opacity", item.opacity), escaped(item.text));
     }
 
-    void put(const MarkItem& item)
+    void put(const IconItem& item)
     {
         for (const auto& shape : shapesOf(item)) {
             std::visit([this](const auto& each) { put(each); }, shape);
@@ -229,15 +229,15 @@ private:
 };
 
 /// Widths in thousandths of an em, from the space to the tilde.
-using Widths = std::array<std::uint16_t, 95>;
+using GlyphWidths = std::array<std::uint16_t, 95>;
 
-constexpr Widths regular{
+constexpr GlyphWidths regular{
     281, 278, 403, 631, 638, 812, 639, 222, 362, 362, 500, 659, 280, 460, 276, 357, 625, 464, 605,
     636, 642, 608, 624, 571, 616, 624, 276, 280, 659, 659, 659, 507, 936, 676, 651, 727, 719, 598,
     587, 743, 740, 264, 543, 652, 562, 889, 753, 761, 635, 761, 639, 638, 642, 741, 676, 949, 642,
     665, 625, 362, 357, 362, 469, 452, 497, 564, 621, 558, 621, 582, 361, 609, 591, 237, 237, 544,
     237, 869, 585, 597, 609, 609, 372, 523, 364, 581, 557, 812, 540, 557, 541, 362, 327, 362, 659};
-constexpr Widths bold{
+constexpr GlyphWidths bold{
     248, 309, 396, 643, 649, 844, 663, 213, 393, 393, 543, 673, 295, 466, 290, 379, 667, 481,  621,
     652, 666, 632, 648, 587, 646, 648, 290, 295, 673, 673, 673, 544, 999, 724, 657, 744, 724,  608,
     586, 755, 744, 275, 561, 677, 566, 906, 741, 775, 643, 776, 651, 649, 660, 734, 724, 1007, 690,
@@ -248,7 +248,7 @@ constexpr Widths bold{
 
 std::string toSvg(const Drawing& drawing, const Palette& palette, std::string_view title)
 {
-    Writer writer(palette);
+    SvgWriter writer(palette);
     writer.raw(fmt::format(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0}\" height=\"{1}\" viewBox=\"0 0 {0} "
         "{1}\" style=\"font-variant-ligatures:none\"{2}>\n",

@@ -29,7 +29,7 @@ std::string utilisationText(const trace::About& about, const trace::Utilisation&
     const auto what = busy.resource == trace::Resource::Cpu ? vocabulary.translate("CPU")
         : busy.resource == trace::Resource::Uplink
         ? vocabulary.translate("all its links")
-        : fill(vocabulary.translate("link to {}"), {about.nameOf(busy.peer)});
+        : fillPlaceholders(vocabulary.translate("link to {}"), {about.nameOf(busy.peer)});
     return what + " " + std::to_string(busy.percent) + " %";
 }
 

@@ -49,19 +49,19 @@ std::string fieldSummary(const std::string& name, const Value& held, Facet facet
                     const describe::NodeNames& names, const Vocabulary& vocabulary)
 {
     if (held.kind() == ShapeKind::Bool) {
-        return vocabulary.named(name);
+        return vocabulary.displayName(name);
     }
     if (held.kind() == ShapeKind::UInt) {
-        return vocabulary.named(name) + " " + grouped(held.asUInt());
+        return vocabulary.displayName(name) + " " + withThousandsSeparators(held.asUInt());
     }
     if (facet == Facet::Peer) {
-        auto relation = vocabulary.named(name);
+        auto relation = vocabulary.displayName(name);
         std::ranges::replace(relation, '-', ' ');
         return relation + " " + describe::brief(held, names);
     }
     if (facet == Facet::Level) {
         const auto size = held.children().size();
-        return vocabulary.named(name) + " " + grouped(held.kind() == ShapeKind::Map ? size / 2 : size);
+        return vocabulary.displayName(name) + " " + withThousandsSeparators(held.kind() == ShapeKind::Map ? size / 2 : size);
     }
     if (held.kind() == ShapeKind::Text) {
         return vocabulary.translate(held.asText());
@@ -143,7 +143,7 @@ std::string withNodeNames(std::string_view text, const Renames& names, bool back
 
 } // namespace
 
-Vocabulary Vocabulary::in(std::shared_ptr<const language::Phrases> phrases)
+Vocabulary Vocabulary::forLanguage(std::shared_ptr<const language::Phrases> phrases)
 {
     Vocabulary vocabulary;
     vocabulary.phrases = std::move(phrases);
@@ -153,7 +153,7 @@ Vocabulary Vocabulary::in(std::shared_ptr<const language::Phrases> phrases)
     return vocabulary;
 }
 
-Vocabulary Vocabulary::staged(std::shared_ptr<const Staging> lesson) const
+Vocabulary Vocabulary::withStaging(std::shared_ptr<const Staging> lesson) const
 {
     auto words = *this;
     words.staging = std::move(lesson);
@@ -184,10 +184,10 @@ std::string Vocabulary::translate(std::string_view text) const
 
 std::string Vocabulary::counted(std::uint64_t count, std::string_view one, std::string_view other) const
 {
-    return translate(fill(language::plural(count, one, other), {grouped(count)}));
+    return translate(fillPlaceholders(language::plural(count, one, other), {withThousandsSeparators(count)}));
 }
 
-std::string Vocabulary::named(std::string_view name) const
+std::string Vocabulary::displayName(std::string_view name) const
 {
     const auto& lesson = stagingOf(*this);
     for (const auto* names : {&lesson.fieldNames, &lesson.roleNames, &lesson.phrases}) {
@@ -196,23 +196,23 @@ std::string Vocabulary::named(std::string_view name) const
         }
     }
     auto translation = phrases ? phrases->find(name) : std::nullopt;
-    return translation ? std::move(*translation) : spoken(name);
+    return translation ? std::move(*translation) : hyphenatedName(name);
 }
 
-std::string Vocabulary::content(const node::Payload& payload, const describe::NodeNames& names) const
+std::string Vocabulary::payloadSummary(const node::Payload& payload, const describe::NodeNames& names) const
 {
     const auto value = payload.describe();
     // A file's payload has no C++ type, so the refusal is known by its name.
     const auto* reason = phrases && payload.name() == "Refusal" ? value.find("reason") : nullptr;
     if (reason != nullptr && reason->kind() == ShapeKind::Text) {
         if (const auto translation = phrases->find(reason->asText())) {
-            return fill(refused, {*translation});
+            return fillPlaceholders(refused, {*translation});
         }
     }
     return describe::brief(value, names);
 }
 
-std::string fill(std::string_view pattern, std::initializer_list<std::string_view> names)
+std::string fillPlaceholders(std::string_view pattern, std::initializer_list<std::string_view> names)
 {
     std::string text;
     for (const auto name : names) {
@@ -226,7 +226,7 @@ std::string fill(std::string_view pattern, std::initializer_list<std::string_vie
     return text.append(pattern);
 }
 
-std::string grouped(std::uint64_t number)
+std::string withThousandsSeparators(std::uint64_t number)
 {
     auto text = std::to_string(number);
     for (auto place = static_cast<std::ptrdiff_t>(text.size()) - 3; place > 0; place -= 3) {
@@ -235,7 +235,7 @@ std::string grouped(std::uint64_t number)
     return text;
 }
 
-std::string spoken(std::string_view name)
+std::string hyphenatedName(std::string_view name)
 {
     std::string text;
     for (std::size_t i = 0; i < name.size(); ++i) {
@@ -269,7 +269,7 @@ std::string stateSummary(const Value& state, const describe::NodeNames& names, c
             part = fieldSummary(fields[i].name, held, facet, names, vocabulary);
         }
         if (facet == Facet::WaitingFor) {
-            part = fill(vocabulary.waitsFor, {part});
+            part = fillPlaceholders(vocabulary.waitsFor, {part});
         }
         text += (text.empty() ? "" : " · ") + part;
     }

@@ -42,10 +42,10 @@ struct Vocabulary
     std::shared_ptr<const Staging> staging{};
 
     /// All texts in the language of the phrases; nullptr for English.
-    static Vocabulary in(std::shared_ptr<const language::Phrases>);
+    static Vocabulary forLanguage(std::shared_ptr<const language::Phrases>);
 
     /// These words with a lesson's names. They must not be staged already.
-    [[nodiscard]] Vocabulary staged(std::shared_ptr<const Staging>) const;
+    [[nodiscard]] Vocabulary withStaging(std::shared_ptr<const Staging>) const;
 
     /// The translation of a note, a reason or another text of a protocol; otherwise the text.
     [[nodiscard]] std::string translate(std::string_view text) const;
@@ -57,21 +57,21 @@ struct Vocabulary
 
     /// A role's, timer's or field's name for users: its translation, or "pre-candidate" for
     /// "preCandidate".
-    [[nodiscard]] std::string named(std::string_view name) const;
+    [[nodiscard]] std::string displayName(std::string_view name) const;
 
     /// A short phrase for a message, a request or an answer. Only the reason of a refusal is
     /// translated: all else is written as in queries.
-    [[nodiscard]] std::string content(const node::Payload&, const describe::NodeNames&) const;
+    [[nodiscard]] std::string payloadSummary(const node::Payload&, const describe::NodeNames&) const;
 };
 
 /// Replaces each {} in the pattern, in order.
-std::string fill(std::string_view pattern, std::initializer_list<std::string_view> names);
+std::string fillPlaceholders(std::string_view pattern, std::initializer_list<std::string_view> names);
 
 /// "1,284": digits grouped by three.
-std::string grouped(std::uint64_t);
+std::string withThousandsSeparators(std::uint64_t);
 
 /// An enumerator's name for users: "preCandidate" becomes "pre-candidate".
-std::string spoken(std::string_view name);
+std::string hyphenatedName(std::string_view name);
 
 /// The parts of a state that are shown as words: badges, nodes that it waits for, and counts.
 /// Badges come first, because they may be alarms. Fields named in `without` are left out.

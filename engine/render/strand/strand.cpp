@@ -46,7 +46,7 @@ public:
     }
 
 private:
-    using Is = trace::Kind;
+    using EventKind = trace::Kind;
     using Row = SequenceDiagram::Row;
 
     [[nodiscard]] EventId first() const { return m_events.begin()->first; }
@@ -58,12 +58,12 @@ private:
                 continue;
             }
             const auto& event = m_trace[id];
-            const bool ends = event.kind == Is::Deliver || event.kind == Is::Drop;
+            const bool ends = event.kind == EventKind::Deliver || event.kind == EventKind::Drop;
             if (const auto send = ends ? analysis::requests::sendOf(m_trace, id) : EventId{}) {
                 m_events[send];
             }
             m_events[id];
-            m_seesClients = m_seesClients || (event.kind == Is::Send && isClient(event.node));
+            m_seesClients = m_seesClients || (event.kind == EventKind::Send && isClient(event.node));
             m_until = std::max(m_until, id);
         }
         // A wait that has not ended outlasts the last event.
@@ -79,7 +79,7 @@ private:
         const auto limit = m_trace[m_until].at + grace;
         trace::forEach(m_trace, first(), std::min(trace::eventAt(m_trace, limit), m_last),
                        [this](EventId id, const trace::Event& event) {
-                           if (event.kind != Is::Deliver && event.kind != Is::Drop) {
+                           if (event.kind != EventKind::Deliver && event.kind != EventKind::Drop) {
                                return;
                            }
                            const auto send = m_events.find(event.cause);
@@ -93,26 +93,26 @@ private:
     void add(EventId id, EventId end)
     {
         const auto& event = m_trace[id];
-        const bool isOfClient = event.kind == Is::Request || event.kind == Is::Reply;
+        const bool isOfClient = event.kind == EventKind::Request || event.kind == EventKind::Reply;
         if (isOfClient) {
             addToClient(id, event);
         }
         if (std::ranges::binary_search(m_requested.idleTries, id)) {
             addNote(id, event.node, m_vocabulary.translate("retries"), ColorRole::Muted);
-        } else if (event.kind == Is::Send && event.node && event.peer) {
+        } else if (event.kind == EventKind::Send && event.node && event.peer) {
             addMessage(id, end, event.node, event.peer);
-        } else if (event.kind == Is::Reply && gotNoAnswer(m_trace, id)) {
+        } else if (event.kind == EventKind::Reply && isUnlabelledTimeout(m_trace, id)) {
             addNote(id, event.node, m_vocabulary.translate("times out"), ColorRole::Bad);
         } else if (isOfClient && !m_seesClients && event.node && event.peer) {
-            const bool asks = event.kind == Is::Request;
+            const bool asks = event.kind == EventKind::Request;
             addMessage(id, id, asks ? event.node : event.peer, asks ? event.peer : event.node);
         } else if (isOfClient && !m_seesClients) {
             addNote(id, event.node, labelOf(m_trace, id, m_vocabulary).text, ColorRole::Text);
-        } else if (event.kind == Is::Note) {
+        } else if (event.kind == EventKind::Note) {
             addNote(id, event.node, m_vocabulary.translate(trace::textOf(event)), ColorRole::Muted);
-        } else if (event.kind >= Is::Cut) {
+        } else if (event.kind >= EventKind::Cut) {
             addLandmark(id, event);
-        } else if (event.kind <= Is::Resume) {
+        } else if (event.kind <= EventKind::Resume) {
             m_nodes.insert(event.node);
         } else {
             addRole(id);
@@ -123,7 +123,7 @@ private:
     {
         auto& bars = m_diagram.bars;
         m_nodes.insert(event.node);
-        if (event.kind == Is::Request) {
+        if (event.kind == EventKind::Request) {
             bars.push_back({event.node, {}, ColorRole::Busy, id});
         } else if (const auto own = std::find_if(bars.rbegin(), bars.rend(),
                                                  [&](auto& bar) { return bar.node == event.node; });
@@ -139,7 +139,7 @@ private:
         const auto& event = m_trace[id];
         auto label = labelOf(m_trace, id, m_vocabulary);
         const auto outcome = !end              ? Row::DeliveryOutcome::InFlight
-            : m_trace[end].kind == Is::Drop ? Row::DeliveryOutcome::Lost
+            : m_trace[end].kind == EventKind::Drop ? Row::DeliveryOutcome::Lost
                                             : Row::DeliveryOutcome::Arrived;
         const auto color = outcome == Row::DeliveryOutcome::Lost ? ColorRole::Bad
             : label.color == ColorRole::Faint            ? ColorRole::Muted
@@ -147,7 +147,7 @@ private:
         auto likeness = shortForm(label.text);
         if (periodOf(event.at) % 2 == 1) {
             likeness = likeness.substr(0, likeness.find(' '));
-        } else if (!isClient(to) && event.cause && m_trace[event.cause].kind == Is::Deliver) {
+        } else if (!isClient(to) && event.cause && m_trace[event.cause].kind == EventKind::Deliver) {
             likeness += " " + shortForm(labelOf(m_trace, event.cause, m_vocabulary).text);
         }
         fold({Row::Kind::Message, from, to, std::move(label.text), color, outcome, 1, id, end,
@@ -167,7 +167,7 @@ private:
     void addLandmark(EventId id, const trace::Event& event)
     {
         auto& rows = m_diagram.rows;
-        const bool goesOn = (event.kind == Is::Cut || event.kind == Is::Heal) && !rows.empty()
+        const bool goesOn = (event.kind == EventKind::Cut || event.kind == EventKind::Heal) && !rows.empty()
             && m_trace[rows.back().event].kind == event.kind
             && m_trace[rows.back().event].at == event.at;
         m_atOnce = goesOn ? m_atOnce + 1 : 1;
@@ -187,9 +187,9 @@ private:
         const auto& changes = m_trace.lanes();
         const auto after = changes.after(id);
         if (after > 0 && changes[after - 1].event == id && changes[after - 1].epoch > 0
-            && standsOut(changes[after - 1])
+            && isNotableRole(changes[after - 1])
             && (changes[after - 1].tone == describe::Tone::Strong
-                || m_trace[id].kind == Is::Timer)) {
+                || m_trace[id].kind == EventKind::Timer)) {
             const auto& change = changes[after - 1];
             addNote(id, change.node, roleLabel(m_trace.about(), change, m_vocabulary),
                     roleColor(m_trace.about(), change, m_vocabulary));
@@ -239,7 +239,7 @@ private:
         std::uint64_t count = 0;
         std::for_each(middle, rows.end() - kept, [&](const Row& row) { count += row.count; });
         *middle = {.kind = Row::Kind::Note,
-                   .text = fill(m_vocabulary.translate("{} more not shown"), {grouped(count)}),
+                   .text = fillPlaceholders(m_vocabulary.translate("{} more not shown"), {withThousandsSeparators(count)}),
                    .color = ColorRole::Muted,
                    .event = middle->event};
         rows.erase(middle + 1, rows.end() - kept);
@@ -252,7 +252,7 @@ private:
             m_nodes.insert({row.node, row.peer});
         }
         m_nodes.erase(NodeId{});
-        const auto renamed = withShownNames(m_trace.about(), m_vocabulary);
+        const auto renamed = withDisplayNames(m_trace.about(), m_vocabulary);
         const auto& about = renamed ? *renamed : m_trace.about();
         for (const auto node : m_nodes) {
             m_diagram.lanes.push_back({node, about.nameOf(node)});
@@ -270,9 +270,9 @@ private:
             : std::min(first(), lastBefore(m_requested.waits.front().from));
         for (const auto& change : addFaultBars(m_diagram, m_trace, since, m_until, m_vocabulary)) {
             const auto& event = m_trace[change.front()];
-            const bool isOfLife = event.kind <= Is::Resume;
+            const bool isOfLife = event.kind <= EventKind::Resume;
             if (isOfLife
-                || ((event.kind == Is::Cut || event.kind == Is::Heal)
+                || ((event.kind == EventKind::Cut || event.kind == EventKind::Heal)
                     && !m_events.contains(change.front()))) {
                 addNote(change.front(), isOfLife ? event.node : NodeId{},
                         landmarkLabel(m_trace.about(), event, change.size(), m_vocabulary),
@@ -288,10 +288,10 @@ private:
         for (auto each = m_events.upper_bound(trace::eventAt(m_trace, at - Duration(1)));
              each != m_events.end() && each->first <= last; ++each) {
             const auto kind = m_trace[each->first].kind;
-            if (kind == Is::Send || kind == Is::Reply) {
+            if (kind == EventKind::Send || kind == EventKind::Reply) {
                 return EventId(each->first.value - 1);
             }
-            if (kind == Is::Request) {
+            if (kind == EventKind::Request) {
                 return each->first;
             }
         }
@@ -299,7 +299,7 @@ private:
     }
 
     /// The times without a row that are long beside the whole.
-    [[nodiscard]] std::vector<SequenceEvents::Wait> gaps() const
+    [[nodiscard]] std::vector<SequenceEvents::WaitInterval> gaps() const
     {
         std::set<Instant> instants{m_trace[m_until].at};
         for (const auto& row : m_diagram.rows) {
@@ -307,7 +307,7 @@ private:
         }
         const auto minimum = std::max<Duration>((*instants.rbegin() - *instants.begin()) / 12,
                                               std::chrono::milliseconds(20));
-        std::vector<SequenceEvents::Wait> found;
+        std::vector<SequenceEvents::WaitInterval> found;
         for (auto at = instants.begin(); std::next(at) != instants.end(); ++at) {
             if (*std::next(at) - *at >= minimum) {
                 found.push_back({*at + Duration(1), *std::next(at) - Duration(1)});
@@ -317,7 +317,7 @@ private:
     }
 
     /// Returns whether the wait goes on for long after its last row.
-    bool markGapsIn(const SequenceEvents::Wait& wait, EventId end)
+    bool markGapsIn(const SequenceEvents::WaitInterval& wait, EventId end)
     {
         const auto minimum = (wait.to - wait.from) / 4;
         auto reached = wait.from;
@@ -374,7 +374,7 @@ SequenceDiagram sequenceDiagramOf(const trace::Trace& trace, const SequenceEvent
 
 std::string textOf(const SequenceDiagram::Row& row)
 {
-    return row.count > 1 ? row.text + " ×" + grouped(row.count) : row.text;
+    return row.count > 1 ? row.text + " ×" + withThousandsSeparators(row.count) : row.text;
 }
 
 } // namespace lightcone::render

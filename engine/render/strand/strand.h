@@ -15,19 +15,19 @@ namespace lightcone::render {
 struct SequenceEvents
 {
     /// A time that is shaded and measured. Nothing is folded across its ends.
-    struct Wait
+    struct WaitInterval
     {
         Instant from{};
         Instant to{};
         ColorRole color = ColorRole::Muted;
-        friend bool operator==(const Wait&, const Wait&) = default;
+        friend bool operator==(const WaitInterval&, const WaitInterval&) = default;
     };
 
     /// In order. A Send, a Deliver or a Drop stands for its whole message. Faults, notes, and steps
     /// that change a role become notes. The lanes' crashes, pauses and cuts are added.
     std::vector<EventId> events{};
     EventId last{}; ///< the trace is read up to here
-    std::vector<Wait> waits{}; ///< in order; without any, the long gaps between the events
+    std::vector<WaitInterval> waits{}; ///< in order; without any, the long gaps between the events
     std::vector<NodeId> nodes{}; ///< that get a lane even without an event
     std::vector<EventId> idleTries{}; ///< of `events`: Sends that are only counted, in a note
     friend bool operator==(const SequenceEvents&, const SequenceEvents&) = default;
@@ -65,7 +65,7 @@ struct SequenceDiagram
     };
 
     /// A time in which a node was down, paused or cut off, or in which a client waited.
-    struct Bar
+    struct StateBar
     {
         NodeId node{};
         std::string text{};
@@ -77,7 +77,7 @@ struct SequenceDiagram
 
     std::vector<Lane> lanes{}; ///< clients first
     std::vector<Row> rows{}; ///< in order; of very many, a note stands for the middle ones
-    std::vector<Bar> bars{};
+    std::vector<StateBar> bars{};
 };
 
 SequenceDiagram sequenceDiagramOf(const trace::Trace&, const SequenceEvents&, const Vocabulary&);

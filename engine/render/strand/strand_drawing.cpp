@@ -20,7 +20,7 @@ public:
         , m_measure(measure)
     {
         layOutLanes();
-        orderKnots();
+        orderEndpoints();
     }
 
     /// Tries the whole words in the given width, then short ones, and then ever more room.
@@ -54,7 +54,7 @@ private:
     static constexpr double foot = 22; ///< for the lengths of the waits
 
     /// Where a row begins or ends.
-    struct Knot
+    struct RowEndpoint
     {
         EventId event;
         std::size_t row;
@@ -87,17 +87,17 @@ private:
         m_left = std::min(m_left, 180.0);
     }
 
-    void orderKnots()
+    void orderEndpoints()
     {
         const auto& rows = m_diagram.rows;
         m_geometry.resize(rows.size());
         for (std::size_t i = 0; i < rows.size(); ++i) {
-            m_knots.push_back({rows[i].event, i});
+            m_endpoints.push_back({rows[i].event, i});
             if (rows[i].kind != Row::Kind::Note && rows[i].outcome == Row::DeliveryOutcome::Arrived) {
-                m_knots.push_back({std::max(rows[i].event, rows[i].end), i, true});
+                m_endpoints.push_back({std::max(rows[i].event, rows[i].end), i, true});
             }
         }
-        std::ranges::stable_sort(m_knots, {}, [&](const Knot& knot) {
+        std::ranges::stable_sort(m_endpoints, {}, [&](const RowEndpoint& knot) {
             return std::pair(knot.event, rows[knot.row].kind == Row::Kind::Wait);
         });
     }
@@ -117,7 +117,7 @@ private:
     {
         double room = 0;
         for (const auto& bar : m_diagram.bars) {
-            if (bar.to && !m_knots.empty() && bar.to == m_knots.front().event) {
+            if (bar.to && !m_endpoints.empty() && bar.to == m_endpoints.front().event) {
                 room = std::max(room, m_measure.width(bar.text, Typeface::UiBold, 10.5));
             }
         }
@@ -140,7 +140,7 @@ private:
         double reach = x; // of the messages that do not arrive
         EventId lost; // where the last of them was lost
         const Row* before = nullptr; // if it has just begun
-        for (auto& knot : m_knots) {
+        for (auto& knot : m_endpoints) {
             const auto& row = m_diagram.rows[knot.row];
             auto& place = m_geometry[knot.row];
             if (row.followsGap && knot.isEnd == (row.kind == Row::Kind::Wait)) {
@@ -178,7 +178,7 @@ private:
         const auto& row = rows[i];
         if (row.kind != Row::Kind::Message) {
             return row.kind == Row::Kind::Note
-                && std::ranges::none_of(m_diagram.bars, [&](const SequenceDiagram::Bar& bar) {
+                && std::ranges::none_of(m_diagram.bars, [&](const SequenceDiagram::StateBar& bar) {
                        return !bar.text.empty() && bar.node == row.node
                            && (bar.from == row.event || bar.to == row.event);
                    });
@@ -195,7 +195,7 @@ private:
             const auto text =
                 isShort && row.kind == Row::Kind::Message ? shortForm(row.text) : row.text;
             row.text =
-                fit(m_measure, {{}, text, row.color, type, Typeface::UiBold}, longest, type).text;
+                fitText(m_measure, {{}, text, row.color, type, Typeface::UiBold}, longest, type).text;
             m_geometry[i].text = needsLabel(i) ? textOf(row) : "";
             m_geometry[i].width = m_measure.width(m_geometry[i].text, Typeface::UiBold, type);
         }
@@ -286,11 +286,11 @@ private:
     /// An event without a knot stands between its neighbours.
     [[nodiscard]] double xOf(EventId event) const
     {
-        const auto next = std::ranges::lower_bound(m_knots, event, {}, &Knot::event);
-        if (next == m_knots.end()) {
-            return m_knots.empty() ? m_left : m_knots.back().x + 4;
+        const auto next = std::ranges::lower_bound(m_endpoints, event, {}, &RowEndpoint::event);
+        if (next == m_endpoints.end()) {
+            return m_endpoints.empty() ? m_left : m_endpoints.back().x + 4;
         }
-        if (next->event == event || next == m_knots.begin()) {
+        if (next->event == event || next == m_endpoints.begin()) {
             return next->event == event ? next->x : m_left;
         }
         const auto& last = *std::prev(next);
@@ -299,10 +299,10 @@ private:
                              / static_cast<double>(next->event.value - last.event.value));
     }
 
-    static Subject subjectOf(const Row& row)
+    static HitTarget hitTargetOf(const Row& row)
     {
         const bool isMessage = row.kind == Row::Kind::Message;
-        return {isMessage ? Subject::Kind::Message : Subject::Kind::Event,
+        return {isMessage ? HitTarget::Kind::Message : HitTarget::Kind::Event,
                 row.event,
                 row.node,
                 row.peer,
@@ -334,30 +334,30 @@ private:
         for (const auto& lane : m_diagram.lanes) {
             const double y = m_y[lane.node];
             m_drawing.add(LineItem{{m_left, y}, {right, y}, {ColorRole::Line, 1.3}});
-            m_drawing.add(fit(m_measure, {{4, y + 4}, lane.name, ColorRole::Text, 12.5, Typeface::UiBold},
+            m_drawing.add(fitText(m_measure, {{4, y + 4}, lane.name, ColorRole::Text, 12.5, Typeface::UiBold},
                               m_left - 8),
-                          {Subject::Kind::Lane, {}, lane.node});
+                          {HitTarget::Kind::Lane, {}, lane.node});
         }
         for (const auto& bar : m_diagram.bars) {
             const double x = xOf(bar.from);
             const double half = bar.text.empty() ? halfBar / 2 : halfBar;
             const Rect rect{x, m_y[bar.node] - half,
                             std::max((bar.to ? xOf(bar.to) : right) - x, 3.0), 2 * half};
-            const Subject subject{Subject::Kind::Event, bar.from, bar.node};
-            m_drawing.add(RectItem{rect, 4, {ColorRole::Background}}, subject);
+            const HitTarget target{HitTarget::Kind::Event, bar.from, bar.node};
+            m_drawing.add(RectItem{rect, 4, {ColorRole::Background}}, target);
             m_drawing.add(RectItem{rect,
                                    4,
                                    {bar.color, bar.text.empty() ? 0.3 : 0.12},
                                    true,
                                    {bar.color, 1, Dash::Dashed},
                                    !bar.text.empty()},
-                          subject);
+                          target);
             for (const auto& text : {bar.text, bar.brief}) {
                 if (!text.empty()
                     && m_measure.width(text, Typeface::UiBold, 10.5) + 8 <= rect.width) {
                     m_drawing.add(
                         TextItem{{x + 4, rect.y + 11.5}, text, bar.color, 10.5, Typeface::UiBold},
-                        subject);
+                        target);
                     break;
                 }
             }
@@ -365,7 +365,7 @@ private:
         if (m_options.cursor) {
             const double x = xOf(m_options.cursor);
             m_drawing.add(LineItem{{x, 2}, {x, m_drawing.height - foot}, {ColorRole::Cursor, 1.4}},
-                          {Subject::Kind::Cursor});
+                          {HitTarget::Kind::Cursor});
         }
     }
 
@@ -384,17 +384,17 @@ private:
                 m_drawing.add(
                     LineItem{
                         place.from, place.to, {row.color, isAtCursor ? 2.6 : 1.4, dash}, !isLost},
-                    subjectOf(row));
+                    hitTargetOf(row));
             } else if (row.kind == Row::Kind::Note && !row.node) {
                 m_drawing.add(LineItem{{place.from.x, 2},
                                        {place.from.x, m_drawing.height - foot},
                                        {row.color, 1, Dash::Dashed}},
-                              subjectOf(row));
+                              hitTargetOf(row));
             } else if (!place.text.empty()) {
-                m_drawing.add(EllipseItem{place.from, 3, 3, {row.color}}, subjectOf(row));
+                m_drawing.add(EllipseItem{place.from, 3, 3, {row.color}}, hitTargetOf(row));
             }
             if (isLost) {
-                m_drawing.add(MarkItem{Mark::Death, place.to, 9, ColorRole::Bad}, subjectOf(row));
+                m_drawing.add(IconItem{IconKind::MessageLost, place.to, 9, ColorRole::Bad}, hitTargetOf(row));
             }
         }
     }
@@ -406,11 +406,11 @@ private:
             if (const auto& box = m_geometry[i].box) {
                 m_drawing.add(
                     RectItem{{box->x - 1, box->y, box->width + 2, line}, 3, {ColorRole::Background, 0.8}},
-                    subjectOf(row));
+                    hitTargetOf(row));
                 m_drawing.add(
                     TextItem{
                         {box->x, box->y + 11}, m_geometry[i].text, row.color, type, Typeface::UiBold},
-                    subjectOf(row));
+                    hitTargetOf(row));
             }
         }
     }
@@ -421,7 +421,7 @@ private:
     std::map<NodeId, double> m_y{};
     double m_pitch = 0;
     double m_left = 40;
-    std::vector<Knot> m_knots{}; ///< in the order of their events
+    std::vector<RowEndpoint> m_endpoints{}; ///< in the order of their events
     std::vector<RowGeometry> m_geometry{}; ///< by row
     Drawing m_drawing{};
 };

@@ -18,7 +18,7 @@ public:
         : m_diagram(diagram)
         , m_trace(trace)
         , m_vocabulary(vocabulary)
-        , m_renamed(withShownNames(trace.about(), vocabulary))
+        , m_renamed(withDisplayNames(trace.about(), vocabulary))
     {
         for (const auto& lane : diagram.lanes) {
             m_lanes[lane.node];
@@ -29,7 +29,7 @@ public:
     {
         const EventId before(std::max<std::uint64_t>(since.value, 1) - 1);
         trace::forEach(m_trace, EventId(1), before, [this](EventId id, const trace::Event& event) {
-            if (isOfLink(event) || (event.kind == Is::Note && !event.cause)) {
+            if (isOfLink(event) || (event.kind == EventKind::Note && !event.cause)) {
                 takeLives(id);
                 take(id, event);
             }
@@ -60,7 +60,7 @@ public:
     }
 
 private:
-    using Is = trace::Kind;
+    using EventKind = trace::Kind;
     using Peers = std::map<NodeId, std::set<NodeId>>;
 
     struct Lane
@@ -71,14 +71,14 @@ private:
 
     static bool isOfLink(const trace::Event& event)
     {
-        return event.kind == Is::Cut || event.kind == Is::Heal;
+        return event.kind == EventKind::Cut || event.kind == EventKind::Heal;
     }
 
     /// Messages may be lost between the cuts of one partition.
     static bool goesOn(const trace::Event& first, const trace::Event& next)
     {
         return isOfLink(first) && next.at == first.at
-            && (next.kind == first.kind || next.kind == Is::Drop);
+            && (next.kind == first.kind || next.kind == EventKind::Drop);
     }
 
     /// Returns whether a link or the life of a lane has changed.
@@ -90,7 +90,7 @@ private:
             if (event.detail != static_cast<std::uint8_t>(trace::Direction::OneWay)) {
                 setLink(event.peer, event.node, event.kind);
             }
-        } else if (event.kind == Is::Note) {
+        } else if (event.kind == EventKind::Note) {
             const auto heard = trace::laneAtContact(m_trace, id);
             changes = heard && takeLife(*heard);
         }
@@ -115,10 +115,10 @@ private:
                 || change.life == trace::Life::Crashed);
     }
 
-    void setLink(NodeId from, NodeId to, Is kind)
+    void setLink(NodeId from, NodeId to, EventKind kind)
     {
         const auto counts = [&](NodeId node) { return !isClient(node) || m_lanes.contains(node); };
-        if (kind == Is::Cut && counts(from) && counts(to)) {
+        if (kind == EventKind::Cut && counts(from) && counts(to)) {
             m_cuts.emplace(from, to);
         } else {
             m_cuts.erase({from, to});
@@ -161,14 +161,14 @@ private:
         for (const auto& [pattern, way] : ways) {
             const auto whom = way.second <= maxNamed
                 ? way.first
-                : fill(m_vocabulary.translate("{} nodes"), {grouped(way.second)});
-            text += (text.empty() ? "" : " · ") + fill(m_vocabulary.translate(pattern), {whom});
+                : fillPlaceholders(m_vocabulary.translate("{} nodes"), {withThousandsSeparators(way.second)});
+            text += (text.empty() ? "" : " · ") + fillPlaceholders(m_vocabulary.translate(pattern), {whom});
         }
         return text;
     }
 
     /// Without a text if nothing is wrong with the node.
-    [[nodiscard]] SequenceDiagram::Bar barOf(NodeId node, const trace::LaneChange& life, const Peers& cut,
+    [[nodiscard]] SequenceDiagram::StateBar barOf(NodeId node, const trace::LaneChange& life, const Peers& cut,
                                     EventId now) const
     {
         if (life.life == trace::Life::Crashed) {
@@ -184,9 +184,9 @@ private:
         if (life.life == trace::Life::Paused) {
             return {node, m_vocabulary.isPaused, ColorRole::Muted, life.event};
         }
-        return cut.contains(node) ? SequenceDiagram::Bar{node, textOfCuts(node, cut.at(node)), ColorRole::Bad, now,
+        return cut.contains(node) ? SequenceDiagram::StateBar{node, textOfCuts(node, cut.at(node)), ColorRole::Bad, now,
                                                 {},   m_vocabulary.translate("cut off")}
-                                  : SequenceDiagram::Bar{};
+                                  : SequenceDiagram::StateBar{};
     }
 
     /// Returns whether a bar has begun or ended.

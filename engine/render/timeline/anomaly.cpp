@@ -15,26 +15,26 @@ constexpr double anomalyTextSize = 11.5;
 constexpr double anomalyRow = 16;
 constexpr double anomalyBadge = 11; ///< the radius
 
-void drawAnomalyBadge(Frame& frame, Point at, const std::string& text, bool strong,
-                      const Subject& subject)
+void drawAnomalyBadge(TimelineFrame& frame, Point at, const std::string& text, bool strong,
+                      const HitTarget& target)
 {
     const double radius = strong ? anomalyBadge : 7.5;
-    frame.labels.block({at.x - radius, at.y - radius, 2 * radius, 2 * radius});
+    frame.labels.reserve({at.x - radius, at.y - radius, 2 * radius, 2 * radius});
     frame.drawing.add(
         EllipseItem{at, radius, radius, {ColorRole::Raised}, true, {ColorRole::Bad, strong ? 2.0 : 1.0}, true},
-        subject);
+        target);
     frame.drawing.add(TextItem{{at.x, at.y + 3.8},
                                std::string(describe::utf8Prefix(text, 4)),
                                strong ? ColorRole::Text : ColorRole::Bad,
                                10.5,
                                Typeface::UiBold,
                                Align::Centre},
-                      subject);
+                      target);
 }
 
 /// It bends to its left, so that the two arrows of a cycle of two stay apart.
-void drawAnomalyArrow(Frame& frame, Point from, Point to, std::size_t number,
-                      const Subject& subject)
+void drawAnomalyArrow(TimelineFrame& frame, Point from, Point to, std::size_t number,
+                      const HitTarget& target)
 {
     const double length = std::max(std::hypot(to.x - from.x, to.y - from.y), 1.0);
     const double bend = std::clamp(length / 4, 30.0, 48.0) / length;
@@ -61,15 +61,15 @@ void drawAnomalyArrow(Frame& frame, Point from, Point to, std::size_t number,
                && std::hypot(tail->x - points.back().x, tail->y - points.back().y) < 10) {
             ++tail;
         }
-        frame.drawing.add(LineItem{*tail, points.back(), stroke, true}, subject);
+        frame.drawing.add(LineItem{*tail, points.back(), stroke, true}, target);
         points.erase(tail.base(), points.end());
-        frame.drawing.add(PathItem{std::move(points), stroke}, subject);
+        frame.drawing.add(PathItem{std::move(points), stroke}, target);
     }
-    drawAnomalyBadge(frame, at(0.5), std::to_string(number), false, subject);
+    drawAnomalyBadge(frame, at(0.5), std::to_string(number), false, target);
 }
 
 /// Draws the bars, and returns where their labels go. What is out of view stands at the edge.
-std::vector<Point> drawAnomalyOperations(Frame& frame, const trace::Explanation& explanation)
+std::vector<Point> drawAnomalyOperations(TimelineFrame& frame, const trace::Explanation& explanation)
 {
     const auto xOf = [&](std::uint64_t event) {
         return std::clamp(frame.xOf(EventId(event)), frame.scale.gutter + anomalyBadge,
@@ -82,7 +82,7 @@ std::vector<Point> drawAnomalyOperations(Frame& frame, const trace::Explanation&
         const auto lane = frame.yOf(frame.trace[EventId(each.request)].peer);
         Point place{(left + right) / 2, lane.value_or(rulerHeight + anomalyBadge)};
         frame.drawing.add(RectItem{{left, place.y - 4, right - left, 8}, 3, {ColorRole::Bad, 0.55}},
-                          {Subject::Kind::Event, EventId(each.request)});
+                          {HitTarget::Kind::Event, EventId(each.request)});
         constexpr double apart = 4 * anomalyBadge;
         while (std::ranges::any_of(places, [&](Point other) {
             return std::abs(other.x - place.x) < apart - 1
@@ -103,7 +103,7 @@ struct AnomalyLine
 };
 
 /// Breaks a text into lines of at most that width, at blanks if it has any.
-void addAnomalyLines(const Frame& frame, const AnomalyLine& whole, double width,
+void addAnomalyLines(const TimelineFrame& frame, const AnomalyLine& whole, double width,
                      std::vector<AnomalyLine>& lines)
 {
     constexpr std::size_t longest = 400; // bytes
@@ -124,8 +124,8 @@ void addAnomalyLines(const Frame& frame, const AnomalyLine& whole, double width,
 }
 
 /// At the right edge, unless the operations are there. Where the room ends, sentences come first.
-void drawAnomalyCard(Frame& frame, const trace::Explanation& explanation,
-                     const std::vector<Point>& places, const Subject& subject)
+void drawAnomalyCard(TimelineFrame& frame, const trace::Explanation& explanation,
+                     const std::vector<Point>& places, const HitTarget& target)
 {
     const double widest = std::clamp(frame.scale.plotWidth() * 0.45, 160.0, 480.0);
     const auto room = static_cast<std::size_t>(
@@ -157,14 +157,14 @@ void drawAnomalyCard(Frame& frame, const trace::Explanation& explanation,
     if (std::ranges::all_of(places, [&](Point each) { return each.x > frame.scale.width / 2; })) {
         card.x = frame.scale.gutter + 8;
     }
-    frame.labels.block(card);
-    frame.drawing.add(RectItem{card, 5, {ColorRole::Raised}, true, {ColorRole::Bad, 1}, true}, subject);
+    frame.labels.reserve(card);
+    frame.drawing.add(RectItem{card, 5, {ColorRole::Raised}, true, {ColorRole::Bad, 1}, true}, target);
     double y = card.y;
     for (auto& line : lines) {
         y += anomalyRow;
         frame.drawing.add(
             TextItem{{card.x + 8, y}, std::move(line.text), line.color, anomalyTextSize, line.face},
-            subject);
+            target);
     }
 }
 
@@ -203,7 +203,7 @@ std::optional<ShownAnomaly> anomalyAt(const trace::Trace& trace, EventId selecte
 
 } // namespace
 
-std::optional<std::pair<Instant, Instant>> anomalyView(const trace::Trace& trace, EventId event)
+std::optional<std::pair<Instant, Instant>> anomalyTimeRange(const trace::Trace& trace, EventId event)
 {
     const auto explanation =
         event && event.value <= trace.size() ? explanationOf(event, trace[event]) : std::nullopt;
@@ -221,14 +221,14 @@ std::optional<std::pair<Instant, Instant>> anomalyView(const trace::Trace& trace
     return std::pair(begin - length / 8, begin + length * 9 / 4);
 }
 
-void drawAnomaly(Frame& frame)
+void drawAnomaly(TimelineFrame& frame)
 {
     const auto shown = anomalyAt(frame.trace, frame.options.selected);
     if (!shown) {
         return;
     }
     const auto& explanation = shown->explanation;
-    const Subject whole{Subject::Kind::Fault, shown->violation};
+    const HitTarget whole{HitTarget::Kind::Fault, shown->violation};
     const auto places = drawAnomalyOperations(frame, explanation);
     for (std::size_t i = 0; i < explanation.steps.size(); ++i) {
         if (const auto& step = explanation.steps[i]; step.from != step.to) {
@@ -238,7 +238,7 @@ void drawAnomaly(Frame& frame)
     for (std::size_t i = 0; i < places.size(); ++i) {
         const auto& each = explanation.operations[i];
         drawAnomalyBadge(frame, places[i], each.label, true,
-                         {Subject::Kind::Event, EventId(each.request)});
+                         {HitTarget::Kind::Event, EventId(each.request)});
     }
     drawAnomalyCard(frame, explanation, places, whole);
 }

@@ -7,14 +7,14 @@
 
 namespace lightcone::render {
 
-struct Frame;
+struct TimelineFrame;
 
 /// If the event is a violation with an explanation: the time to show, which has the anomaly's
 /// operations and room for the card.
-std::optional<std::pair<Instant, Instant>> anomalyView(const trace::Trace&, EventId);
+std::optional<std::pair<Instant, Instant>> anomalyTimeRange(const trace::Trace&, EventId);
 
 /// The selected anomaly's operations on the lanes of the nodes that served them, an arrow for each
 /// step between two of them, and a card with the sentences.
-void drawAnomaly(Frame&);
+void drawAnomaly(TimelineFrame&);
 
 } // namespace lightcone::render

@@ -31,9 +31,9 @@ EventId fromElsewhere(const trace::Trace& trace, const trace::Event& event, Even
 
 } // namespace
 
-Cone Cone::of(const TimelineIndex& index, EventId apex)
+CausalCone CausalCone::of(const TimelineIndex& index, EventId apex)
 {
-    Cone cone;
+    CausalCone cone;
     if (!apex || apex.value > index.size()) {
         return cone;
     }
@@ -106,7 +106,7 @@ Cone Cone::of(const TimelineIndex& index, EventId apex)
     return cone;
 }
 
-Cone Cone::past() const
+CausalCone CausalCone::past() const
 {
     auto cone = *this;
     cone.m_futureFrom.clear();
@@ -114,7 +114,7 @@ Cone Cone::past() const
     return cone;
 }
 
-bool Cone::contains(const trace::Trace& trace, EventId id) const
+bool CausalCone::contains(const trace::Trace& trace, EventId id) const
 {
     if (id == m_apex) {
         return true;
@@ -126,25 +126,25 @@ bool Cone::contains(const trace::Trace& trace, EventId id) const
     return origin && (origin == m_apex || contains(trace[origin].node, origin));
 }
 
-EventId Cone::endOfPast(NodeId node) const
+EventId CausalCone::endOfPast(NodeId node) const
 {
     const auto known = m_pastTo.find(node);
     return known != m_pastTo.end() ? EventId(known->second) : EventId{};
 }
 
-EventId Cone::beginOfFuture(NodeId node) const
+EventId CausalCone::beginOfFuture(NodeId node) const
 {
     const auto known = m_futureFrom.find(node);
     return known != m_futureFrom.end() ? EventId(known->second) : EventId{};
 }
 
-bool Cone::inPast(NodeId node, EventId id) const
+bool CausalCone::inPast(NodeId node, EventId id) const
 {
     const auto known = m_pastTo.find(node);
     return known != m_pastTo.end() && id.value <= known->second;
 }
 
-bool Cone::inFuture(NodeId node, EventId id) const
+bool CausalCone::inFuture(NodeId node, EventId id) const
 {
     const auto known = m_futureFrom.find(node);
     return known != m_futureFrom.end() && id.value >= known->second;

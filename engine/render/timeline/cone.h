@@ -11,17 +11,17 @@ namespace lightcone::render {
 /// The causal past and future of an event. On each node the past contains all events up to some
 /// event, and the future all events from some event on. So two numbers for each node are enough
 /// (Mattern 1989: consistent cuts).
-class Cone
+class CausalCone
 {
 public:
-    Cone() = default;
+    CausalCone() = default;
 
     /// Reads the trace only until the cone has reached every node. The cone of a client's request
     /// or reply contains only what was done for that request.
-    static Cone of(const TimelineIndex&, EventId);
+    static CausalCone of(const TimelineIndex&, EventId);
 
     /// Only the causal past, and all of it.
-    [[nodiscard]] Cone past() const;
+    [[nodiscard]] CausalCone past() const;
 
     [[nodiscard]] bool inPast(NodeId, EventId) const;
     [[nodiscard]] bool inFuture(NodeId, EventId) const;

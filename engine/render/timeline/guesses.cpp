@@ -4,7 +4,7 @@
 
 namespace lightcone::render {
 
-PathItem guessedCauseMark(Point at, ColorRole color)
+PathItem guessedCauseMarker(Point at, ColorRole color)
 {
     constexpr double reach = 4.5;
     return {
@@ -15,13 +15,13 @@ PathItem guessedCauseMark(Point at, ColorRole color)
         true};
 }
 
-std::string keyOfGuesses(const Drawing& timeline, const trace::About& about, const Vocabulary& vocabulary)
+std::string legendOfGuesses(const Drawing& timeline, const trace::About& about, const Vocabulary& vocabulary)
 {
     bool dotted = false;
     bool diamond = false;
     for (const auto& item : timeline.items) {
-        if (item.subject.kind == Subject::Kind::Message
-            || item.subject.kind == Subject::Kind::Bundle) {
+        if (item.hitTarget.kind == HitTarget::Kind::Message
+            || item.hitTarget.kind == HitTarget::Kind::Bundle) {
             const auto* line = std::get_if<LineItem>(&item.shape);
             dotted = dotted || (line != nullptr && line->stroke.dash == Dash::Dotted);
             diamond = diamond || std::holds_alternative<PathItem>(item.shape);

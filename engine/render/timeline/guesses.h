@@ -10,7 +10,7 @@
 namespace lightcone::render {
 
 /// The mark at the tail of a message whose cause is a guess: a hollow diamond.
-PathItem guessedCauseMark(Point at, ColorRole);
+PathItem guessedCauseMarker(Point at, ColorRole);
 
 /// In a run without times, the instants count steps.
 constexpr Duration stepLength = std::chrono::milliseconds(1);
@@ -20,6 +20,6 @@ constexpr std::uint64_t stepAt(Instant at)
 }
 
 /// Explains the marks of guesses that a timeline has, in one line. Empty if it has none.
-std::string keyOfGuesses(const Drawing& timeline, const trace::About&, const Vocabulary&);
+std::string legendOfGuesses(const Drawing& timeline, const trace::About&, const Vocabulary&);
 
 } // namespace lightcone::render

@@ -20,14 +20,14 @@ struct Linearization
         EventId after{}; ///< the request before it in the order of its key; instants may be equal
     };
     /// An operation that no order can explain.
-    struct Impossible
+    struct ImpossibleOperation
     {
         EventId request;
         EventId reply;
     };
 
     std::vector<Point> points{}; ///< ordered by request
-    std::vector<Impossible> impossible{}; ///< ordered by request
+    std::vector<ImpossibleOperation> impossible{}; ///< ordered by request
 
     /// nullptr if the operation has none.
     [[nodiscard]] const Point* find(EventId request) const
@@ -44,16 +44,16 @@ struct Linearization
 
     /// The first impossible operation whose request lies within first … last; nullptr if there is
     /// none.
-    [[nodiscard]] const Impossible* impossibleIn(EventId first, EventId last) const
+    [[nodiscard]] const ImpossibleOperation* impossibleIn(EventId first, EventId last) const
     {
-        const auto found = std::ranges::lower_bound(impossible, first, {}, &Impossible::request);
+        const auto found = std::ranges::lower_bound(impossible, first, {}, &ImpossibleOperation::request);
         return found != impossible.end() && found->request <= last ? &*found : nullptr;
     }
 
     /// The impossible operation that this event begins or ends; nullptr for others.
-    [[nodiscard]] const Impossible* impossibleAt(EventId event) const
+    [[nodiscard]] const ImpossibleOperation* impossibleAt(EventId event) const
     {
-        const auto found = std::ranges::find_if(impossible, [&](const Impossible& each) {
+        const auto found = std::ranges::find_if(impossible, [&](const ImpossibleOperation& each) {
             return each.request == event || each.reply == event;
         });
         return found != impossible.end() ? &*found : nullptr;

@@ -13,7 +13,7 @@ LogicalClocks::LogicalClocks(std::vector<NodeId> columns, StagingPtr staging)
 {
 }
 
-bool LogicalClocks::isFor(const std::vector<NodeId>& columns, const StagingPtr& staging) const
+bool LogicalClocks::matchesConfiguration(const std::vector<NodeId>& columns, const StagingPtr& staging) const
 {
     return m_columns == columns && m_staging == staging;
 }
@@ -24,12 +24,12 @@ void LogicalClocks::grow(const TimelineIndex& index)
         const EventId id(++m_size);
         const auto kind = index.trace()[id].kind;
         if (kind == Kind::Send || kind == Kind::Deliver) {
-            take(index, id);
+            handleEvent(index, id);
         }
     }
 }
 
-void LogicalClocks::take(const TimelineIndex& index, EventId id)
+void LogicalClocks::handleEvent(const TimelineIndex& index, EventId id)
 {
     const auto& trace = index.trace();
     const auto& event = trace[id];
@@ -71,15 +71,15 @@ void LogicalClocks::receive(const trace::Trace& trace, EventId arrival, Process&
 
 std::span<const std::uint32_t> LogicalClocks::rowOf(EventId id) const
 {
-    const auto [low, high] = TimelineIndex::between(m_events, id, id);
+    const auto [low, high] = TimelineIndex::indexRangeOf(m_events, id, id);
     const auto width = 2 + m_columns.size();
     return std::span(m_rows).subspan(low * width, (high - low) * width);
 }
 
-LogicalClocks::Stamp LogicalClocks::of(EventId id) const
+LogicalClocks::Timestamp LogicalClocks::timestampOf(EventId id) const
 {
     const auto row = rowOf(id);
-    return row.empty() || row[0] == 0 ? Stamp{} : Stamp{EventId(row[0]), row[1], row.subspan(2)};
+    return row.empty() || row[0] == 0 ? Timestamp{} : Timestamp{EventId(row[0]), row[1], row.subspan(2)};
 }
 
 } // namespace lightcone::render

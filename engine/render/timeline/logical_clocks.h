@@ -21,19 +21,19 @@ public:
     /// `columns`: the nodes that a vector has counters for.
     LogicalClocks(std::vector<NodeId> columns, StagingPtr);
 
-    [[nodiscard]] bool isFor(const std::vector<NodeId>& columns, const StagingPtr&) const;
+    [[nodiscard]] bool matchesConfiguration(const std::vector<NodeId>& columns, const StagingPtr&) const;
 
     /// Counts the events that the index has gained.
     void grow(const TimelineIndex&);
 
-    struct Stamp
+    struct Timestamp
     {
         EventId event{}; ///< the first one with this stamp; none if there is no stamp
         std::uint32_t lamport = 0;
         std::span<const std::uint32_t> vector{}; ///< valid until grow()
     };
     /// Only a Send or Deliver that is not hidden has one.
-    [[nodiscard]] Stamp of(EventId) const;
+    [[nodiscard]] Timestamp timestampOf(EventId) const;
 
 private:
     /// The Lamport clock, then the vector.
@@ -45,7 +45,7 @@ private:
         EventId stamped{}; ///< its newest event, while more sends may join it
     };
 
-    void take(const TimelineIndex&, EventId);
+    void handleEvent(const TimelineIndex&, EventId);
     void receive(const trace::Trace&, EventId arrival, Process&) const;
     [[nodiscard]] std::span<const std::uint32_t> rowOf(EventId) const;
 

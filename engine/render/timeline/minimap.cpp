@@ -57,25 +57,25 @@ Instant MinimapScale::at(double place) const
         Duration(std::llround(share * static_cast<double>(end.time_since_epoch().count()))));
 }
 
-Drawing minimap(const TimelineIndex& index, const MinimapScale& scale, Instant viewFirst,
+Drawing drawMinimap(const TimelineIndex& index, const MinimapScale& scale, Instant viewFirst,
                 Instant viewLast, Instant cursor, const std::vector<std::uint32_t>* matches)
 {
     Drawing drawing;
     drawing.width = scale.width;
     drawing.height = scale.height;
-    const Subject subject{Subject::Kind::Minimap};
+    const HitTarget target{HitTarget::Kind::Minimap};
     const Rect frame{0.5, 0.5, scale.width - 1, scale.height - 1};
-    drawing.add(RectItem{frame, 5, {ColorRole::Background}, true, {ColorRole::Line, 1}, true}, subject);
+    drawing.add(RectItem{frame, 5, {ColorRole::Background}, true, {ColorRole::Line, 1}, true}, target);
     if (index.size() == 0) {
         return drawing;
     }
-    struct Column
+    struct DensityColumn
     {
         double x;
         std::uint64_t count;
         bool found;
     };
-    std::vector<Column> columns;
+    std::vector<DensityColumn> columns;
     std::uint64_t maximum = 1;
     auto before = EventId(1);
     for (double x = margin; x + minimapStep <= scale.width - margin; x += minimapStep) {
@@ -85,7 +85,7 @@ Drawing minimap(const TimelineIndex& index, const MinimapScale& scale, Instant v
         bool found = false;
         if (matches != nullptr && next > before) {
             const auto [low, high] =
-                TimelineIndex::between(*matches, before, EventId(next.value - 1));
+                TimelineIndex::indexRangeOf(*matches, before, EventId(next.value - 1));
             found = low != high;
         }
         columns.push_back({x, next.value - before.value, found});
@@ -104,7 +104,7 @@ Drawing minimap(const TimelineIndex& index, const MinimapScale& scale, Instant v
         drawing.add(RectItem{{column.x, scale.height - 4 - height, minimapStep - 1, height},
                              0,
                              {color, column.found ? 0.8 : 0.42}},
-                    subject);
+                    target);
     }
     double free = -1;
     for (std::size_t i = 0; i < index.landmarks().size();) {
@@ -112,19 +112,19 @@ Drawing minimap(const TimelineIndex& index, const MinimapScale& scale, Instant v
         const double x = scale.x(event.at);
         if (x >= free && beginsTrouble(index.model(), event)) {
             drawing.add(RectItem{{std::round(x) - 1, 2, 2, scale.height - 4}, 0, {ColorRole::Bad}},
-                        subject);
+                        target);
             free = x + 3;
             // Skip to the next event that is far enough to get its own marker.
             const auto next = index.firstAtOrAfter(scale.at(free));
             i = std::max(
                 i + 1,
-                TimelineIndex::between(index.landmarks(), next, EventId(index.size())).first);
+                TimelineIndex::indexRangeOf(index.landmarks(), next, EventId(index.size())).first);
             continue;
         }
         ++i;
     }
     const double at = scale.x(cursor);
-    drawing.add(LineItem{{at, 2}, {at, scale.height - 2}, {ColorRole::Cursor, 1}, false}, subject);
+    drawing.add(LineItem{{at, 2}, {at, scale.height - 2}, {ColorRole::Cursor, 1}, false}, target);
     const double from = std::clamp(scale.x(viewFirst), 0.0, scale.width - 6);
     const double to = std::clamp(scale.x(viewLast), from + 6, scale.width);
     drawing.add(RectItem{{from, 1, to - from, scale.height - 2},
@@ -133,7 +133,7 @@ Drawing minimap(const TimelineIndex& index, const MinimapScale& scale, Instant v
                          true,
                          {ColorRole::Cursor, 1.4},
                          true},
-                subject);
+                target);
     return drawing;
 }
 
@@ -142,7 +142,7 @@ double branchesHeight(std::size_t branches)
     return branches < 2 ? 0 : 6 + rowHeight * static_cast<double>(branches);
 }
 
-Drawing branches(const std::vector<BranchLine>& lines, double width, double left, Instant cursor,
+Drawing drawBranches(const std::vector<BranchLine>& lines, double width, double left, Instant cursor,
                  const std::string& title, const TextMeasure& measure)
 {
     Drawing drawing;
@@ -166,7 +166,7 @@ Drawing branches(const std::vector<BranchLine>& lines, double width, double left
         y += rowHeight;
     }
     for (const auto& line : lines) {
-        const Subject subject{Subject::Kind::Branch, {}, {}, {}, line.id};
+        const HitTarget target{HitTarget::Kind::Branch, {}, {}, {}, line.id};
         const double own = rows[line.id];
         const double from = x(line.from);
         const double to = std::max(x(line.to), from + 4);
@@ -175,7 +175,7 @@ Drawing branches(const std::vector<BranchLine>& lines, double width, double left
         drawing.add(RectItem{{left - 6, own - rowHeight / 2, width - left + 6, rowHeight},
                              3,
                              {ColorRole::Selected, line.current ? 0.35 : 0.0}},
-                    subject);
+                    target);
         const auto parent = rows.find(line.parent);
         if (parent != rows.end() && parent->second < own) {
             PathItem bend;
@@ -188,14 +188,14 @@ Drawing branches(const std::vector<BranchLine>& lines, double width, double left
             }
             bend.points.push_back({std::max(to, from + reach), own});
             bend.stroke = stroke;
-            drawing.add(std::move(bend), subject);
-            drawing.add(EllipseItem{{from, parent->second}, 3.5, 3.5, {ColorRole::Faint}}, subject);
+            drawing.add(std::move(bend), target);
+            drawing.add(EllipseItem{{from, parent->second}, 3.5, 3.5, {ColorRole::Faint}}, target);
         } else {
-            drawing.add(LineItem{{from, own}, {to, own}, stroke, false}, subject);
+            drawing.add(LineItem{{from, own}, {to, own}, stroke, false}, target);
         }
         if (line.current && cursor >= line.from) {
             const double at = std::clamp(x(cursor), left, left + room);
-            drawing.add(EllipseItem{{at, own}, 4.5, 4.5, {ColorRole::Cursor}}, subject);
+            drawing.add(EllipseItem{{at, own}, 4.5, 4.5, {ColorRole::Cursor}}, target);
         }
         auto name = line.name;
         while (name.size() > 4 && measure.width(name, Typeface::Ui, 10.5) > 200) {
@@ -208,7 +208,7 @@ Drawing branches(const std::vector<BranchLine>& lines, double width, double left
                              name == line.name ? name : name + "…",
                              line.current ? ColorRole::Busy : ColorRole::Muted,
                              10.5},
-                    subject);
+                    target);
     }
     return drawing;
 }

@@ -21,7 +21,7 @@ struct MinimapScale
 };
 
 /// The whole run on one line: the density of events, faults, and the visible part.
-Drawing minimap(const TimelineIndex&, const MinimapScale&, Instant viewFirst, Instant viewLast,
+Drawing drawMinimap(const TimelineIndex&, const MinimapScale&, Instant viewFirst, Instant viewLast,
                 Instant cursor, const std::vector<std::uint32_t>* matches = nullptr);
 
 struct BranchLine
@@ -39,7 +39,7 @@ double branchesHeight(std::size_t branches);
 
 /// The branches of a run as lines, each starting at its fork. Subject::count is the branch's
 /// number.
-Drawing branches(const std::vector<BranchLine>&, double width, double left, Instant cursor,
+Drawing drawBranches(const std::vector<BranchLine>&, double width, double left, Instant cursor,
                  const std::string& title, const TextMeasure&);
 
 } // namespace lightcone::render

@@ -25,9 +25,9 @@ void drawFork(OverviewFrame& frame, Instant fork, double base)
     frame.drawing.add(
         RectItem{{scale.gutter, top, x - scale.gutter, scale.height - top}, 0, {ColorRole::Line, 0.3}});
     const auto text = frame.vocabulary.translate("identical up to here");
-    const double width = frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
-    if (x == scale.x(fork) && !frame.label({x - width - 7, base}, text, ColorRole::Cursor, {})) {
-        frame.label({x + 7, base}, "← " + text, ColorRole::Cursor, {});
+    const double width = frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize);
+    if (x == scale.x(fork) && !frame.tryDrawLabel({x - width - 7, base}, text, ColorRole::Cursor, {})) {
+        frame.tryDrawLabel({x + 7, base}, "← " + text, ColorRole::Cursor, {});
     }
 }
 
@@ -43,7 +43,7 @@ void drawOverviewMatches(OverviewFrame& frame, const std::vector<std::uint32_t>&
     for (const double x : columnEdges(frame.scale.gutter, frame.scale.width, column)) {
         if (const auto next = before(match, x + column); next != match) {
             frame.drawing.add(RectItem{{x, overviewTop - 7, column, 4}, 0, {ColorRole::Cursor}},
-                              frame.subjectOf(Subject::Kind::Event, EventId(*match), {},
+                              frame.hitTargetOf(HitTarget::Kind::Event, EventId(*match), {},
                                               frame.vocabulary.translate("matches the filter")));
             match = next;
         }
@@ -104,31 +104,31 @@ std::vector<SpanBar> OverviewFrame::barsOf(const TimeSpans& spans) const
     return bars;
 }
 
-std::string OverviewFrame::timeOf(const TimeSpans& spans, const SpanBar& bar) const
+std::string OverviewFrame::timeRangeText(const TimeSpans& spans, const SpanBar& bar) const
 {
     const auto text = [this](Instant at) {
         return trace::capabilitiesOf(about).seesTimes
             ? toText(at)
-            : fill(vocabulary.translate("step {}"), {grouped(stepAt(at))});
+            : fillPlaceholders(vocabulary.translate("step {}"), {withThousandsSeparators(stepAt(at))});
     };
     const auto from = spans[bar.first].from;
     const auto& last = spans[bar.first + bar.count - 1];
     if (last.isOpen()) {
-        return fill(vocabulary.translate("since {}"), {text(from)});
+        return fillPlaceholders(vocabulary.translate("since {}"), {text(from)});
     }
     return last.to == from ? text(from) : text(from) + " – " + text(last.to);
 }
 
-Subject OverviewFrame::subjectOf(Subject::Kind kind, EventId event, NodeId node, std::string tip)
+HitTarget OverviewFrame::hitTargetOf(HitTarget::Kind kind, EventId event, NodeId node, std::string tip)
 {
     tips.push_back(std::move(tip));
     return {kind, event, node, {}, tips.size() - 1};
 }
 
 bool OverviewFrame::labelInside(const Rect& bar, const std::vector<std::string>& texts, ColorRole color,
-                                const Subject& subject)
+                                const HitTarget& target)
 {
-    const double size = std::min(type, bar.height - 2);
+    const double size = std::min(fontSize, bar.height - 2);
     if (bar.width < 20 || size < 9.5) {
         return false;
     }
@@ -138,38 +138,38 @@ bool OverviewFrame::labelInside(const Rect& bar, const std::vector<std::string>&
     if (text != texts.end()) {
         drawing.add(
             TextItem{{bar.x + 6, bar.centre().y + size * 0.35}, *text, color, size, Typeface::UiBold},
-            subject);
+            target);
     }
     return text != texts.end();
 }
 
 bool OverviewFrame::labelBeside(const Rect& bar, const std::vector<std::string>& texts, ColorRole color,
-                                const Subject& subject)
+                                const HitTarget& target)
 {
-    const double base = bar.centre().y + type * 0.35;
+    const double base = bar.centre().y + fontSize * 0.35;
     return std::ranges::any_of(texts, [&](const std::string& text) {
-        return label({bar.x + bar.width + 5, base}, text, color, subject)
-            || label({bar.x - 5 - measure.width(text, Typeface::UiBold, type), base}, text, color,
-                     subject);
+        return tryDrawLabel({bar.x + bar.width + 5, base}, text, color, target)
+            || tryDrawLabel({bar.x - 5 - measure.width(text, Typeface::UiBold, fontSize), base}, text, color,
+                     target);
     });
 }
 
-bool OverviewFrame::label(Point at, const std::string& text, ColorRole color, const Subject& subject)
+bool OverviewFrame::tryDrawLabel(Point at, const std::string& text, ColorRole color, const HitTarget& target)
 {
-    TextItem item{at, text, color, type, Typeface::UiBold};
-    const auto box = boxOf(measure, item);
+    TextItem item{at, text, color, fontSize, Typeface::UiBold};
+    const auto box = textBounds(measure, item);
     const bool fits = box.x >= scale.gutter && box.x + box.width <= scale.width
-        && labels.take({box.x - 4, box.y, box.width + 8, box.height});
+        && labels.tryReserve({box.x - 4, box.y, box.width + 8, box.height});
     if (fits) {
-        drawing.add(std::move(item), subject);
+        drawing.add(std::move(item), target);
     }
     return fits;
 }
 
-void OverviewFrame::title(double y, const std::string& text, ColorRole color, Typeface face,
-                          const Subject& subject)
+void OverviewFrame::drawRowTitle(double y, const std::string& text, ColorRole color, Typeface face,
+                          const HitTarget& target)
 {
-    drawing.add(fit(measure, {{4, y + 4.3}, text, color, 12, face}, scale.gutter - 8), subject);
+    drawing.add(fitText(measure, {{4, y + 4.3}, text, color, 12, face}, scale.gutter - 8), target);
 }
 
 std::string namesInRow(const trace::About& about, const std::vector<NodeId>& nodes)
@@ -184,11 +184,11 @@ std::string namesInRow(const trace::About& about, const std::vector<NodeId>& nod
 std::string meterLabel(const node::MeterCard& card, std::uint64_t keys, const Vocabulary& vocabulary)
 {
     const auto pattern = vocabulary.translate(card.words);
-    const auto text = fill(pattern, {grouped(keys)});
+    const auto text = fillPlaceholders(pattern, {withThousandsSeparators(keys)});
     return keys < 2 && text != pattern ? "" : " · " + text;
 }
 
-double overviewGutter(const trace::About& about, const Vocabulary& vocabulary, const TextMeasure& measure)
+double overviewGutterWidth(const trace::About& about, const Vocabulary& vocabulary, const TextMeasure& measure)
 {
     constexpr std::size_t neverFolded = 7;
     const auto count = about.members.size();
@@ -198,7 +198,7 @@ double overviewGutter(const trace::About& about, const Vocabulary& vocabulary, c
         widest = std::max(widest, measure.width(member.name, Typeface::UiBold, 12));
     }
     if (count > neverFolded) {
-        widest += measure.width(" " + fill(vocabulary.more, {grouped(count)}), Typeface::UiBold, 12);
+        widest += measure.width(" " + fillPlaceholders(vocabulary.more, {withThousandsSeparators(count)}), Typeface::UiBold, 12);
     }
     for (const auto& member : shortened ? shortened->members : about.members) {
         if (const auto* meter = meterOf(about, member.id)) {
@@ -206,7 +206,7 @@ double overviewGutter(const trace::About& about, const Vocabulary& vocabulary, c
                 std::max(widest,
                          measure.width(member.name, Typeface::UiBold, 12)
                              + measure.width(meterLabel(*meter, OverviewMeters::maxKeys, vocabulary),
-                                             Typeface::Ui, OverviewFrame::type));
+                                             Typeface::Ui, OverviewFrame::fontSize));
         }
     }
     for (const auto* word : {"faults", "responses"}) {
@@ -215,21 +215,21 @@ double overviewGutter(const trace::About& about, const Vocabulary& vocabulary, c
     return std::clamp(std::ceil(widest) + 14, 54.0, 180.0);
 }
 
-Scale overviewScale(const trace::About& about, const OverviewViewport& room, const Vocabulary& vocabulary,
+TimeScale overviewScale(const trace::About& about, const OverviewViewport& room, const Vocabulary& vocabulary,
                     const TextMeasure& measure)
 {
     constexpr double margin = 20; // for the ruler's last label
-    Scale scale{.first = room.from,
+    TimeScale scale{.first = room.from,
                 .width = room.width,
                 .height = room.height,
-                .gutter = overviewGutter(about, vocabulary, measure)};
+                .gutter = overviewGutterWidth(about, vocabulary, measure)};
     const auto length = static_cast<double>((room.to - room.from).count());
     scale.nanosecondsPerPixel = std::clamp(length / std::max(1.0, scale.plotWidth() - margin),
-                                           Scale::finest, Scale::coarsest);
+                                           TimeScale::finest, TimeScale::coarsest);
     return scale;
 }
 
-Drawing overview(const OverviewIndex& index, const Scale& scale, const OverviewOptions& options,
+Drawing drawOverview(const OverviewIndex& index, const TimeScale& scale, const OverviewOptions& options,
                  const TextMeasure& measure, std::vector<std::string>* tips)
 {
     const auto& about = index.about();
@@ -255,7 +255,7 @@ Drawing overview(const OverviewIndex& index, const Scale& scale, const OverviewO
     const double top = drawFaultRows(frame, overviewTop, static_cast<std::size_t>(rows));
     drawOverviewLanes(frame, top + 2, bottom);
     if (hasAnswers) {
-        drawAnswers(frame, strip);
+        drawResponseStrip(frame, strip);
     }
     if (const double x = options.fork ? scale.x(*options.fork) : 0;
         x >= scale.gutter && x <= scale.width) {
@@ -270,7 +270,7 @@ Drawing overview(const OverviewIndex& index, const Scale& scale, const OverviewO
     return std::move(frame.drawing);
 }
 
-Drawing overviewLanes(const OverviewIndex& index, const Scale& scale,
+Drawing drawLanesOnly(const OverviewIndex& index, const TimeScale& scale,
                       const OverviewOptions& options, const TextMeasure& measure,
                       std::vector<std::string>* tips)
 {
@@ -285,7 +285,7 @@ Drawing overviewLanes(const OverviewIndex& index, const Scale& scale,
     return {scale.width, scale.height, std::move(frame.drawing.items)};
 }
 
-Drawing overview(const trace::TracePtr& trace, const OverviewViewport& room,
+Drawing drawOverview(const trace::TracePtr& trace, const OverviewViewport& room,
                  const OverviewOptions& options, const TextMeasure& measure)
 {
     OverviewIndex index(trace);
@@ -293,7 +293,7 @@ Drawing overview(const trace::TracePtr& trace, const OverviewViewport& room,
     auto shown = options;
     const auto last = trace->size() > 0 ? (*trace)[EventId(trace->size())].at : Instant{};
     shown.now = std::min(std::max(options.now, last), room.to);
-    return overview(index, overviewScale(trace->about(), room, options.vocabulary, measure), shown,
+    return drawOverview(index, overviewScale(trace->about(), room, options.vocabulary, measure), shown,
                     measure);
 }
 

@@ -13,7 +13,7 @@ namespace lightcone::render {
 
 /// A time in which clients asked and got no answer. The caller takes it from the run's story, so
 /// that the picture and the list of episodes agree.
-struct AnswerGap
+struct OutageSpan
 {
     Instant from{};
     Instant to{};
@@ -30,7 +30,7 @@ struct LabelledSpan
 
 struct OverviewOptions
 {
-    std::vector<AnswerGap> gaps{};
+    std::vector<OutageSpan> outages{};
     std::optional<Instant> fork{}; ///< two branches are the same up to here
     const OverviewIndex* peer = nullptr; ///< a compared run; both strips of answers have one scale
     Instant now{}; ///< where the run ends, if that is after its last event
@@ -56,22 +56,22 @@ struct OverviewViewport
 };
 
 /// The room for the lanes' names. It is the same for all branches of a run.
-double overviewGutter(const trace::About&, const Vocabulary&, const TextMeasure&);
+double overviewGutterWidth(const trace::About&, const Vocabulary&, const TextMeasure&);
 
-Scale overviewScale(const trace::About&, const OverviewViewport&, const Vocabulary&, const TextMeasure&);
+TimeScale overviewScale(const trace::About&, const OverviewViewport&, const Vocabulary&, const TextMeasure&);
 
 /// The cost depends on the picture's size, not on the trace's. Lanes that do not fit fold, so the
 /// picture never scrolls. The subjects are Lane, Event (a role), Fault and Operation (a gap, or
 /// failures); their count is the index of their plain description in `tips`.
-Drawing overview(const OverviewIndex&, const Scale&, const OverviewOptions&, const TextMeasure&,
+Drawing drawOverview(const OverviewIndex&, const TimeScale&, const OverviewOptions&, const TextMeasure&,
                  std::vector<std::string>* tips = nullptr);
 
 /// The same for a single picture. It reads the trace once, up to the end of the room.
-Drawing overview(const trace::TracePtr&, const OverviewViewport&, const OverviewOptions&,
+Drawing drawOverview(const trace::TracePtr&, const OverviewViewport&, const OverviewOptions&,
                  const TextMeasure&);
 
 /// Only its lanes, for a place where runStrip() shows the faults and answers.
-Drawing overviewLanes(const OverviewIndex&, const Scale&, const OverviewOptions&,
+Drawing drawLanesOnly(const OverviewIndex&, const TimeScale&, const OverviewOptions&,
                       const TextMeasure&, std::vector<std::string>* tips);
 
 } // namespace lightcone::render

@@ -9,7 +9,7 @@ namespace lightcone::render {
 namespace {
 
 /// A way to end, other than a plain success.
-struct AnswerKind
+struct OutcomeSeries
 {
     const std::vector<Instant>* instants = nullptr;
     std::string label{}; ///< with a place for the number
@@ -25,13 +25,13 @@ std::uint64_t countBetween(const std::vector<Instant>& instants, Instant from, I
 }
 
 /// The worst first.
-std::vector<AnswerKind> answerKinds(const OverviewFrame& frame)
+std::vector<OutcomeSeries> answerKinds(const OverviewFrame& frame)
 {
     const auto& index = frame.index;
     const auto& words = frame.vocabulary;
     const bool isRoutine = analysis::requests::refusesRoutinely(trace::capabilitiesOf(frame.about));
-    std::vector<AnswerKind> kinds{
-        {&index.unanswered(), words.translate("{} timed out"), {ColorRole::Bad, 0.65}},
+    std::vector<OutcomeSeries> kinds{
+        {&index.timeouts(), words.translate("{} timed out"), {ColorRole::Bad, 0.65}},
         {&index.refusals(),
          words.translate("{} refused"),
          {isRoutine ? ColorRole::Faint : ColorRole::Bad, 0.42},
@@ -47,8 +47,8 @@ std::vector<AnswerKind> answerKinds(const OverviewFrame& frame)
 
 std::uint64_t endedBetween(const OverviewIndex& index, Instant from, Instant to)
 {
-    auto count = countBetween(index.answers(), from, to) + countBetween(index.refusals(), from, to)
-        + countBetween(index.unanswered(), from, to);
+    auto count = countBetween(index.successes(), from, to) + countBetween(index.refusals(), from, to)
+        + countBetween(index.timeouts(), from, to);
     for (const auto& failure : index.failures()) {
         count += countBetween(failure.second, from, to);
     }
@@ -56,11 +56,11 @@ std::uint64_t endedBetween(const OverviewIndex& index, Instant from, Instant to)
 }
 
 /// The gaps in the picture with their places, the longest first.
-std::vector<std::pair<const AnswerGap*, Rect>> gapsInView(const OverviewFrame& frame,
+std::vector<std::pair<const OutageSpan*, Rect>> gapsInView(const OverviewFrame& frame,
                                                           const Rect& strip)
 {
-    std::vector<std::pair<const AnswerGap*, Rect>> gaps;
-    for (const auto& gap : frame.options.gaps) {
+    std::vector<std::pair<const OutageSpan*, Rect>> gaps;
+    for (const auto& gap : frame.options.outages) {
         if (gap.to >= frame.scale.first && gap.from <= std::min(frame.scale.last(), frame.end)) {
             const double left =
                 std::min(frame.x(gap.from), frame.scale.width - OverviewFrame::shortestBar);
@@ -74,10 +74,10 @@ std::vector<std::pair<const AnswerGap*, Rect>> gapsInView(const OverviewFrame& f
     return gaps;
 }
 
-class AnswerStrip
+class ResponseStripPainter
 {
 public:
-    AnswerStrip(OverviewFrame& frame, const Rect& strip)
+    ResponseStripPainter(OverviewFrame& frame, const Rect& strip)
         : m_frame(frame)
         , m_strip(strip)
         , m_kinds(answerKinds(frame))
@@ -124,7 +124,7 @@ private:
             if (const auto count = countBetween(*kind.instants, time.from, time.to);
                 count > 0 && !kind.isRoutine) {
                 color = text.empty() ? kind.fill.color : color;
-                text += (text.empty() ? "" : ", ") + fill(kind.label, {grouped(count)});
+                text += (text.empty() ? "" : ", ") + fillPlaceholders(kind.label, {withThousandsSeparators(count)});
             }
         }
         return {text, color};
@@ -148,37 +148,37 @@ private:
                         static_cast<double>(endedBetween(m_frame.index, column.from, column.to)));
         double bottom = m_strip.y + m_strip.height;
         const auto stack = [&](double number, const TimeColumn& at, Fill look,
-                               const Subject& subject) {
+                               const HitTarget& target) {
             if (number > 0 && at.right > at.left) {
                 const double height =
                     std::max(2.0, std::round(m_strip.height * std::min(number / full, 1.0)));
                 bottom -= height;
                 m_frame.drawing.add(
-                    RectItem{{at.left, bottom, at.right - at.left, height}, 0, look}, subject);
+                    RectItem{{at.left, bottom, at.right - at.left, height}, 0, look}, target);
             }
         };
-        stack(count(m_frame.index.answers()) - count(m_frame.options.slow)
+        stack(count(m_frame.index.successes()) - count(m_frame.options.slow)
                   - count(m_frame.options.stale),
               beside, {ColorRole::Good, 0.42}, {});
         const auto trouble = troubleIn(column).first;
         const auto subject = trouble.empty()
-            ? Subject{}
-            : m_frame.subjectOf(Subject::Kind::Operation, m_frame.eventAt(column.to), {}, trouble);
+            ? HitTarget{}
+            : m_frame.hitTargetOf(HitTarget::Kind::Operation, m_frame.eventAt(column.to), {}, trouble);
         for (auto kind = m_kinds.rbegin(); kind != m_kinds.rend(); ++kind) {
             stack(count(*kind->instants), kind->isSuccess ? beside : column, kind->fill, subject);
         }
     }
 
-    void drawGap(const AnswerGap& gap, const Rect& rect)
+    void drawGap(const OutageSpan& gap, const Rect& rect)
     {
         const auto& words = m_frame.vocabulary;
         // A log without times cannot tell the length.
         const auto text = gap.length.empty() ? words.translate("outage")
-                                             : fill(words.translate("outage of {}"), {gap.length});
-        const auto subject = m_frame.subjectOf(Subject::Kind::Operation, m_frame.eventAt(gap.from),
+                                             : fillPlaceholders(words.translate("outage of {}"), {gap.length});
+        const auto subject = m_frame.hitTargetOf(HitTarget::Kind::Operation, m_frame.eventAt(gap.from),
                                                {}, words.translate("responses") + ": " + text);
         m_frame.drawing.add(RectItem{rect, 0, {ColorRole::Bad, rect.width > 12 ? 0.16 : 0.4}}, subject);
-        const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
+        const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize);
         const auto middle = rect.centre();
         if (width + 12 > rect.width) {
             labelAbove(rect.x, rect.x + rect.width, text, ColorRole::Bad, subject);
@@ -190,25 +190,25 @@ private:
                                          {ColorRole::Panel}},
                                 subject);
         }
-        m_frame.label({middle.x - width / 2, middle.y + 4}, text, ColorRole::Bad, subject);
+        m_frame.tryDrawLabel({middle.x - width / 2, middle.y + 4}, text, ColorRole::Bad, subject);
     }
 
-    bool labelAt(double x, const std::string& text, ColorRole color, const Subject& subject)
+    bool labelAt(double x, const std::string& text, ColorRole color, const HitTarget& target)
     {
         const auto& scale = m_frame.scale;
-        const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
-        return m_frame.label(
+        const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize);
+        return m_frame.tryDrawLabel(
             {std::max(scale.gutter, std::min(x, scale.width - width - 3)), m_strip.y - 6}, text,
-            color, subject);
+            color, target);
     }
 
     bool labelAbove(double from, double to, const std::string& text, ColorRole color,
-                    const Subject& subject)
+                    const HitTarget& target)
     {
-        const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
+        const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize);
         return std::ranges::any_of(
             std::array{(from + to - width) / 2, from, to - width, to - 12, from + 12 - width},
-            [&](double x) { return labelAt(x, text, color, subject); });
+            [&](double x) { return labelAt(x, text, color, target); });
     }
 
     /// Columns with trouble that lie close together, the longest stretch first.
@@ -237,16 +237,16 @@ private:
         const auto ended = endedBetween(m_frame.index, interval.from, interval.to);
         const auto whole = ended < 20
             ? text
-            : fill(m_frame.vocabulary.translate("of {} requests: {}"), {grouped(ended), text});
+            : fillPlaceholders(m_frame.vocabulary.translate("of {} requests: {}"), {withThousandsSeparators(ended), text});
         const auto subject =
-            m_frame.subjectOf(Subject::Kind::Operation, m_frame.eventAt(interval.from), {}, whole);
-        const double wide = m_frame.measure.width(whole, Typeface::UiBold, OverviewFrame::type);
+            m_frame.hitTargetOf(HitTarget::Kind::Operation, m_frame.eventAt(interval.from), {}, whole);
+        const double wide = m_frame.measure.width(whole, Typeface::UiBold, OverviewFrame::fontSize);
         const double middle = (interval.left + interval.right) / 2;
         if (labelAt(middle - wide / 2, whole, color, subject)) {
             return;
         }
         // The words of a gap may have taken the middle.
-        const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
+        const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize);
         constexpr double furthest = 70;
         for (int away = 0; middle + away - width / 2 < interval.right + furthest; away += 4) {
             if (labelAt(middle - width / 2 + away, text, color, subject)
@@ -258,17 +258,17 @@ private:
 
     OverviewFrame& m_frame;
     Rect m_strip;
-    std::vector<AnswerKind> m_kinds;
+    std::vector<OutcomeSeries> m_kinds;
     std::vector<TimeColumn> m_columns;
-    std::vector<std::pair<const AnswerGap*, Rect>> m_gaps;
+    std::vector<std::pair<const OutageSpan*, Rect>> m_gaps;
 };
 
 } // namespace
 
-void drawAnswers(OverviewFrame& frame, const Rect& strip)
+void drawResponseStrip(OverviewFrame& frame, const Rect& strip)
 {
-    frame.title(strip.centre().y, frame.vocabulary.translate("responses"), ColorRole::Muted, Typeface::Ui);
-    AnswerStrip(frame, strip).draw();
+    frame.drawRowTitle(strip.centre().y, frame.vocabulary.translate("responses"), ColorRole::Muted, Typeface::Ui);
+    ResponseStripPainter(frame, strip).draw();
 }
 
 } // namespace lightcone::render

@@ -36,18 +36,18 @@ FaultTexts textsOfCuts(const OverviewFrame& frame, const CutLinks& cuts, EventId
     // A connection is lost whichever direction drops its packets.
     if (cuts.sides.empty() && cuts.count == 1 && frame.index.trace()[begun].kind == Kind::Note) {
         const auto link = frame.about.nameOf(cuts.from) + "–" + frame.about.nameOf(cuts.to);
-        return {fill(words.translate("the connection {} is lost"), {link}), link};
+        return {fillPlaceholders(words.translate("the connection {} is lost"), {link}), link};
     }
     if (cuts.sides.empty()) {
         const auto link = frame.about.nameOf(cuts.from) + (cuts.isOneWay ? "→" : "–")
             + frame.about.nameOf(cuts.to);
-        return {cuts.count == 1 ? fill(words.translate("the link {} is cut"), {link})
-                                : fill(words.translate("{} links are cut"), {grouped(cuts.count)}),
+        return {cuts.count == 1 ? fillPlaceholders(words.translate("the link {} is cut"), {link})
+                                : fillPlaceholders(words.translate("{} links are cut"), {withThousandsSeparators(cuts.count)}),
                 words.translate("links cut")};
     }
     const auto smallest = std::ranges::min_element(cuts.sides, {}, &std::vector<NodeId>::size);
     if (cuts.sides.size() == 2 && smallest->size() == 1) {
-        return {fill(words.translate("{} is cut off"), {namesInRow(frame.about, *smallest)}),
+        return {fillPlaceholders(words.translate("{} is cut off"), {namesInRow(frame.about, *smallest)}),
                 words.translate("partition")};
     }
     FaultTexts texts;
@@ -57,7 +57,7 @@ FaultTexts textsOfCuts(const OverviewFrame& frame, const CutLinks& cuts, EventId
             text += text.empty() ? "" : " | ";
             text += side.size() <= std::clamp<std::size_t>(maxNamed, 1, 6)
                 ? namesInRow(frame.about, side)
-                : fill(words.translate("{} nodes"), {grouped(side.size())});
+                : fillPlaceholders(words.translate("{} nodes"), {withThousandsSeparators(side.size())});
         }
     }
     texts.push_back(words.translate("partition"));
@@ -89,8 +89,8 @@ FaultTexts textsOfNodes(const OverviewFrame& frame, const FaultBar& bar)
                                                          : "{} are down";
     const auto pattern = frame.vocabulary.translate(one ? singular : plural);
     const auto names = namesInRow(frame.about, bar.nodes);
-    const auto count = fill(frame.vocabulary.translate("{} nodes"), {grouped(bar.nodes.size())});
-    return {fill(pattern, {names}), one ? names : fill(pattern, {count})};
+    const auto count = fillPlaceholders(frame.vocabulary.translate("{} nodes"), {withThousandsSeparators(bar.nodes.size())});
+    return {fillPlaceholders(pattern, {names}), one ? names : fillPlaceholders(pattern, {count})};
 }
 
 FaultTexts textsOfFault(const OverviewFrame& frame, const FaultBar& bar)
@@ -112,7 +112,7 @@ FaultTexts textsOfFault(const OverviewFrame& frame, const FaultBar& bar)
     if (target.kind == Kind::Link && target.node) {
         const bool isOneWay = event.detail == static_cast<std::uint8_t>(trace::Direction::OneWay);
         text = frame.about.nameOf(target.node) + (isOneWay ? "→" : "–")
-            + frame.about.nameOf(target.peer) + ": " + conditionOf(event);
+            + frame.about.nameOf(target.peer) + ": " + conditionText(event);
     } else if (target.kind == Kind::Disk || target.kind == Kind::Clock
                || target.kind == Kind::Cpu) {
         text = frame.about.nameOf(target.node) + " · " + text;
@@ -125,12 +125,12 @@ FaultTexts textsOfBar(const OverviewFrame& frame, const FaultBar& bar)
 {
     if (bar.others > 0) {
         const auto count = bar.others + bar.spanBar.count * bar.nodes.size();
-        return {fill(frame.vocabulary.translate("{} faults"), {grouped(count)})};
+        return {fillPlaceholders(frame.vocabulary.translate("{} faults"), {withThousandsSeparators(count)})};
     }
     auto texts = textsOfFault(frame, bar);
     for (auto& text : texts) {
         text +=
-            bar.spanBar.count > 1 ? " " + fill(frame.vocabulary.times, {grouped(bar.spanBar.count)}) : "";
+            bar.spanBar.count > 1 ? " " + fillPlaceholders(frame.vocabulary.times, {withThousandsSeparators(bar.spanBar.count)}) : "";
     }
     return texts;
 }
@@ -165,7 +165,7 @@ void addCutsOfActs(const OverviewFrame& frame, std::map<FaultTarget, TimeSpans>&
         FaultTarget target{Kind::Reply, {}, {}, trace::textOf(trace[id])};
         if (act.verb == faults::actions::Verb::Isolate && act.nodes.size() == 1) {
             target.rule =
-                fill(frame.vocabulary.translate("{} is cut off"), {namesInRow(frame.about, act.nodes)});
+                fillPlaceholders(frame.vocabulary.translate("{} is cut off"), {namesInRow(frame.about, act.nodes)});
         } else if (isAlone) {
             const auto& cuts = frame.index.cutsOf(static_cast<std::size_t>(state - states.begin()));
             target.rule = textsOfCuts(frame, cuts, id).front();
@@ -182,7 +182,7 @@ void addCutsOfActs(const OverviewFrame& frame, std::map<FaultTarget, TimeSpans>&
 }
 
 /// One for each fault that is drawn as part of `drawn`.
-void addActBars(OverviewFrame& frame, const FaultBar& bar, const Rect& drawn, Subject subject,
+void addActBars(OverviewFrame& frame, const FaultBar& bar, const Rect& drawn, HitTarget target,
                 bool isShared)
 {
     for (auto i = bar.spanBar.first; i < bar.spanBar.first + bar.spanBar.count; ++i) {
@@ -198,14 +198,14 @@ void addActBars(OverviewFrame& frame, const FaultBar& bar, const Rect& drawn, Su
         const Rect part{own.spanBar.from, drawn.y,
                         std::max(own.spanBar.to - own.spanBar.from, OverviewFrame::shortestBar),
                         drawn.height};
-        subject.event = span.event;
+        target.event = span.event;
         frame.actBars.push_back(
             {act, isNamed ? bar.target->node : named.front(), frame.index.trace()[act].at,
              span.isOpen() ? std::nullopt : std::optional(span.to),
-             textsOfFault(frame, own).front(), isShared ? part : drawn, subject});
+             textsOfFault(frame, own).front(), isShared ? part : drawn, target});
     }
     for (const auto& each : bar.joined) {
-        addActBars(frame, each, drawn, subject, true);
+        addActBars(frame, each, drawn, target, true);
     }
 }
 
@@ -273,8 +273,8 @@ std::vector<FaultBar> faultsInRows(std::vector<FaultBar> bars, std::size_t maxRo
 
 double drawFaultRows(OverviewFrame& frame, double top, std::size_t maxRows)
 {
-    frame.title(top + faultHeight / 2, frame.vocabulary.translate("faults"), ColorRole::Muted, Typeface::Ui);
-    std::vector<std::tuple<Rect, FaultTexts, Subject>> unlabelled;
+    frame.drawRowTitle(top + faultHeight / 2, frame.vocabulary.translate("faults"), ColorRole::Muted, Typeface::Ui);
+    std::vector<std::tuple<Rect, FaultTexts, HitTarget>> unlabelled;
     std::size_t rows = 1;
     std::map<FaultTarget, TimeSpans> reported;
     for (const auto& fault : frame.options.faults) {
@@ -291,9 +291,9 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t maxRows)
         const Rect rect{bar.spanBar.from, top + faultPitch * static_cast<double>(bar.row),
                         width > 6 ? width - 1 : width, faultHeight};
         auto texts = textsOfBar(frame, bar);
-        const auto time = bar.others > 0 ? "" : "\n" + frame.timeOf(*bar.spans, bar.spanBar);
+        const auto time = bar.others > 0 ? "" : "\n" + frame.timeRangeText(*bar.spans, bar.spanBar);
         const auto subject =
-            frame.subjectOf(Subject::Kind::Fault, (*bar.spans)[bar.spanBar.first].event,
+            frame.hitTargetOf(HitTarget::Kind::Fault, (*bar.spans)[bar.spanBar.first].event,
                             bar.target->node, texts.front() + time);
         if (frame.stripIndex != nullptr) {
             addActBars(frame, bar, rect, subject, bar.others > 0 || bar.spanBar.count > 1);
@@ -302,7 +302,7 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t maxRows)
         frame.drawing.add(width > 12 ? RectItem{rect, 4, {ColorRole::Bad, 0.15}}
                                      : RectItem{rect, 0, {ColorRole::Bad, opacity}},
                           subject);
-        frame.labels.block(rect);
+        frame.labels.reserve(rect);
         // All of a fault's name beside its bar says more than a part of it within.
         if (!frame.labelInside(rect, {texts.front()}, ColorRole::Bad, subject)) {
             unlabelled.emplace_back(rect, std::move(texts), subject);

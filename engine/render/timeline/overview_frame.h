@@ -29,7 +29,7 @@ struct OverviewFrame
 {
     const OverviewIndex& index;
     const trace::About& about;
-    const Scale& scale;
+    const TimeScale& scale;
     const OverviewOptions& options;
     const Vocabulary& vocabulary;
     const TextMeasure& measure;
@@ -38,9 +38,9 @@ struct OverviewFrame
     LabelSpace labels{};
     std::vector<std::string> tips{};
     const RunStripIndex* stripIndex = nullptr; ///< if set, each act gets a bar of its own
-    std::vector<ActBar> actBars{};
+    std::vector<FaultActBar> actBars{};
 
-    static constexpr double type = 11;
+    static constexpr double fontSize = 11;
     static constexpr double shortestBar = 3;
 
     /// Within the plot, and not after the run's end.
@@ -56,21 +56,21 @@ struct OverviewFrame
     [[nodiscard]] std::vector<SpanBar> barsOf(const TimeSpans&) const;
 
     /// "12 s to 31 s", or "since 12 s".
-    [[nodiscard]] std::string timeOf(const TimeSpans&, const SpanBar&) const;
+    [[nodiscard]] std::string timeRangeText(const TimeSpans&, const SpanBar&) const;
 
-    Subject subjectOf(Subject::Kind, EventId, NodeId, std::string tip);
+    HitTarget hitTargetOf(HitTarget::Kind, EventId, NodeId, std::string tip);
 
     /// Writes the first of the texts that fits into the bar. Returns whether one did.
-    bool labelInside(const Rect& bar, const std::vector<std::string>& texts, ColorRole, const Subject&);
+    bool labelInside(const Rect& bar, const std::vector<std::string>& texts, ColorRole, const HitTarget&);
 
     /// Writes the first of the texts that has a free place beside the bar.
-    bool labelBeside(const Rect& bar, const std::vector<std::string>& texts, ColorRole, const Subject&);
+    bool labelBeside(const Rect& bar, const std::vector<std::string>& texts, ColorRole, const HitTarget&);
 
     /// Writes the text from `at` on, if that place is free and within the plot.
-    bool label(Point at, const std::string& text, ColorRole, const Subject&);
+    bool tryDrawLabel(Point at, const std::string& text, ColorRole, const HitTarget&);
 
     /// The name of a row, in the gutter.
-    void title(double y, const std::string& text, ColorRole, Typeface, const Subject& = {});
+    void drawRowTitle(double y, const std::string& text, ColorRole, Typeface, const HitTarget& = {});
 };
 
 /// Draws the faults in at most that many rows. Returns where they end.
@@ -78,7 +78,7 @@ double drawFaultRows(OverviewFrame&, double top, std::size_t maxRows);
 
 void drawOverviewLanes(OverviewFrame&, double top, double bottom);
 
-void drawAnswers(OverviewFrame&, const Rect& strip);
+void drawResponseStrip(OverviewFrame&, const Rect& strip);
 
 /// What follows a node's name in the gutter: " · 21 keys". Empty if it needs a number, and has
 /// none.

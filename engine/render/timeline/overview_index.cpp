@@ -40,7 +40,7 @@ void renewSpan(TimeSpans& spans, EventId id, Instant at, bool isThere)
 bool payloadHolds(const trace::About& about, const trace::Event& event, std::string_view condition)
 {
     const auto value = event.payload ? event.payload->describe() : describe::Value{};
-    return Scope(about, &value).holds(condition);
+    return ValueFormatter(about, &value).holds(condition);
 }
 
 /// The newest span that began at or before `to`, if it reaches `from`.
@@ -71,31 +71,31 @@ void OverviewIndex::grow(EventId last)
     last = std::max(m_size, std::min(last, EventId(m_trace->size())));
     m_model.readEvents(last);
     for (const auto& request : m_model.endedAfter(m_size)) {
-        takeRequest(request);
+        indexRequest(request);
     }
     m_meters->setRequestCount(m_model.begun().size());
     const auto takeLanes = [this](EventId upTo) {
         const auto& changes = m_trace->lanes();
         for (const auto end = changes.after(upTo); m_laneChanges < end; ++m_laneChanges) {
-            takeLane(changes[m_laneChanges]);
+            indexLaneChange(changes[m_laneChanges]);
         }
     };
     forEach(*m_trace, EventId(m_size.value + 1), last, [&](EventId id, const trace::Event& event) {
-        take(id, event);
-        m_meters->take(id, event);
+        indexEvent(id, event);
+        m_meters->handleEvent(id, event);
         if (const auto lane =
                 event.kind == Kind::Note ? trace::laneAtContact(*m_trace, id) : std::nullopt) {
             takeLanes(id);
-            takeLife(id, lane->node, lane->life); // also if nothing else is known of the node
-            takeLane(*lane);
+            indexLifecycleEvent(id, lane->node, lane->life); // also if nothing else is known of the node
+            indexLaneChange(*lane);
         }
     });
-    settleCuts();
+    flushPendingCuts();
     m_size = last;
     takeLanes(last);
 }
 
-void OverviewIndex::take(EventId id, const trace::Event& event)
+void OverviewIndex::indexEvent(EventId id, const trace::Event& event)
 {
     const auto renew = [&](bool isThere, std::string rule = {}) {
         renewSpan(m_faults[{event.kind, event.node, {}, std::move(rule)}], id, event.at, isThere);
@@ -104,7 +104,7 @@ void OverviewIndex::take(EventId id, const trace::Event& event)
     // A trace without states has no lane changes.
     const auto lives = [&](Life life) {
         if (m_trace->lanes().size() == 0) {
-            takeLife(id, event.node, life);
+            indexLifecycleEvent(id, event.node, life);
         }
     };
     switch (event.kind) {
@@ -120,7 +120,7 @@ void OverviewIndex::take(EventId id, const trace::Event& event)
         return lives(Life::Paused);
     case Kind::Cut:
     case Kind::Heal:
-        return takeCut(id, event);
+        return indexCut(id, event);
     case Kind::Note:
         if (const auto note = trace::symptomNoteOf(about(), event);
             note && note->symptom.name == trace::disconnectedSymptom) {
@@ -129,7 +129,7 @@ void OverviewIndex::take(EventId id, const trace::Event& event)
             const auto kind =
                 note->status == trace::SymptomNote::Status::Lasts ? Kind::Cut : Kind::Heal;
             if (from && to) {
-                takeCut(id,
+                indexCut(id,
                         {{},
                          event.at,
                          from,
@@ -140,7 +140,7 @@ void OverviewIndex::take(EventId id, const trace::Event& event)
         }
         return;
     case Kind::Link:
-        return takeLink(id, event);
+        return indexLinkChange(id, event);
     case Kind::Rule:
         return renew(event.detail != 0,
                      event.payload ? describe::toText(event.payload->describe()) : "");
@@ -162,20 +162,20 @@ void OverviewIndex::take(EventId id, const trace::Event& event)
     }
 }
 
-void OverviewIndex::takeRequest(const analysis::requests::Request& request)
+void OverviewIndex::indexRequest(const analysis::requests::Request& request)
 {
     auto& ends = request.outcome == analysis::requests::Outcome::Failed
         ? m_failures[about().card.pictures.failures[request.failure].words]
-        : request.isDone()     ? m_answers
+        : request.isDone()     ? m_successes
         : request.hasResponse() ? m_refusals
-                               : m_unanswered;
+                               : m_timeouts;
     ends.push_back(request.ended);
 }
 
-void OverviewIndex::takeCut(EventId id, const trace::Event& event)
+void OverviewIndex::indexCut(EventId id, const trace::Event& event)
 {
     if (m_unsettledCut && trace()[m_unsettledCut].at != event.at) {
-        settleCuts();
+        flushPendingCuts();
     }
     m_unsettledCut = m_unsettledCut ? m_unsettledCut : id;
     const auto set = [&](NodeId from, NodeId to) {
@@ -191,7 +191,7 @@ void OverviewIndex::takeCut(EventId id, const trace::Event& event)
     }
 }
 
-void OverviewIndex::settleCuts()
+void OverviewIndex::flushPendingCuts()
 {
     auto id = std::exchange(m_unsettledCut, {});
     if (!id) {
@@ -216,10 +216,10 @@ void OverviewIndex::settleCuts()
         m_cutLinks, [&](const auto& link) { return link.first < link.second || isOneWay(link); });
     const auto& first = *m_cutLinks.begin();
     m_cuts.push_back(
-        {sides(), static_cast<std::size_t>(count), first.first, first.second, isOneWay(first)});
+        {partitionSides(), static_cast<std::size_t>(count), first.first, first.second, isOneWay(first)});
 }
 
-std::vector<std::vector<NodeId>> OverviewIndex::sides() const
+std::vector<std::vector<NodeId>> OverviewIndex::partitionSides() const
 {
     std::vector<std::vector<NodeId>> sides;
     for (auto left = members(); !left.empty();) {
@@ -240,7 +240,7 @@ std::vector<std::vector<NodeId>> OverviewIndex::sides() const
 
 /// The event has the link's new settings, but the plan's are not in the trace. So the line of the
 /// scenario tells whether they are restored.
-void OverviewIndex::takeLink(EventId id, const trace::Event& event)
+void OverviewIndex::indexLinkChange(EventId id, const trace::Event& event)
 {
     const auto verb = m_model.actAt(event.cause).verb;
     const bool isReset =
@@ -255,7 +255,7 @@ void OverviewIndex::takeLink(EventId id, const trace::Event& event)
     renewSpan(m_faults[{Kind::Link, event.node, event.peer}], id, event.at, !isReset);
 }
 
-void OverviewIndex::takeLife(EventId id, NodeId node, Life life)
+void OverviewIndex::indexLifecycleEvent(EventId id, NodeId node, Life life)
 {
     for (const auto& [kind, isThere] : {std::pair(Kind::Crash, life == Life::Crashed),
                                         std::pair(Kind::Pause, life == Life::Paused)}) {
@@ -275,7 +275,7 @@ void OverviewIndex::takeLife(EventId id, NodeId node, Life life)
     }
 }
 
-void OverviewIndex::takeLane(const trace::LaneChange& change)
+void OverviewIndex::indexLaneChange(const trace::LaneChange& change)
 {
     if (!change.event) {
         return;
@@ -283,10 +283,10 @@ void OverviewIndex::takeLane(const trace::LaneChange& change)
     if (change.life != Life::NotStarted) { // otherwise a removal, which ends roles and absences
         m_started.insert(change.node);
     }
-    takeLife(change.event, change.node, change.life);
+    indexLifecycleEvent(change.event, change.node, change.life);
     auto& spans = m_roles[change.node];
     const auto at = trace()[change.event].at;
-    const bool shows = change.life == Life::Up && standsOut(change);
+    const bool shows = change.life == Life::Up && isNotableRole(change);
     const bool lasts = !spans.empty() && spans.back().isOpen();
     if (lasts && shows && spans.back().role == change.role) {
         spans.back().lastEpoch = change.epoch;
@@ -326,7 +326,7 @@ const TimeSpans& OverviewIndex::faultsOf(Kind kind, NodeId node) const
     return found != m_faults.end() ? found->second : noSpans;
 }
 
-std::vector<std::vector<NodeId>> equalMembers(const OverviewIndex& index, Instant since,
+std::vector<std::vector<NodeId>> groupSimilarMembers(const OverviewIndex& index, Instant since,
                                               Instant now, const std::vector<NodeId>& apart,
                                               std::size_t maximum)
 {

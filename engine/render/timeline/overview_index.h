@@ -91,7 +91,7 @@ public:
     [[nodiscard]] bool hasRequests() const { return !m_model.begun().empty(); }
 
     /// When requests succeeded, were refused, and failed. Failures are by the card's word.
-    [[nodiscard]] const std::vector<Instant>& answers() const { return m_answers; }
+    [[nodiscard]] const std::vector<Instant>& successes() const { return m_successes; }
     [[nodiscard]] const std::vector<Instant>& refusals() const { return m_refusals; }
     [[nodiscard]] const std::map<std::string, std::vector<Instant>>& failures() const
     {
@@ -99,19 +99,19 @@ public:
     }
 
     /// When clients gave up.
-    [[nodiscard]] const std::vector<Instant>& unanswered() const { return m_unanswered; }
+    [[nodiscard]] const std::vector<Instant>& timeouts() const { return m_timeouts; }
 
     [[nodiscard]] const OverviewMeters& meters() const { return *m_meters; }
 
 private:
-    void take(EventId, const trace::Event&);
-    void takeRequest(const analysis::requests::Request&);
-    void takeCut(EventId, const trace::Event&);
-    void takeLink(EventId, const trace::Event&);
-    void takeLane(const trace::LaneChange&);
-    void takeLife(EventId, NodeId, trace::Life);
-    void settleCuts();
-    [[nodiscard]] std::vector<std::vector<NodeId>> sides() const;
+    void indexEvent(EventId, const trace::Event&);
+    void indexRequest(const analysis::requests::Request&);
+    void indexCut(EventId, const trace::Event&);
+    void indexLinkChange(EventId, const trace::Event&);
+    void indexLaneChange(const trace::LaneChange&);
+    void indexLifecycleEvent(EventId, NodeId, trace::Life);
+    void flushPendingCuts();
+    [[nodiscard]] std::vector<std::vector<NodeId>> partitionSides() const;
 
     trace::TracePtr m_trace;
     std::optional<trace::About> m_shortened;
@@ -124,17 +124,17 @@ private:
     std::set<std::pair<NodeId, NodeId>> m_cutLinks;
     EventId m_unsettledCut{}; ///< the first of the cuts and heals of one instant
     analysis::requests::RequestModel m_model{*m_trace, EventId{}};
-    std::vector<Instant> m_answers;
+    std::vector<Instant> m_successes;
     std::vector<Instant> m_refusals;
     std::map<std::string, std::vector<Instant>> m_failures;
-    std::vector<Instant> m_unanswered;
+    std::vector<Instant> m_timeouts;
     std::shared_ptr<OverviewMeters> m_meters;
 };
 
 /// For the timeline's messages: groups of members that share a lane, so that at most `most` lanes
 /// remain if that is possible. Members fold if they are in the same tier and on the same side of a
 /// partition, and have had no fault and no role of their own since `since`. `apart` never fold.
-std::vector<std::vector<NodeId>> equalMembers(const OverviewIndex&, Instant since, Instant now,
+std::vector<std::vector<NodeId>> groupSimilarMembers(const OverviewIndex&, Instant since, Instant now,
                                               const std::vector<NodeId>& apart, std::size_t maximum);
 
 } // namespace lightcone::render

@@ -40,7 +40,7 @@ std::vector<SpanBar> roleBars(const OverviewFrame& frame, NodeId node)
 {
     const auto& spans = frame.index.rolesOf(node);
     // A meter says more than the roles that requests bring, and the story tells those that matter.
-    if (frame.index.meters().of(node) != nullptr) {
+    if (frame.index.meters().trackOf(node) != nullptr) {
         return {};
     }
     auto bars = frame.barsOf(spans);
@@ -83,14 +83,14 @@ MeterReadings readMeters(const OverviewFrame& frame, const std::vector<OverviewL
 {
     MeterReadings readings{frame.columns()};
     const auto read = [&](const OverviewIndex& index, NodeId node, std::vector<int>& values) {
-        const auto* track = index.meters().of(node);
+        const auto* track = index.meters().trackOf(node);
         values.resize(readings.columns.size());
         if (track == nullptr || values.empty()) {
             return 1;
         }
         for (std::size_t i = 0; i < values.size(); ++i) {
             values[i] = std::max(values[i],
-                                 track->between(readings.columns[i].from, readings.columns[i].to));
+                                 track->valueBetween(readings.columns[i].from, readings.columns[i].to));
         }
         auto sorted = values;
         std::ranges::sort(sorted);
@@ -99,7 +99,7 @@ MeterReadings readMeters(const OverviewFrame& frame, const std::vector<OverviewL
                                : std::max(MeterReadings::high, sorted.back());
     };
     for (const auto& lane : lanes) {
-        const auto* track = lane.isRest ? nullptr : frame.index.meters().of(lane.nodes.front());
+        const auto* track = lane.isRest ? nullptr : frame.index.meters().trackOf(lane.nodes.front());
         if (track == nullptr) {
             continue;
         }
@@ -174,7 +174,7 @@ private:
             return each.node == node && each.span.to >= m_frame.scale.first
                 && each.span.from <= m_frame.scale.last();
         };
-        return m_frame.index.meters().of(node) != nullptr
+        return m_frame.index.meters().trackOf(node) != nullptr
             && (std::ranges::any_of(m_frame.options.faults, isSeen)
                 || std::ranges::any_of(m_frame.options.states, isSeen));
     }
@@ -244,23 +244,23 @@ std::string bandLabel(const OverviewFrame& frame, NodeId node, const TimeSpan& s
     }
     // Where the card gives a state the name of the node's fixed role, the state's own says more.
     const auto member = std::ranges::find(frame.about.members, node, &node::Member::id);
-    if (name == frame.vocabulary.named(member->role)) {
-        text.replace(0, name.size(), frame.vocabulary.named(roleEnumerator(frame.about, span.role)));
+    if (name == frame.vocabulary.displayName(member->role)) {
+        text.replace(0, name.size(), frame.vocabulary.displayName(roleEnumerator(frame.about, span.role)));
     }
     return text;
 }
 
-class DrawnLane
+class OverviewLanePainter
 {
 public:
-    DrawnLane(OverviewFrame& frame, const OverviewLane& lane, double y, double pitch)
+    OverviewLanePainter(OverviewFrame& frame, const OverviewLane& lane, double y, double pitch)
         : m_frame(frame)
         , m_lane(lane)
         , m_node(lane.nodes.front())
         , m_y(y)
         , m_height(std::min(20.0, std::floor(pitch - 3)))
         , m_meterHeight(std::min(34.0, std::floor(pitch - 3)))
-        , m_meter(lane.isRest ? nullptr : frame.index.meters().of(m_node))
+        , m_meter(lane.isRest ? nullptr : frame.index.meters().trackOf(m_node))
     {
     }
 
@@ -270,7 +270,7 @@ public:
         if (m_lane.isRest) {
             const auto text =
                 m_frame.vocabulary.counted(m_lane.nodes.size(), "1 more node", "{} more nodes");
-            m_frame.label({m_frame.scale.gutter + 6, m_y + 4}, text, ColorRole::Muted, {});
+            m_frame.tryDrawLabel({m_frame.scale.gutter + 6, m_y + 4}, text, ColorRole::Muted, {});
             return;
         }
         if (m_meter != nullptr) {
@@ -306,19 +306,19 @@ private:
         constexpr std::size_t maxNamed = 40;
         auto name = m_frame.about.nameOf(m_node);
         if (m_lane.nodes.size() > 1) {
-            name += " " + fill(m_frame.vocabulary.more, {grouped(m_lane.nodes.size() - 1)});
+            name += " " + fillPlaceholders(m_frame.vocabulary.more, {withThousandsSeparators(m_lane.nodes.size() - 1)});
         }
         std::string names;
         for (std::size_t i = 0; i < std::min(m_lane.nodes.size(), maxNamed); ++i) {
             names += (i > 0 ? ", " : "") + m_frame.index.trace().about().nameOf(m_lane.nodes[i]);
         }
-        const auto subject = m_frame.subjectOf(Subject::Kind::Lane, {}, m_node, std::move(names));
+        const auto subject = m_frame.hitTargetOf(HitTarget::Kind::Lane, {}, m_node, std::move(names));
         m_frame.drawing.add(RectItem{{0, m_y - m_height / 2, m_frame.scale.gutter - 4, m_height},
                                      3,
                                      {ColorRole::Selected},
                                      m_node == m_frame.options.selected},
                             subject);
-        m_frame.title(m_y, name, m_lane.nodes.size() > 1 ? ColorRole::Muted : ColorRole::Text, Typeface::UiBold,
+        m_frame.drawRowTitle(m_y, name, m_lane.nodes.size() > 1 ? ColorRole::Muted : ColorRole::Text, Typeface::UiBold,
                       subject);
         if (m_meter == nullptr || m_lane.nodes.size() > 1) {
             return;
@@ -326,10 +326,10 @@ private:
         const double x = 4 + m_frame.measure.width(name, Typeface::UiBold, 12);
         const TextItem words{
             {x, m_y + 4.3},
-            meterLabel(m_meter->card(), m_frame.index.meters().keysOf(m_node), m_frame.vocabulary),
+            meterLabel(m_meter->card(), m_frame.index.meters().keyCountOf(m_node), m_frame.vocabulary),
             ColorRole::Muted,
-            OverviewFrame::type};
-        if (!words.text.empty() && x + boxOf(m_frame.measure, words).width < m_frame.scale.gutter) {
+            OverviewFrame::fontSize};
+        if (!words.text.empty() && x + textBounds(m_frame.measure, words).width < m_frame.scale.gutter) {
             m_frame.drawing.add(words, subject);
         }
     }
@@ -363,11 +363,11 @@ private:
         for (const auto& bar : m_frame.barsOf(busy.spans)) {
             const auto peaks = std::span(busy.peaks).subspan(bar.first, bar.count);
             const auto& peak = *std::ranges::max_element(peaks, {}, &trace::Utilisation::percent);
-            const auto text = fill(m_frame.vocabulary.translate("peak: {}"),
+            const auto text = fillPlaceholders(m_frame.vocabulary.translate("peak: {}"),
                                    {utilisationText(m_frame.about, peak, m_frame.vocabulary)});
             const auto subject =
-                m_frame.subjectOf(Subject::Kind::Event, busy.spans[bar.first].event, m_node,
-                                  text + "\n" + m_frame.timeOf(busy.spans, bar));
+                m_frame.hitTargetOf(HitTarget::Kind::Event, busy.spans[bar.first].event, m_node,
+                                  text + "\n" + m_frame.timeRangeText(busy.spans, bar));
             const auto rect = rectOf(bar);
             m_frame.drawing.add(
                 RectItem{{rect.x, rect.y + rect.height - 1, rect.width, 4}, 0, {ColorRole::Cursor, 0.8}},
@@ -386,11 +386,11 @@ private:
         if (m_meter->isRate() || peak == values.end() || *peak < MeterReadings::high) {
             return;
         }
-        const auto text = fill(m_frame.vocabulary.translate("up to {}"), {std::to_string(*peak)});
+        const auto text = fillPlaceholders(m_frame.vocabulary.translate("up to {}"), {std::to_string(*peak)});
         const auto top = static_cast<std::size_t>(peak - values.begin());
-        const auto subject = m_frame.subjectOf(
-            Subject::Kind::Event, m_frame.eventAt(readings.columns[top].to), m_node, text);
-        const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
+        const auto subject = m_frame.hitTargetOf(
+            HitTarget::Kind::Event, m_frame.eventAt(readings.columns[top].to), m_node, text);
+        const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize);
         const auto names = [&](double x) {
             const Rect place{x, m_y - m_height / 2, width + 12, m_height};
             return isUnlabelled(place) && labelInside(place, {text}, ColorRole::Cursor, subject);
@@ -406,23 +406,23 @@ private:
     [[nodiscard]] bool isUnlabelled(const Rect& place) const
     {
         return place.x >= m_frame.scale.gutter && place.x + place.width <= m_frame.scale.width
-            && std::ranges::none_of(m_frame.drawing.items, [&](const Item& item) {
+            && std::ranges::none_of(m_frame.drawing.items, [&](const DrawingItem& item) {
                    const auto* text = std::get_if<TextItem>(&item.shape);
                    return text != nullptr && std::abs(text->at.y - m_y) < m_height
-                       && boxOf(m_frame.measure, *text).overlaps(place);
+                       && textBounds(m_frame.measure, *text).overlaps(place);
                });
     }
 
     /// An arrow says that the words are about the band, and not about the time that they stand at.
     void pointAt(const Rect& band, const std::vector<std::string>& texts, ColorRole color,
-                 const Subject& subject)
+                 const HitTarget& target)
     {
         for (const auto& text : texts) {
-            const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
+            const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize);
             for (const double side : {1.0, -1.0}) {
                 const double edge = side > 0 ? band.x + band.width : band.x;
                 const double x = side > 0 ? edge + 16 : edge - 16 - width;
-                if (m_frame.label({x, m_y + 4}, text, color, subject)) {
+                if (m_frame.tryDrawLabel({x, m_y + 4}, text, color, target)) {
                     addPlate();
                     m_frame.drawing.add(
                         LineItem{{edge + 14 * side, m_y}, {edge + side, m_y}, {color, 1.2}, true});
@@ -450,8 +450,8 @@ private:
                 continue;
             }
             const auto rect = rectOf(bar);
-            const auto subject = m_frame.subjectOf(Subject::Kind::Event, state.span.event, m_node,
-                                                   state.text + "\n" + m_frame.timeOf(spans, bar));
+            const auto subject = m_frame.hitTargetOf(HitTarget::Kind::Event, state.span.event, m_node,
+                                                   state.text + "\n" + m_frame.timeRangeText(spans, bar));
             m_frame.drawing.add(rect.width > 12 ? RectItem{rect, 4, {ColorRole::Cursor, 0.18}}
                                                 : RectItem{rect, 0, {ColorRole::Cursor, 0.5}},
                                 subject);
@@ -465,17 +465,17 @@ private:
     }
 
     /// On the band that covers a state. Beside it, the words would name another time.
-    bool labelAtEnd(const Rect& whole, const std::string& text, const Subject& subject)
+    bool labelAtEnd(const Rect& whole, const std::string& text, const HitTarget& target)
     {
         const double width =
-            m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type) + 12;
+            m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize) + 12;
         const Rect end{whole.x + whole.width - width, whole.y, width, whole.height};
         const bool fits = width <= whole.width && isUnlabelled(end)
-            && m_frame.labelInside(end, {text}, ColorRole::Cursor, subject);
+            && m_frame.labelInside(end, {text}, ColorRole::Cursor, target);
         if (fits) {
             auto& items = m_frame.drawing.items;
             items.insert(std::prev(items.end()),
-                         Item{RectItem{end, 4, {ColorRole::Cursor, 0.18}}, subject});
+                         DrawingItem{RectItem{end, 4, {ColorRole::Cursor, 0.18}}, target});
             addPlate();
             cover(end);
         }
@@ -483,9 +483,9 @@ private:
     }
 
     bool labelInside(const Rect& rect, const std::vector<std::string>& texts, ColorRole color,
-                     const Subject& subject)
+                     const HitTarget& target)
     {
-        const bool fits = m_frame.labelInside(rect, texts, color, subject);
+        const bool fits = m_frame.labelInside(rect, texts, color, target);
         if (fits) {
             addPlate();
         }
@@ -496,9 +496,9 @@ private:
     void addPlate()
     {
         if (auto& items = m_frame.drawing.items; m_meter != nullptr) {
-            const auto box = boxOf(m_frame.measure, std::get<TextItem>(items.back().shape));
+            const auto box = textBounds(m_frame.measure, std::get<TextItem>(items.back().shape));
             items.insert(std::prev(items.end()),
-                         Item{RectItem{box.grown(2), 3, {ColorRole::Panel, 0.8}}});
+                         DrawingItem{RectItem{box.grown(2), 3, {ColorRole::Panel, 0.8}}});
         }
     }
 
@@ -510,7 +510,7 @@ private:
 
     void cover(const Rect& rect)
     {
-        m_frame.labels.block(rect);
+        m_frame.labels.reserve(rect);
         m_covered.push_back(rect);
     }
 
@@ -519,10 +519,10 @@ private:
         const auto& spans = m_frame.index.rolesOf(m_node);
         const auto& span = spans[bar.first];
         const auto text = bar.count > 1
-            ? fill(m_frame.vocabulary.translate("{} brief states"), {grouped(bar.count)})
+            ? fillPlaceholders(m_frame.vocabulary.translate("{} brief states"), {withThousandsSeparators(bar.count)})
             : bandLabel(m_frame, m_node, span);
-        const auto subject = m_frame.subjectOf(Subject::Kind::Event, span.event, m_node,
-                                               text + "\n" + m_frame.timeOf(spans, bar));
+        const auto subject = m_frame.hitTargetOf(HitTarget::Kind::Event, span.event, m_node,
+                                               text + "\n" + m_frame.timeRangeText(spans, bar));
         const bool leads = bar.count == 1 && span.tone == describe::Tone::Strong;
         // Only authority has the colour of its epoch.
         const auto color = bar.count > 1 || span.tone == describe::Tone::Busy ? ColorRole::Muted
@@ -556,10 +556,10 @@ private:
                 ? downNodeLabels(m_frame.about, begin, m_frame.vocabulary).state
                 : m_frame.vocabulary.isPaused;
             const auto text =
-                bar.count > 1 ? word + " " + fill(m_frame.vocabulary.times, {grouped(bar.count)}) : word;
+                bar.count > 1 ? word + " " + fillPlaceholders(m_frame.vocabulary.times, {withThousandsSeparators(bar.count)}) : word;
             const auto subject =
-                m_frame.subjectOf(Subject::Kind::Fault, spans[bar.first].event, m_node,
-                                  text + "\n" + m_frame.timeOf(spans, bar));
+                m_frame.hitTargetOf(HitTarget::Kind::Fault, spans[bar.first].event, m_node,
+                                  text + "\n" + m_frame.timeRangeText(spans, bar));
             const auto rect = rectOf(bar);
             // Among many short absences the node was up, and its roles are drawn there.
             if (bar.count > 1 && rect.width > 12) {
@@ -603,7 +603,7 @@ private:
     double m_meterHeight;
     const MeterTrack* m_meter;
     std::vector<Rect> m_covered{};
-    std::vector<std::tuple<Rect, std::vector<std::string>, ColorRole, Subject>> m_unlabelled{};
+    std::vector<std::tuple<Rect, std::vector<std::string>, ColorRole, HitTarget>> m_unlabelled{};
 };
 
 /// Tints the lanes of all sides but the largest, and draws a wall between lanes of different sides.
@@ -644,7 +644,7 @@ void drawOverviewLanes(OverviewFrame& frame, double top, double bottom)
     drawSides(frame, lanes, top, pitch);
     const auto readings = readMeters(frame, lanes);
     for (std::size_t i = 0; i < lanes.size(); ++i) {
-        DrawnLane(frame, lanes[i], std::round(top + pitch * (static_cast<double>(i) + 0.5)), pitch)
+        OverviewLanePainter(frame, lanes[i], std::round(top + pitch * (static_cast<double>(i) + 0.5)), pitch)
             .draw(readings);
     }
 }

@@ -13,12 +13,12 @@ const node::MeterCard* meterOf(const trace::About& about, NodeId node)
     const auto& pictures = about.card.pictures;
     const auto found = std::ranges::find_if(pictures.meters, [&](const node::MeterCard& card) {
         return (card.kind == "received" || !pictures.waits.empty())
-            && Scope(about, nullptr, node).holds(card.nodes);
+            && ValueFormatter(about, nullptr, node).holds(card.nodes);
     });
     return found != pictures.meters.end() ? &*found : nullptr;
 }
 
-void MeterTrack::change(Instant at, int by)
+void MeterTrack::addDelta(Instant at, int by)
 {
     m_changes.push_back(at);
     if (!m_isRate) {
@@ -28,7 +28,7 @@ void MeterTrack::change(Instant at, int by)
     }
 }
 
-int MeterTrack::between(Instant from, Instant to) const
+int MeterTrack::valueBetween(Instant from, Instant to) const
 {
     const auto before = [this](Instant at) {
         return static_cast<std::size_t>(std::ranges::lower_bound(m_changes, at)
@@ -58,44 +58,44 @@ OverviewMeters::OverviewMeters(const trace::Trace& trace)
     }
 }
 
-const MeterTrack* OverviewMeters::of(NodeId node) const
+const MeterTrack* OverviewMeters::trackOf(NodeId node) const
 {
     const auto found = m_tracks.find(node);
     return found != m_tracks.end() && m_requests >= 20 ? &found->second : nullptr;
 }
 
-std::uint64_t OverviewMeters::keysOf(NodeId node) const
+std::uint64_t OverviewMeters::keyCountOf(NodeId node) const
 {
     const auto keys =
         std::ranges::count(m_keys, node, [](const auto& each) { return each.second; });
     return m_keys.size() > maxKeys ? 0 : static_cast<std::uint64_t>(keys);
 }
 
-void OverviewMeters::take(EventId id, const trace::Event& event)
+void OverviewMeters::handleEvent(EventId id, const trace::Event& event)
 {
     // The marks of a step are complete only when a later event is there.
     const auto& marks = m_trace->marks();
     for (; m_countsWaits && m_marks < marks.size() && marks[m_marks].step < id.value; ++m_marks) {
-        takeMark(marks[m_marks]);
+        handleMark(marks[m_marks]);
     }
     if (m_unreadReport) {
-        takeUtilisation(std::exchange(m_unreadReport, {}));
+        handleUtilisation(std::exchange(m_unreadReport, {}));
     }
     if (const auto period = trace::startOfPeriod(event.at); period > m_period) {
         m_period = period;
         m_unreadReport = id;
     }
     if (event.kind == trace::Kind::Deliver && !m_tracks.empty()) {
-        takeMessage(event);
+        handleMessage(event);
     } else if (event.kind == trace::Kind::Crash || event.kind == trace::Kind::Gap) {
         for (auto wait = m_waits.begin(); wait != m_waits.end();) {
             const bool isOver = !event.node || std::get<NodeId>(wait->first) == event.node;
-            wait = isOver ? end(wait, event.at) : std::next(wait);
+            wait = isOver ? endWait(wait, event.at) : std::next(wait);
         }
     }
 }
 
-void OverviewMeters::takeUtilisation(EventId report)
+void OverviewMeters::handleUtilisation(EventId report)
 {
     for (const auto& busy : trace::utilisationAt(*m_trace, report)) {
         auto& [spans, peaks] = m_busy[busy.node];
@@ -118,20 +118,20 @@ const BusyTrack& OverviewMeters::busyOf(NodeId node) const
     return found != m_busy.end() ? found->second : idle;
 }
 
-bool OverviewMeters::count(NodeId node, std::string_view kind, std::string_view name, Instant at)
+bool OverviewMeters::incrementIfMetered(NodeId node, std::string_view kind, std::string_view name, Instant at)
 {
     const auto track = m_tracks.find(node);
     const bool counts = track != m_tracks.end() && track->second.card().kind == kind
         && std::ranges::count(track->second.card().names, name) > 0;
     if (counts) {
-        track->second.change(at, 1);
+        track->second.addDelta(at, 1);
     }
     return counts;
 }
 
-void OverviewMeters::takeMessage(const trace::Event& event)
+void OverviewMeters::handleMessage(const trace::Event& event)
 {
-    if (event.payload && count(event.node, "received", event.payload->name(), event.at)
+    if (event.payload && incrementIfMetered(event.node, "received", event.payload->name(), event.at)
         && m_keys.size() <= maxKeys) {
         const auto message = event.payload->describe();
         if (const auto* key = findDeep(message, describe::Facet::Key)) {
@@ -140,7 +140,7 @@ void OverviewMeters::takeMessage(const trace::Event& event)
     }
 }
 
-void OverviewMeters::takeMark(const trace::Marks::Entry& mark)
+void OverviewMeters::handleMark(const trace::Marks::Entry& mark)
 {
     if (mark.step == 0
         || (analysis::requests::isReason(mark.kind) && mark.kind != node::MarkKind::GivesUp)) {
@@ -148,32 +148,32 @@ void OverviewMeters::takeMark(const trace::Marks::Entry& mark)
     }
     const auto& step = (*m_trace)[EventId(mark.step)];
     const auto& peers = m_trace->marks().peersOf(mark);
-    const Topic topic{step.node, mark.subjectName, mark.subject};
+    const WaitKey topic{step.node, mark.subjectName, mark.subject};
     if (const auto known = m_waits.find(topic); known != m_waits.end()) {
         if (mark.kind != node::MarkKind::Hears) {
-            end(known, step.at);
+            endWait(known, step.at);
         } else if (!peers.empty() && std::erase(known->second, peers.front()) > 0) {
-            m_tracks.at(peers.front()).change(step.at, -1);
+            m_tracks.at(peers.front()).addDelta(step.at, -1);
         }
     }
     if (!analysis::requests::beginsWait(mark.kind)) {
         return;
     }
     const auto& what = m_trace->marks().word(mark.what);
-    if (count(step.node, "waiting", what, step.at)) {
+    if (incrementIfMetered(step.node, "waiting", what, step.at)) {
         m_waits[topic].push_back(step.node);
     }
     for (const auto peer : peers) {
-        if (count(peer, "awaited", what, step.at)) {
+        if (incrementIfMetered(peer, "awaited", what, step.at)) {
             m_waits[topic].push_back(peer);
         }
     }
 }
 
-OverviewMeters::Waits::iterator OverviewMeters::end(Waits::iterator wait, Instant at)
+OverviewMeters::Waits::iterator OverviewMeters::endWait(Waits::iterator wait, Instant at)
 {
     for (const auto node : wait->second) {
-        m_tracks.at(node).change(at, -1);
+        m_tracks.at(node).addDelta(at, -1);
     }
     return m_waits.erase(wait);
 }

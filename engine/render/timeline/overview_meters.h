@@ -28,10 +28,10 @@ public:
     [[nodiscard]] const node::MeterCard& card() const { return *m_card; }
     [[nodiscard]] bool isRate() const { return m_isRate; }
 
-    void change(Instant, int by);
+    void addDelta(Instant, int by);
 
     /// The number of messages in that time, or the highest level.
-    [[nodiscard]] int between(Instant from, Instant to) const;
+    [[nodiscard]] int valueBetween(Instant from, Instant to) const;
 
 private:
     static constexpr std::size_t block = 256;
@@ -57,15 +57,15 @@ public:
     /// The trace must outlive it.
     explicit OverviewMeters(const trace::Trace&);
 
-    void take(EventId, const trace::Event&);
+    void handleEvent(EventId, const trace::Event&);
     void setRequestCount(std::uint64_t count) { m_requests = count; }
 
     /// nullptr if the node has no meter, and before the twentieth request: until then, roles say
     /// more.
-    [[nodiscard]] const MeterTrack* of(NodeId) const;
+    [[nodiscard]] const MeterTrack* trackOf(NodeId) const;
 
     /// How many keys were last asked of that node; 0 if the keys are too many to count.
-    [[nodiscard]] std::uint64_t keysOf(NodeId) const;
+    [[nodiscard]] std::uint64_t keyCountOf(NodeId) const;
 
     [[nodiscard]] const BusyTrack& busyOf(NodeId) const;
 
@@ -73,15 +73,15 @@ public:
 
 private:
     /// The node that waits, and the name and number of its subject.
-    using Topic = std::tuple<NodeId, std::uint8_t, std::uint64_t>;
+    using WaitKey = std::tuple<NodeId, std::uint8_t, std::uint64_t>;
     /// The nodes whose meters count each wait.
-    using Waits = std::map<Topic, std::vector<NodeId>>;
+    using Waits = std::map<WaitKey, std::vector<NodeId>>;
 
-    void takeUtilisation(EventId);
-    void takeMessage(const trace::Event&);
-    void takeMark(const trace::Marks::Entry&);
-    bool count(NodeId, std::string_view kind, std::string_view name, Instant);
-    Waits::iterator end(Waits::iterator, Instant);
+    void handleUtilisation(EventId);
+    void handleMessage(const trace::Event&);
+    void handleMark(const trace::Marks::Entry&);
+    bool incrementIfMetered(NodeId, std::string_view kind, std::string_view name, Instant);
+    Waits::iterator endWait(Waits::iterator, Instant);
 
     const trace::Trace* m_trace;
     std::map<NodeId, MeterTrack> m_tracks;

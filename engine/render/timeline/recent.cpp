@@ -4,7 +4,7 @@
 
 namespace lightcone::render {
 
-Drawing recentSteps(const TimelineIndex& index, const RecentOptions& recent,
+Drawing drawRecentSteps(const TimelineIndex& index, const RecentStepsOptions& recent,
                     const TextMeasure& measure)
 {
     TimelineOptions options;
@@ -16,10 +16,10 @@ Drawing recentSteps(const TimelineIndex& index, const RecentOptions& recent,
     options.lesson = true;
     options.steps = true;
     options.lanes = allLanes(index, options);
-    const Scale size{.width = recent.width,
+    const TimeScale size{.width = recent.width,
                      .height = recent.height,
-                     .gutter = gutterFor(index, options, measure)};
-    return timelineSteps(index, size, {recent.last, recent.now}, options, measure).drawing;
+                     .gutter = gutterWidthFor(index, options, measure)};
+    return drawStepTimeline(index, size, {recent.last, recent.now}, options, measure).drawing;
 }
 
 } // namespace lightcone::render

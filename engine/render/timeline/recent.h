@@ -5,7 +5,7 @@
 
 namespace lightcone::render {
 
-struct RecentOptions
+struct RecentStepsOptions
 {
     double width = 940;
     double height = 340;
@@ -17,6 +17,6 @@ struct RecentOptions
 };
 
 /// The timeline as a lesson shows it: all lanes, and as many steps up to `last` as fit.
-Drawing recentSteps(const TimelineIndex&, const RecentOptions&, const TextMeasure&);
+Drawing drawRecentSteps(const TimelineIndex&, const RecentStepsOptions&, const TextMeasure&);
 
 } // namespace lightcone::render

@@ -9,12 +9,12 @@ namespace lightcone::render {
 
 namespace {
 
-TimeSpans impactSpansOf(const Drawing& answers, const Scale& scale)
+TimeSpans impactSpansOf(const Drawing& answers, const TimeScale& scale)
 {
     std::vector<Rect> rects;
     for (const auto& item : answers.items) {
         const auto* box = std::get_if<RectItem>(&item.shape);
-        if (box != nullptr && item.subject.kind == Subject::Kind::Operation) {
+        if (box != nullptr && item.hitTarget.kind == HitTarget::Kind::Operation) {
             rects.push_back(box->rect);
         }
     }
@@ -87,7 +87,7 @@ Instant RunStripIndex::endOfCut(EventId act) const
     return end;
 }
 
-RunStrip runStrip(const RunStripIndex& index, const Scale& scale, const OverviewOptions& options,
+RunStrip drawRunStrip(const RunStripIndex& index, const TimeScale& scale, const OverviewOptions& options,
                   const TextMeasure& measure)
 {
     constexpr std::size_t maxRows = 4;
@@ -103,14 +103,14 @@ RunStrip runStrip(const RunStripIndex& index, const Scale& scale, const Overview
                     std::exchange(frame.drawing.items, {})};
     strip.members = index.overview().members();
     strip.bars = std::move(frame.actBars);
-    std::ranges::stable_sort(strip.bars, {}, &ActBar::act);
+    std::ranges::stable_sort(strip.bars, {}, &FaultActBar::act);
 
     frame.labels = {};
-    drawAnswers(frame,
-                {scale.gutter, RunStrip::answersTop, scale.plotWidth(),
-                 RunStrip::answersHeight - RunStrip::answersTop - 4});
-    strip.answers = {scale.width, RunStrip::answersHeight, std::move(frame.drawing.items)};
-    strip.impactSpans = impactSpansOf(strip.answers, scale);
+    drawResponseStrip(frame,
+                {scale.gutter, RunStrip::responsesTop, scale.plotWidth(),
+                 RunStrip::responsesHeight - RunStrip::responsesTop - 4});
+    strip.responses = {scale.width, RunStrip::responsesHeight, std::move(frame.drawing.items)};
+    strip.impactSpans = impactSpansOf(strip.responses, scale);
     strip.tips = std::move(frame.tips);
     return strip;
 }

@@ -32,7 +32,7 @@ private:
 };
 
 /// A fault that an act began. Those that are drawn as one have the same Subject::count.
-struct ActBar
+struct FaultActBar
 {
     EventId act{};
     NodeId node{}; ///< the first that it is about; none for a fault of the whole network
@@ -40,25 +40,25 @@ struct ActBar
     std::optional<Instant> to{}; ///< nothing while it lasts
     std::string label{};
     Rect rect{};
-    Subject subject{}; ///< of its items in the drawing
+    HitTarget hitTarget{}; ///< of its items in the drawing
 };
 
 struct RunStrip
 {
     static constexpr double faultsTop = 20;
     static constexpr double minFaultsHeight = 62; ///< the ruler and two rows
-    static constexpr double answersTop = 17; ///< within `answers`, below their labels
-    static constexpr double answersHeight = 43;
+    static constexpr double responsesTop = 17; ///< within `answers`, below their labels
+    static constexpr double responsesHeight = 43;
 
-    Scale scale{};
+    TimeScale scale{};
     Drawing faults{};
-    Drawing answers{}; ///< belongs below `faults`
-    std::vector<ActBar> bars{}; ///< by time
+    Drawing responses{}; ///< belongs below `faults`
+    std::vector<FaultActBar> bars{}; ///< by time
     std::vector<NodeId> members{};
     TimeSpans impactSpans{}; ///< where `answers` shows a gap, errors, or slow or stale answers
     std::vector<std::string> tips{}; ///< by Subject::count
 };
 
-RunStrip runStrip(const RunStripIndex&, const Scale&, const OverviewOptions&, const TextMeasure&);
+RunStrip drawRunStrip(const RunStripIndex&, const TimeScale&, const OverviewOptions&, const TextMeasure&);
 
 } // namespace lightcone::render

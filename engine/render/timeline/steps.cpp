@@ -18,7 +18,7 @@ using trace::Kind;
 namespace {
 
 /// Lays out more and more events around the anchor, until they fill the picture.
-AxisLayout fillAxis(const Frame& frame, const StepAxisView& view)
+AxisLayout fillAxis(const TimelineFrame& frame, const StepAxisView& view)
 {
     constexpr std::size_t maximum = 8'192;
     constexpr double reach = 300; // of words and arrows from outside into the picture
@@ -29,15 +29,15 @@ AxisLayout fillAxis(const Frame& frame, const StepAxisView& view)
         auto layout = layOutAxis(frame, view, chosen);
         double by = right - layout.extent;
         if (view.anchor) {
-            const auto anchor = std::min(view.anchor, frame.known);
-            const Scale own{.steps = std::make_shared<StepAxis>(layout.axis)};
+            const auto anchor = std::min(view.anchor, frame.lastKnown);
+            const TimeScale own{.steps = std::make_shared<StepAxis>(layout.axis)};
             const double requested = view.x - own.x(anchor, frame.trace[anchor].at);
             by = chosen.toEnd ? std::max(by, requested) : requested;
         }
         by = chosen.fromBegin ? std::min(by, left) : by;
         const bool lacksLeft = !chosen.fromBegin && by > left - reach && before < maximum;
         const bool lacksRight =
-            !chosen.toEnd && layout.axis.knots.back().x + by < right + reach && after < maximum;
+            !chosen.toEnd && layout.axis.positions.back().x + by < right + reach && after < maximum;
         if (!lacksLeft && !lacksRight) {
             layout.move(by);
             layout.axis.showsBegin = chosen.fromBegin && by >= left - 0.5;
@@ -49,7 +49,7 @@ AxisLayout fillAxis(const Frame& frame, const StepAxisView& view)
     }
 }
 
-void drawIdleTimes(Frame& frame)
+void drawIdleTimes(TimelineFrame& frame)
 {
     const auto& scale = frame.scale;
     for (const auto& idle : scale.steps->idle) {
@@ -59,35 +59,35 @@ void drawIdleTimes(Frame& frame)
             continue;
         }
         // Its count says whether a click has something to unfold.
-        const Subject subject{Subject::Kind::Fold,
+        const HitTarget target{HitTarget::Kind::Fold,
                               idle.from.event,
                               {},
                               {},
                               idle.hides ? 1U : 0U,
                               EventId(idle.to.event.value - 1)};
         frame.drawing.add(
-            RectItem{{left, 22, right - left, scale.height - 23}, 5, {ColorRole::Faint, 0.13}}, subject);
+            RectItem{{left, 22, right - left, scale.height - 23}, 5, {ColorRole::Faint, 0.13}}, target);
         if (!trace::capabilitiesOf(frame.trace.about()).seesTimes) {
             continue;
         }
         const auto text = trace::durationText(idle.to.at - idle.from.at);
         const double width = frame.measure.width(text, Typeface::Ui, 10.5);
         const Rect box{(idle.left + idle.right - width) / 2, scale.height - 13, width, 11};
-        if (box.x >= left && box.x + width <= right && frame.labels.take(box)) {
-            frame.drawing.add(TextItem{{box.x, scale.height - 4}, text, ColorRole::Muted, 10.5}, subject);
+        if (box.x >= left && box.x + width <= right && frame.labels.tryReserve(box)) {
+            frame.drawing.add(TextItem{{box.x, scale.height - 4}, text, ColorRole::Muted, 10.5}, target);
         }
     }
 }
 
 /// The time of the events that begin something.
-void drawTimesOfSteps(Frame& frame)
+void drawTimesOfSteps(TimelineFrame& frame)
 {
     const auto& scale = frame.scale;
     frame.drawing.add(RectItem{{0, 0, scale.width, 18}, 0, {ColorRole::Background}});
     double free = scale.gutter;
     std::string before;
-    for (const auto& knot : scale.steps->knots) {
-        if (knot.x < free || knot.event > frame.known) {
+    for (const auto& knot : scale.steps->positions) {
+        if (knot.x < free || knot.event > frame.lastKnown) {
             continue;
         }
         const auto& event = frame.trace[knot.event];
@@ -111,7 +111,7 @@ void drawTimesOfSteps(Frame& frame)
     }
 }
 
-std::vector<EventId> messagesOfSteps(const Frame& frame)
+std::vector<EventId> messagesOfSteps(const TimelineFrame& frame)
 {
     constexpr std::size_t maxFromOutside = 60;
     auto messages = frame.index.inFlightAt(frame.first);
@@ -126,7 +126,7 @@ std::vector<EventId> messagesOfSteps(const Frame& frame)
     const auto& highlighted = frame.options.highlight.messages;
     std::ranges::copy(highlighted, std::back_inserter(messages));
     std::erase_if(messages, [&](EventId id) {
-        if (!id || id > frame.known) {
+        if (!id || id > frame.lastKnown) {
             return true;
         }
         const auto& event = frame.trace[id];
@@ -140,48 +140,48 @@ std::vector<EventId> messagesOfSteps(const Frame& frame)
     return messages;
 }
 
-void drawArrowsOfSteps(Frame& frame, const AxisLayout& layout)
+void drawArrowsOfSteps(TimelineFrame& frame, const AxisLayout& layout)
 {
     for (const auto id : messagesOfSteps(frame)) {
         const auto end = frame.endOf(id);
         if (const auto known = layout.arrows.find(id); known != layout.arrows.end()) {
             drawMessage(frame, id, known->second);
-        } else if (id < layout.axis.knots.front().event) {
+        } else if (id < layout.axis.positions.front().event) {
             drawMessage(frame, id, {labelOf(frame.trace, id, frame.options.vocabulary).color, 1, 0.5});
-        } else if (!layout.axis.folds(id) && !(end && layout.axis.folds(end))) {
+        } else if (!layout.axis.isFolded(id) && !(end && layout.axis.isFolded(end))) {
             drawMessage(frame, id, {ColorRole::Faint, 1, 0.3});
         }
     }
 }
 
-void drawSignOfStep(Frame& frame, EventId id, double x)
+void drawSignOfStep(TimelineFrame& frame, EventId id, double x)
 {
     const auto& event = frame.trace[id];
     const auto look = landmarkStyleOf(event);
-    const Subject subject{Subject::Kind::Fault, id, event.node, event.peer};
+    const HitTarget target{HitTarget::Kind::Fault, id, event.node, event.peer};
     const auto from = frame.yOf(event.node);
     const auto to = frame.yOf(event.peer);
     if (isOfOneNode(event) && from) {
         frame.drawing.add(
-            MarkItem{look.mark, {x, *from}, std::min(17.0, frame.laneLayout.spacing), look.color},
-            subject);
+            IconItem{look.icon, {x, *from}, std::min(17.0, frame.laneLayout.spacing), look.color},
+            target);
     } else if (isNarration(event)) {
-        const bool free = frame.labels.take({x - 6, flagRow - 6, 12, 12});
+        const bool free = frame.labels.tryReserve({x - 6, landmarkRowY - 6, 12, 12});
         if (free || look.color == ColorRole::Bad) {
-            frame.drawing.add(MarkItem{look.mark, {x, flagRow}, 12, look.color}, subject);
+            frame.drawing.add(IconItem{look.icon, {x, landmarkRowY}, 12, look.color}, target);
         }
-    } else if (const auto count = countAtOnce(frame, id); count > 0) {
+    } else if (const auto count = countSimultaneous(frame, id); count > 0) {
         const bool single = count == 1 && from && to;
-        frame.drawing.add(LineItem{{x, single ? *from : flagRow},
+        frame.drawing.add(LineItem{{x, single ? *from : landmarkRowY},
                                    {x, single ? *to : frame.scale.height - 8},
                                    {look.color, 1.4, Dash::Dashed, 0.8}},
-                          subject);
-        frame.drawing.add(MarkItem{look.mark, {x, flagRow}, 15, look.color}, subject);
+                          target);
+        frame.drawing.add(IconItem{look.icon, {x, landmarkRowY}, 15, look.color}, target);
     }
 }
 
 /// Signs, timers and notes. Outside of lessons also narration, and writes to the disk.
-void drawEventsOfSteps(Frame& frame, const AxisLayout& layout)
+void drawEventsOfSteps(TimelineFrame& frame, const AxisLayout& layout)
 {
     const bool lesson = frame.options.lesson;
     const auto isInView = [&](double x) {
@@ -199,8 +199,8 @@ void drawEventsOfSteps(Frame& frame, const AxisLayout& layout)
             }
             if (event.kind == Kind::Note && !lesson) {
                 frame.drawing.add(RectItem{{x - 1, *y - 5, 2, 10}, 0, {ColorRole::Strong, 0.9}},
-                                  {Subject::Kind::Event, id, event.node, event.peer},
-                                  frame.dims() && !frame.isHighlighted(id));
+                                  {HitTarget::Kind::Event, id, event.node, event.peer},
+                                  frame.isDimmingActive() && !frame.isHighlighted(id));
             } else if (std::ranges::binary_search(layout.timers, id) || (writes && !lesson)) {
                 double free = 0;
                 drawDot(frame, id, *y, free);
@@ -208,7 +208,7 @@ void drawEventsOfSteps(Frame& frame, const AxisLayout& layout)
         }
     }
     const auto& landmarks = frame.index.landmarks();
-    const auto [low, high] = TimelineIndex::between(landmarks, frame.first, frame.last);
+    const auto [low, high] = TimelineIndex::indexRangeOf(landmarks, frame.first, frame.last);
     for (auto i = low; i < std::min(high, low + maxTicks); ++i) {
         const EventId id(landmarks[i]);
         const auto& event = frame.trace[id];
@@ -219,15 +219,15 @@ void drawEventsOfSteps(Frame& frame, const AxisLayout& layout)
     }
 }
 
-void drawCaptions(Frame& frame, const AxisLayout& layout)
+void drawCaptions(TimelineFrame& frame, const AxisLayout& layout)
 {
     for (const auto& caption : layout.captions) {
-        const auto id = caption.subject.event;
-        const bool dimmed = caption.subject.kind == Subject::Kind::Message
+        const auto id = caption.hitTarget.event;
+        const bool dimmed = caption.hitTarget.kind == HitTarget::Kind::Message
             ? isDimmed(frame, id)
-            : frame.dims() && !frame.isHighlighted(id);
-        frame.label(caption.at, caption.text, caption.color, layout.size, caption.face,
-                    caption.subject, dimmed);
+            : frame.isDimmingActive() && !frame.isHighlighted(id);
+        frame.tryDrawLabel(caption.at, caption.text, caption.color, layout.size, caption.face,
+                    caption.hitTarget, dimmed);
     }
 }
 
@@ -237,9 +237,9 @@ void giveKeysBySubject(Drawing& drawing)
     std::map<std::uint64_t, std::uint64_t> seen;
     auto& items = drawing.items;
     for (std::size_t i = 0; i < items.size(); ++i) {
-        const bool isPlate = items[i].subject.kind == Subject::Kind::None && i + 1 < items.size()
+        const bool isPlate = items[i].hitTarget.kind == HitTarget::Kind::None && i + 1 < items.size()
             && std::holds_alternative<TextItem>(items[i + 1].shape);
-        const auto& subject = items[isPlate ? i + 1 : i].subject;
+        const auto& subject = items[isPlate ? i + 1 : i].hitTarget;
         if (!subject.event) {
             continue;
         }
@@ -252,17 +252,17 @@ void giveKeysBySubject(Drawing& drawing)
     }
 }
 
-StepAxisPicture stepsInUsualSize(const TimelineIndex& index, const Scale& size,
+StepAxisPicture stepsInUsualSize(const TimelineIndex& index, const TimeScale& size,
                                  const StepAxisView& view, const TimelineOptions& options,
                                  const TextMeasure& measure)
 {
     StepAxisPicture picture{{.width = size.width, .height = size.height, .gutter = size.gutter},
                             {}};
     auto& scale = picture.scale;
-    Frame lanes(index, scale, options, measure, view.last);
-    if (!lanes.known || options.lanes.empty()) {
+    TimelineFrame lanes(index, scale, options, measure, view.last);
+    if (!lanes.lastKnown || options.lanes.empty()) {
         for (const auto& [node, y] : lanes.laneY) {
-            lanes.line({scale.gutter, y}, {scale.width, y}, {}, false, {}, false);
+            lanes.drawClippedLine({scale.gutter, y}, {scale.width, y}, {}, false, {}, false);
         }
         drawGutter(lanes);
         picture.drawing = std::move(lanes.drawing);
@@ -273,13 +273,13 @@ StepAxisPicture stepsInUsualSize(const TimelineIndex& index, const Scale& size,
     scale.first = scale.at(scale.gutter);
     picture.extent = layout.extent;
 
-    Frame frame(index, scale, options, measure, view.last);
+    TimelineFrame frame(index, scale, options, measure, view.last);
     drawIdleTimes(frame);
     drawLightCone(frame);
     drawLanes(frame);
     drawOperations(frame);
     drawArrowsOfSteps(frame, layout);
-    drawStamps(frame, layout.stamps);
+    drawClockLabels(frame, layout.stamps);
     drawCaptions(frame, layout);
     labelRoles(frame);
     drawEventsOfSteps(frame, layout);
@@ -291,7 +291,7 @@ StepAxisPicture stepsInUsualSize(const TimelineIndex& index, const Scale& size,
     }
     giveKeysBySubject(frame.drawing);
     if (options.showCursor) {
-        frame.drawing.addDrawing(timelineCursor(index.trace(), frame.known.value, scale, options), {});
+        frame.drawing.addDrawing(drawTimelineCursor(index.trace(), frame.lastKnown.value, scale, options), {});
     }
     picture.drawing = std::move(frame.drawing);
     return picture;
@@ -307,7 +307,7 @@ void magnify(StepAxisPicture& picture, double factor)
         return;
     }
     auto axis = *scale.steps;
-    for (auto& knot : axis.knots) {
+    for (auto& knot : axis.positions) {
         knot.x *= factor;
     }
     for (auto& idle : axis.idle) {
@@ -320,7 +320,7 @@ void magnify(StepAxisPicture& picture, double factor)
 
 } // namespace
 
-StepAxisPicture timelineSteps(const TimelineIndex& index, const Scale& size,
+StepAxisPicture drawStepTimeline(const TimelineIndex& index, const TimeScale& size,
                               const StepAxisView& view, const TimelineOptions& options,
                               const TextMeasure& measure)
 {
@@ -330,7 +330,7 @@ StepAxisPicture timelineSteps(const TimelineIndex& index, const Scale& size,
     // The picture is laid out in less room, and enlarged.
     const double needed = 42 + 60 * static_cast<double>(options.lanes.size());
     const double factor = std::clamp(std::min(size.width / 700, size.height / needed), 1.0, 1.8);
-    const Scale less{
+    const TimeScale less{
         .width = size.width / factor, .height = size.height / factor, .gutter = size.gutter};
     auto near = view;
     near.x /= factor;

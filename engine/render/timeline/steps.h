@@ -21,7 +21,7 @@ struct StepAxisView
 
 struct StepAxisPicture
 {
-    Scale scale; ///< with its steps, unless the run has no events
+    TimeScale scale; ///< with its steps, unless the run has no events
     Drawing drawing;
     double extent = 0; ///< where the last words or arrows end, if the picture shows the end
 };
@@ -29,7 +29,7 @@ struct StepAxisPicture
 /// The space-time diagram on the axis "Steps". Events keep their order and get the room that their
 /// labels need. Idle time shrinks to a band, and takes the heartbeats with it. Under load only
 /// some requests have words. `size` gives width, height and gutter.
-StepAxisPicture timelineSteps(const TimelineIndex&, const Scale& size, const StepAxisView&,
+StepAxisPicture drawStepTimeline(const TimelineIndex&, const TimeScale& size, const StepAxisView&,
                               const TimelineOptions&, const TextMeasure&);
 
 } // namespace lightcone::render

@@ -18,7 +18,7 @@ constexpr double maxCaptionWidth = 230;
 constexpr double widestReason = 380;
 
 /// The lane change at that event, and the one before it.
-std::pair<const trace::LaneChange*, const trace::LaneChange*> changeAt(const Frame& frame,
+std::pair<const trace::LaneChange*, const trace::LaneChange*> changeAt(const TimelineFrame& frame,
                                                                        EventId id)
 {
     const auto lane = frame.index.lanes().find(frame.trace[id].node);
@@ -44,7 +44,7 @@ bool cardHasLabelFor(const trace::About& about, const trace::Event& event)
 
 /// What a log says of an event; empty if an earlier event tells of the same line. A history has no
 /// sentences, so its operations stand for themselves.
-std::string labelOfLogLine(const Frame& frame, EventId id)
+std::string labelOfLogLine(const TimelineFrame& frame, EventId id)
 {
     const auto& event = frame.trace[id];
     if (event.kind == Kind::Request || event.kind == Kind::Reply) {
@@ -65,13 +65,13 @@ std::string labelOfLogLine(const Frame& frame, EventId id)
 }
 
 /// In an imported run each line has words: the new role, if it brings one, or else its own.
-AxisCaption captionOfLogLine(const Frame& frame, EventId id, double size)
+EventCaption captionOfLogLine(const TimelineFrame& frame, EventId id, double size)
 {
     const auto& event = frame.trace[id];
-    AxisCaption caption{{},
+    EventCaption caption{{},
                         ColorRole::Muted,
                         Typeface::Ui,
-                        {Subject::Kind::Event, id, event.node, event.peer},
+                        {HitTarget::Kind::Event, id, event.node, event.peer},
                         event.node};
     const auto [now, before] = changeAt(frame, id);
     if (now != nullptr && now->life == trace::Life::Up && now->role != 0
@@ -83,20 +83,20 @@ AxisCaption captionOfLogLine(const Frame& frame, EventId id, double size)
         caption.text = labelOfLogLine(frame, id);
         caption.color = isClient(event.node) ? ColorRole::Text : ColorRole::Muted;
     }
-    caption.text = fitted(frame.measure, caption.text, caption.face, size,
+    caption.text = elideText(frame.measure, caption.text, caption.face, size,
                           std::min(maxCaptionWidth * size / 11.5, frame.scale.plotWidth() * 0.7));
     return caption;
 }
 
 } // namespace
 
-std::string AxisCaptions::within(const Label& label, std::string_view type, double width) const
+std::string CaptionBuilder::fitLabel(const MessageLabel& label, std::string_view type, double width) const
 {
     const double maximum = std::min(width * m_size / 11.5, m_frame.scale.plotWidth() * 0.7);
     return labelWithinWidth(m_frame.measure, label, type, m_size, maximum);
 }
 
-AxisCaption AxisCaptions::ofMessage(EventId id, ArrowStyle& look)
+EventCaption CaptionBuilder::messageCaption(EventId id, ArrowStyle& look)
 {
     constexpr std::size_t remembered = 12;
     const auto& event = m_frame.trace[id];
@@ -106,7 +106,7 @@ AxisCaption AxisCaptions::ofMessage(EventId id, ArrowStyle& look)
     const bool highlighted = std::ranges::count(m_frame.options.highlight.messages, id) > 0;
     // A refusal has the type of a consent, but is news unless it is repeated.
     const bool crowd =
-        m_crowd.has(id) && !highlighted && (!refuses || std::ranges::any_of(m_pastCaptions, [&](const PastCaption& pastCaption) {
+        m_crowd.contains(id) && !highlighted && (!refuses || std::ranges::any_of(m_pastCaptions, [&](const PastCaption& pastCaption) {
             return pastCaption.text == label.text && event.at - pastCaption.at < std::chrono::milliseconds(50);
         }));
     look = routine ? ArrowStyle{ColorRole::Faint, 1, 0.5}
@@ -137,22 +137,22 @@ AxisCaption AxisCaptions::ofMessage(EventId id, ArrowStyle& look)
     if (inStep >= 3 || (repeats && routine) || (continues && !refuses && !highlighted)) {
         return {};
     }
-    AxisCaption caption{within(label, event.payload ? event.payload->name() : "",
+    EventCaption caption{fitLabel(label, event.payload ? event.payload->name() : "",
                                refuses ? widestReason : maxCaptionWidth),
                         routine ? ColorRole::Muted : label.color,
                         routine ? Typeface::Ui : Typeface::UiBold,
-                        {Subject::Kind::Message, id, event.node, event.peer, 0, m_frame.endOf(id)},
+                        {HitTarget::Kind::Message, id, event.node, event.peer, 0, m_frame.endOf(id)},
                         event.node};
     if (repeats && !refuses) {
         caption.text = shortForm(caption.text);
     }
     const auto note = [&](const trace::Event& sent) {
-        const double way = m_frame.yOf(sent.peer).value_or(0) - m_frame.laneAt(event.node);
+        const double way = m_frame.yOf(sent.peer).value_or(0) - m_frame.laneYOf(event.node);
         caption.up = caption.up || way < 0;
         caption.down = caption.down || way > 0;
     };
     note(event);
-    for (auto next = EventId(id.value + 1); next <= m_frame.known && next.value < id.value + 16
+    for (auto next = EventId(id.value + 1); next <= m_frame.lastKnown && next.value < id.value + 16
          && m_frame.trace[next].cause == event.cause;
          next = EventId(next.value + 1)) {
         if (m_frame.trace[next].kind == Kind::Send) {
@@ -162,7 +162,7 @@ AxisCaption AxisCaptions::ofMessage(EventId id, ArrowStyle& look)
     return caption;
 }
 
-AxisCaption AxisCaptions::ofRole(EventId id) const
+EventCaption CaptionBuilder::roleCaption(EventId id) const
 {
     const auto [now, before] = changeAt(m_frame, id);
     if (now == nullptr || now->life != trace::Life::Up || m_frame.groupLanes.contains(now->node)) {
@@ -175,8 +175,8 @@ AxisCaption AxisCaptions::ofRole(EventId id) const
     // Of plain roles only the end of a lead is news.
     const bool stepsDown = before != nullptr && before->life == trace::Life::Up
         && before->tone == describe::Tone::Strong && before->role != now->role && now->epoch > 0;
-    if ((!standsOut(*now) && !stepsDown)
-        || (m_crowd.has(id) && now->epoch == (before != nullptr ? before->epoch : 0))) {
+    if ((!isNotableRole(*now) && !stepsDown)
+        || (m_crowd.contains(id) && now->epoch == (before != nullptr ? before->epoch : 0))) {
         return {};
     }
     const auto text = roleLabel(m_frame.trace.about(), *now, m_frame.options.vocabulary);
@@ -192,25 +192,25 @@ AxisCaption AxisCaptions::ofRole(EventId id) const
     }
     const bool isBrief =
         now->tone != describe::Tone::Strong && before != nullptr && before->epoch == now->epoch;
-    return {within({isBrief ? shortForm(text) : text}, {}, maxCaptionWidth),
+    return {fitLabel({isBrief ? shortForm(text) : text}, {}, maxCaptionWidth),
             roleColor(m_frame.about(), *now, m_frame.options.vocabulary),
             Typeface::UiBold,
-            {Subject::Kind::Event, id, now->node},
+            {HitTarget::Kind::Event, id, now->node},
             now->node,
             false,
             true};
 }
 
 /// A refusal that is sent has the reason on its arrow.
-AxisCaption AxisCaptions::ofReason(EventId id)
+EventCaption CaptionBuilder::reasonCaption(EventId id)
 {
     const auto reason = m_frame.trace.reasons().of(id);
-    if (!reason || m_crowd.has(id) || !m_frame.staging.shows("reasons") || !m_frame.shows(id)) {
+    if (!reason || m_crowd.contains(id) || !m_frame.staging.shows("reasons") || !m_frame.shows(id)) {
         return {};
     }
     const auto effects = m_frame.index.index().effectsOf(id);
     if (std::ranges::any_of(effects, [&](EventId each) {
-            return each <= m_frame.known && m_frame.trace[each].kind == Kind::Send
+            return each <= m_frame.lastKnown && m_frame.trace[each].kind == Kind::Send
                 && voiceOf(m_frame.trace, each) == Voice::Refusal;
         })) {
         return {};
@@ -222,30 +222,30 @@ AxisCaption AxisCaptions::ofReason(EventId id)
         && event.at - before->at < std::chrono::milliseconds(10);
     (before != m_reasons.end() ? *before : m_reasons.emplace_back()) = {id, event.node, text,
                                                                         event.at};
-    return {within({repeats ? shortForm(text) : text}, {}, widestReason),
+    return {fitLabel({repeats ? shortForm(text) : text}, {}, widestReason),
             reason->kind == node::Reason::Kind::Refuses ? ColorRole::Bad : ColorRole::Muted,
             Typeface::Ui,
-            {Subject::Kind::Event, id, event.node, event.peer},
+            {HitTarget::Kind::Event, id, event.node, event.peer},
             event.node};
 }
 
-AxisCaption AxisCaptions::ofLandmark(EventId id) const
+EventCaption CaptionBuilder::landmarkCaption(EventId id) const
 {
     const auto& event = m_frame.trace[id];
-    const auto count = countAtOnce(m_frame, id);
+    const auto count = countSimultaneous(m_frame, id);
     if (count == 0) {
         return {};
     }
     const auto text = landmarkLabel(m_frame.about(), event, count, m_frame.options.vocabulary);
-    return {within({text}, {}, widestReason),
+    return {fitLabel({text}, {}, widestReason),
             landmarkStyleOf(event).color,
             Typeface::UiBold,
-            {Subject::Kind::Fault, id, event.node, event.peer},
+            {HitTarget::Kind::Fault, id, event.node, event.peer},
             isOfOneNode(event) ? event.node : NodeId{}};
 }
 
 /// A note is written only if nothing else tells what its step did.
-AxisCaption AxisCaptions::ofNote(EventId id) const
+EventCaption CaptionBuilder::noteCaption(EventId id) const
 {
     const auto& event = m_frame.trace[id];
     if (!event.node || trace::isPollNote(m_frame.trace.about(), event)
@@ -257,48 +257,48 @@ AxisCaption AxisCaptions::ofNote(EventId id) const
         const bool reported = std::ranges::any_of(effects, [&](EventId each) {
             const auto kind = m_frame.trace[each].kind;
             return (kind == Kind::Note && each < id)
-                || (kind == Kind::Send && each <= m_frame.known
-                    && voiceOf(m_frame.trace, each) != Voice::Routine && !m_crowd.has(each)
+                || (kind == Kind::Send && each <= m_frame.lastKnown
+                    && voiceOf(m_frame.trace, each) != Voice::Routine && !m_crowd.contains(each)
                     && m_frame.shows(each));
         });
-        if (reported || m_frame.trace.reasons().of(step) || !ofRole(step).text.empty()) {
+        if (reported || m_frame.trace.reasons().of(step) || !roleCaption(step).text.empty()) {
             return {};
         }
     }
-    return {within({m_frame.options.vocabulary.translate(trace::textOf(event))}, {}, maxCaptionWidth),
+    return {fitLabel({m_frame.options.vocabulary.translate(trace::textOf(event))}, {}, maxCaptionWidth),
             ColorRole::Muted,
             Typeface::Ui,
-            {Subject::Kind::Event, id, event.node, event.peer},
+            {HitTarget::Kind::Event, id, event.node, event.peer},
             event.node};
 }
 
-std::vector<AxisCaption> AxisCaptions::of(EventId id, ArrowStyle& look)
+std::vector<EventCaption> CaptionBuilder::captionsFor(EventId id, ArrowStyle& look)
 {
     const auto& event = m_frame.trace[id];
-    std::vector<AxisCaption> captions;
+    std::vector<EventCaption> captions;
     if (!m_frame.shows(id) && !trace::isStep(event)) {
         return captions;
     }
     if (landmarkStyleOf(event).weight > 1 && !isNarration(event) && m_frame.shows(id)) {
-        captions.push_back(ofLandmark(id));
+        captions.push_back(landmarkCaption(id));
     }
     const bool sends = event.kind == Kind::Send || event.kind == Kind::Duplicate;
     if (!m_frame.yOf(event.node)) {
-        std::erase_if(captions, [](const AxisCaption& each) { return bool(each.node); });
+        std::erase_if(captions, [](const EventCaption& each) { return bool(each.node); });
     } else if (trace::capabilitiesOf(m_frame.trace.about()).readsLines && !sends) {
-        const auto reason = ofReason(id);
+        const auto reason = reasonCaption(id);
         captions.push_back(reason);
         if (reason.text.empty() && landmarkStyleOf(event).weight <= 1) {
             captions.push_back(captionOfLogLine(m_frame, id, m_size));
         }
     } else if (trace::isStep(event)) {
-        captions.push_back(ofRole(id));
-        captions.push_back(ofReason(id));
+        captions.push_back(roleCaption(id));
+        captions.push_back(reasonCaption(id));
     } else if (sends) {
         const bool drawn = !m_frame.index.hides(event)
             && (m_frame.laneOf(event.node) != m_frame.laneOf(event.peer)
                 || event.node == event.peer);
-        captions.push_back(drawn ? ofMessage(id, look) : AxisCaption{});
+        captions.push_back(drawn ? messageCaption(id, look) : EventCaption{});
         if (drawn && trace::capabilitiesOf(m_frame.trace.about()).readsLines) {
             auto line = captionOfLogLine(m_frame, id, m_size);
             if (!line.text.empty() && !cardHasLabelFor(m_frame.trace.about(), event)) {
@@ -306,14 +306,14 @@ std::vector<AxisCaption> AxisCaptions::of(EventId id, ArrowStyle& look)
             }
         }
     } else if (event.kind == Kind::Note) {
-        captions.push_back(ofNote(id));
-    } else if (event.kind == Kind::Reply && !m_crowd.has(id)
+        captions.push_back(noteCaption(id));
+    } else if (event.kind == Kind::Reply && !m_crowd.contains(id)
                && static_cast<node::Answer>(event.detail) == node::Answer::Unknown) {
-        const auto* words = gotNoAnswer(m_frame.trace, id) ? "timed out" : "outcome unknown";
+        const auto* words = isUnlabelledTimeout(m_frame.trace, id) ? "timed out" : "outcome unknown";
         captions.push_back({m_frame.options.vocabulary.translate(words), ColorRole::Strong, Typeface::UiBold,
-                            Subject{Subject::Kind::Event, id, event.node, event.peer}, event.node});
+                            HitTarget{HitTarget::Kind::Event, id, event.node, event.peer}, event.node});
     }
-    std::erase_if(captions, [](const AxisCaption& each) { return each.text.empty(); });
+    std::erase_if(captions, [](const EventCaption& each) { return each.text.empty(); });
     return captions;
 }
 

@@ -28,11 +28,11 @@ std::vector<NodeId> singleLanes(const TimelineOptions& options)
 }
 
 /// What the node's own clock shows at its event.
-Duration readingAt(const Frame& frame, EventId id)
+Duration readingAt(const TimelineFrame& frame, EventId id)
 {
     const auto& event = frame.trace[id];
     const auto& landmarks = frame.index.landmarks();
-    for (auto place = TimelineIndex::between(landmarks, {}, id).second; place > 0; --place) {
+    for (auto place = TimelineIndex::indexRangeOf(landmarks, {}, id).second; place > 0; --place) {
         const auto& set = frame.trace[EventId(landmarks[place - 1])];
         if (set.kind != Kind::Clock || set.node != event.node || !set.payload) {
             continue;
@@ -51,7 +51,7 @@ Duration readingAt(const Frame& frame, EventId id)
 }
 
 /// The message that a lesson's text is about: one that is lit, or the last one over a lit link.
-EventId highlightedMessage(const Frame& frame)
+EventId highlightedMessage(const TimelineFrame& frame)
 {
     const auto& highlighted = frame.options.highlight;
     if (!highlighted.messages.empty() || highlighted.links.empty()) {
@@ -62,7 +62,7 @@ EventId highlightedMessage(const Frame& frame)
 
 /// Where half of a cone ends on a lane: at its outermost event, or beyond the arrows of that half
 /// which cross the lane there. It stops short of the lane's other messages.
-double borderOfCone(const Frame& frame, const Cone& cone, bool past, NodeId lane)
+double borderOfCone(const TimelineFrame& frame, const CausalCone& cone, bool past, NodeId lane)
 {
     constexpr double clearance = 10;
     const double out = past ? 1 : -1; // so that larger is further out in both halves
@@ -72,7 +72,7 @@ double borderOfCone(const Frame& frame, const Cone& cone, bool past, NodeId lane
     };
     const auto own = past ? cone.endOfPast(lane) : cone.beginOfFuture(lane);
     const double edge = past ? frame.scale.gutter : frame.scale.width;
-    const double minimum = out * (own && own <= frame.known ? frame.xOf(own) : edge);
+    const double minimum = out * (own && own <= frame.lastKnown ? frame.xOf(own) : edge);
     double requested = minimum;
     double maximum = std::numeric_limits<double>::max();
     const auto last = frame.eventsInView() <= maxUnbundledEvents ? frame.last : EventId{};
@@ -88,7 +88,7 @@ double borderOfCone(const Frame& frame, const Cone& cone, bool past, NodeId lane
         const auto to = frame.yOf(event.node);
         if (event.kind == Kind::Deliver && from && to && *from != *to && isInside(id)
             && isInside(event.cause)) {
-            const double share = (frame.laneAt(lane) - *from) / (*to - *from);
+            const double share = (frame.laneYOf(lane) - *from) / (*to - *from);
             const double x = std::lerp(frame.xOf(event.cause), frame.xOf(id), share);
             requested = share > 0 && share < 1 ? std::max(requested, out * x + clearance) : requested;
         }
@@ -97,7 +97,7 @@ double borderOfCone(const Frame& frame, const Cone& cone, bool past, NodeId lane
 }
 
 /// The area between an edge of the plot and one event on each lane.
-void drawHalfCone(Frame& frame, const Cone& cone, bool past)
+void drawHalfCone(TimelineFrame& frame, const CausalCone& cone, bool past)
 {
     const double left = frame.scale.gutter;
     const double edge = past ? left : frame.scale.width;
@@ -105,7 +105,7 @@ void drawHalfCone(Frame& frame, const Cone& cone, bool past)
     std::vector<Point> points;
     for (const auto lane : frame.options.lanes) {
         const double x = borderOfCone(frame, cone, past, lane);
-        points.push_back({std::clamp(x, left, frame.scale.width), frame.laneAt(lane)});
+        points.push_back({std::clamp(x, left, frame.scale.width), frame.laneYOf(lane)});
     }
     const double margin = std::min(frame.laneLayout.spacing * 0.45, 44.0);
     const Point top{points.front().x, points.front().y - margin};
@@ -120,43 +120,43 @@ void drawHalfCone(Frame& frame, const Cone& cone, bool past)
 
 } // namespace
 
-AxisStamps::AxisStamps(const Frame& frame)
+ClockLabeller::ClockLabeller(const TimelineFrame& frame)
     : m_frame(frame)
-    , m_kind(frame.options.clocks != Clocks::None ? frame.options.clocks
-                 : frame.staging.shows("vectors") ? Clocks::Vector
-                 : frame.staging.shows("lamport") ? Clocks::Lamport
-                 : frame.staging.shows("clocks")  ? Clocks::Physical
-                                                  : Clocks::None)
+    , m_kind(frame.options.clocks != ClockKind::None ? frame.options.clocks
+                 : frame.staging.shows("vectors") ? ClockKind::Vector
+                 : frame.staging.shows("lamport") ? ClockKind::Lamport
+                 : frame.staging.shows("clocks")  ? ClockKind::Physical
+                                                  : ClockKind::None)
 {
-    if (m_kind == Clocks::None) {
+    if (m_kind == ClockKind::None) {
         return;
     }
-    auto columns = m_kind == Clocks::Vector ? singleLanes(frame.options) : std::vector<NodeId>{};
+    auto columns = m_kind == ClockKind::Vector ? singleLanes(frame.options) : std::vector<NodeId>{};
     m_lacksCounters = columns.size() > maxCounters;
     columns.resize(std::min(columns.size(), maxCounters));
     auto& clocks = frame.index.clocks();
-    if (!clocks || !clocks->isFor(columns, frame.options.vocabulary.staging)) {
+    if (!clocks || !clocks->matchesConfiguration(columns, frame.options.vocabulary.staging)) {
         clocks = std::make_shared<LogicalClocks>(std::move(columns), frame.options.vocabulary.staging);
     }
     clocks->grow(frame.index);
 }
 
-AxisStamp AxisStamps::next(EventId id)
+ClockLabel ClockLabeller::next(EventId id)
 {
     const auto node = m_frame.trace[id].node;
     // A shared lane would mix the clocks of its nodes.
-    if (m_kind == Clocks::None || !m_frame.laneY.contains(node) || m_frame.groupLanes.contains(node)
-        || (m_kind == Clocks::Physical && isClient(node))) {
+    if (m_kind == ClockKind::None || !m_frame.laneY.contains(node) || m_frame.groupLanes.contains(node)
+        || (m_kind == ClockKind::Physical && isClient(node))) {
         return {};
     }
-    const auto stamp = m_frame.index.clocks()->of(id);
+    const auto stamp = m_frame.index.clocks()->timestampOf(id);
     if (!stamp.event || std::exchange(m_newest[node], stamp.event) == stamp.event) {
         return {};
     }
     std::string text;
-    if (m_kind == Clocks::Physical) {
+    if (m_kind == ClockKind::Physical) {
         text = toText(std::chrono::round<std::chrono::milliseconds>(readingAt(m_frame, id)));
-    } else if (m_kind == Clocks::Lamport) {
+    } else if (m_kind == ClockKind::Lamport) {
         text = std::to_string(stamp.lamport);
     }
     for (const auto counter : stamp.vector) {
@@ -167,38 +167,38 @@ AxisStamp AxisStamps::next(EventId id)
     return {id, std::move(text), width};
 }
 
-void drawStamps(Frame& frame, const std::vector<AxisStamp>& stamps)
+void drawClockLabels(TimelineFrame& frame, const std::vector<ClockLabel>& stamps)
 {
     for (const auto& stamp : stamps) {
         const auto& event = frame.trace[stamp.event];
-        const Point at{frame.xOf(stamp.event), frame.laneAt(event.node)};
+        const Point at{frame.xOf(stamp.event), frame.laneYOf(event.node)};
         const Rect box{at.x + stampInset, at.y - 7, stamp.width - stampInset, 14};
         if (at.x < frame.scale.gutter || at.x + stamp.width > frame.scale.width
             || at.y < rulerHeight - 4) {
             continue;
         }
-        const Subject subject{Subject::Kind::Event, stamp.event, event.node, event.peer};
-        const bool dimmed = frame.dims() && !frame.isHighlighted(stamp.event);
-        frame.labels.block(box);
-        frame.drawing.add(EllipseItem{at, 3, 3, {ColorRole::Text}}, subject, dimmed);
-        frame.drawing.add(RectItem{box, 4, {ColorRole::Raised}, true, {ColorRole::Muted, 0.8}, true}, subject,
+        const HitTarget target{HitTarget::Kind::Event, stamp.event, event.node, event.peer};
+        const bool dimmed = frame.isDimmingActive() && !frame.isHighlighted(stamp.event);
+        frame.labels.reserve(box);
+        frame.drawing.add(EllipseItem{at, 3, 3, {ColorRole::Text}}, target, dimmed);
+        frame.drawing.add(RectItem{box, 4, {ColorRole::Raised}, true, {ColorRole::Muted, 0.8}, true}, target,
                           dimmed);
         frame.drawing.add(
             TextItem{{box.x + 4.5, at.y + 3.7}, stamp.text, ColorRole::Text, stampSize, Typeface::Data},
-            subject, dimmed);
+            target, dimmed);
     }
 }
 
-void drawLightCone(Frame& frame)
+void drawLightCone(TimelineFrame& frame)
 {
     const auto apex = frame.staging.shows("cone") ? highlightedMessage(frame) : EventId{};
-    if (!apex || apex > frame.known || !frame.yOf(frame.trace[apex].node)) {
+    if (!apex || apex > frame.lastKnown || !frame.yOf(frame.trace[apex].node)) {
         return;
     }
-    const auto cone = Cone::of(frame.index, apex);
+    const auto cone = CausalCone::of(frame.index, apex);
     drawHalfCone(frame, cone, true);
     drawHalfCone(frame, cone, false);
-    const Point at{frame.xOf(apex), frame.laneAt(frame.trace[apex].node)};
+    const Point at{frame.xOf(apex), frame.laneYOf(frame.trace[apex].node)};
     if (at.x >= frame.scale.gutter) {
         frame.drawing.add(EllipseItem{at, 6, 6, {ColorRole::Cursor, 0.3}, true, {ColorRole::Cursor, 2}, true});
     }

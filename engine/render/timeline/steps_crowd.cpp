@@ -9,18 +9,18 @@ namespace lightcone::render {
 
 using trace::Kind;
 
-bool AxisCrowd::isUnderLoad(EventId id) const
+bool BackgroundTraffic::isUnderLoad(EventId id) const
 {
     constexpr std::size_t many = 12; // in a second
     const auto& requests = m_frame.index.requests();
-    const auto count = TimelineIndex::between(requests, {}, id).second;
+    const auto count = TimelineIndex::indexRangeOf(requests, {}, id).second;
     // In a log every line counts.
     return count >= many && !trace::capabilitiesOf(m_frame.trace.about()).readsLines
         && m_frame.trace[id].at - m_frame.trace[EventId(requests[count - many])].at
         < std::chrono::seconds(1);
 }
 
-bool AxisCrowd::isCommon(EventId id) const
+bool BackgroundTraffic::isCommon(EventId id) const
 {
     constexpr std::uint64_t shortly = 600; // events
     constexpr int many = 7;
@@ -39,12 +39,12 @@ bool AxisCrowd::isCommon(EventId id) const
     return steps == many;
 }
 
-bool AxisCrowd::isForSampledRequest(EventId id) const
+bool BackgroundTraffic::isForSampledRequest(EventId id) const
 {
     constexpr std::size_t oneIn = 8;
     constexpr int maxAsked = 6;
     const auto& requests = m_frame.index.requests();
-    auto place = TimelineIndex::between(requests, {}, id).second / oneIn * oneIn;
+    auto place = TimelineIndex::indexRangeOf(requests, {}, id).second / oneIn * oneIn;
     for (int asked = 0; place > 0 && asked < maxAsked; place -= oneIn, ++asked) {
         const EventId request(requests[place - 1]);
         const auto reply = m_frame.index.replyOf(request);
@@ -56,21 +56,21 @@ bool AxisCrowd::isForSampledRequest(EventId id) const
     return false;
 }
 
-bool AxisCrowd::has(EventId id) const
+bool BackgroundTraffic::contains(EventId id) const
 {
     const auto& event = m_frame.trace[id];
     const auto* matches = m_frame.options.matches;
-    if (!isUnderLoad(id) || (matches != nullptr && m_frame.among(id))) {
+    if (!isUnderLoad(id) || (matches != nullptr && m_frame.matchesFilter(id))) {
         return false;
     }
     if (event.kind == Kind::Deliver || event.kind == Kind::Drop) {
         const auto sent = event.cause ? m_frame.trace[event.cause].kind : Kind::Gap;
-        return sent == Kind::Send && has(event.cause);
+        return sent == Kind::Send && contains(event.cause);
     }
     if (event.kind == Kind::Timer) {
         const auto effects = m_frame.index.index().effectsOf(id);
         return std::ranges::any_of(effects, [&](EventId each) {
-            return each <= m_frame.known && m_frame.trace[each].kind == Kind::Send && has(each);
+            return each <= m_frame.lastKnown && m_frame.trace[each].kind == Kind::Send && contains(each);
         });
     }
     if (event.kind != Kind::Send && event.kind != Kind::Request && event.kind != Kind::Reply) {

@@ -11,7 +11,7 @@ namespace {
 
 /// Whether a lesson shows the event, or a role that begins with it. The first event always has
 /// room, so that no axis is empty.
-bool getsAxisSpace(const Frame& frame, EventId id)
+bool getsAxisSpace(const TimelineFrame& frame, EventId id)
 {
     if (frame.shows(id) || id == EventId(1)) {
         return true;
@@ -23,10 +23,10 @@ bool getsAxisSpace(const Frame& frame, EventId id)
 }
 
 /// Walks over the events that are notable, match the filter, are lit, or were unfolded.
-class AxisWalk
+class NotableEventWalker
 {
 public:
-    AxisWalk(const Frame& frame, const StepAxisView& view)
+    NotableEventWalker(const TimelineFrame& frame, const StepAxisView& view)
         : m_frame(frame)
         , m_view(view)
     {
@@ -63,7 +63,7 @@ private:
         auto found = m_frame.index.notableBefore(id);
         for (const auto* list : {&m_highlighted, m_frame.options.matches}) {
             const auto count =
-                list != nullptr ? TimelineIndex::between(*list, {}, previous).second : 0;
+                list != nullptr ? TimelineIndex::indexRangeOf(*list, {}, previous).second : 0;
             found = count > 0 ? std::max(found, EventId((*list)[count - 1])) : found;
         }
         for (const auto& [first, last] : m_view.unfolded) {
@@ -78,18 +78,18 @@ private:
         auto found = trace::newestEvent;
         for (const auto* list : {&m_highlighted, m_frame.options.matches}) {
             if (list != nullptr) {
-                const auto [low, high] = TimelineIndex::between(*list, next, m_frame.known);
+                const auto [low, high] = TimelineIndex::indexRangeOf(*list, next, m_frame.lastKnown);
                 found = low < high ? std::min(found, EventId((*list)[low])) : found;
             }
         }
         for (const auto& [first, last] : m_view.unfolded) {
             found = last > id ? std::min(found, std::max(first, next)) : found;
         }
-        const auto notable = m_frame.index.notableAfter(id, std::min(found, m_frame.known));
-        return notable ? notable : found <= m_frame.known ? found : EventId{};
+        const auto notable = m_frame.index.notableAfter(id, std::min(found, m_frame.lastKnown));
+        return notable ? notable : found <= m_frame.lastKnown ? found : EventId{};
     }
 
-    const Frame& m_frame;
+    const TimelineFrame& m_frame;
     const StepAxisView& m_view;
     std::vector<std::uint32_t> m_highlighted;
 };
@@ -101,12 +101,12 @@ bool isOfMessage(Kind kind)
 }
 
 /// The step with which the last round of heartbeats after an event begins; none if there is none.
-EventId lastRoundAfter(const Frame& frame, EventId after)
+EventId lastRoundAfter(const TimelineFrame& frame, EventId after)
 {
     constexpr std::uint64_t longest = 400; // events
     const auto minimum =
-        std::max(after.value, frame.known.value - std::min(frame.known.value, longest));
-    for (auto number = frame.known.value; number > minimum; --number) {
+        std::max(after.value, frame.lastKnown.value - std::min(frame.lastKnown.value, longest));
+    for (auto number = frame.lastKnown.value; number > minimum; --number) {
         const auto& event = frame.trace[EventId(number)];
         if (event.kind == Kind::Send && event.cause > after && !frame.hides(EventId(number))
             && frame.trace[event.cause].kind == Kind::Timer) {
@@ -117,11 +117,11 @@ EventId lastRoundAfter(const Frame& frame, EventId after)
 }
 
 /// Adds the steps that caused the events, and the other ends of their messages.
-void addCausesAndEnds(const Frame& frame, AxisEvents& chosen)
+void addCausesAndEnds(const TimelineFrame& frame, AxisEvents& chosen)
 {
     auto& events = chosen.events;
     const auto first = events.front();
-    const auto last = chosen.toEnd ? frame.known : events.back();
+    const auto last = chosen.toEnd ? frame.lastKnown : events.back();
     for (std::size_t i = 0, count = events.size(); i < count; ++i) {
         auto id = events[i];
         const auto kind = frame.trace[id].kind;
@@ -145,11 +145,11 @@ void addCausesAndEnds(const Frame& frame, AxisEvents& chosen)
 
 } // namespace
 
-AxisEvents chooseAxisEvents(const Frame& frame, const StepAxisView& view, std::size_t before,
+AxisEvents chooseAxisEvents(const TimelineFrame& frame, const StepAxisView& view, std::size_t before,
                             std::size_t after)
 {
-    const AxisWalk walk(frame, view);
-    const auto anchor = view.anchor ? std::min(view.anchor, frame.known) : frame.known;
+    const NotableEventWalker walk(frame, view);
+    const auto anchor = view.anchor ? std::min(view.anchor, frame.lastKnown) : frame.lastKnown;
     AxisEvents chosen;
     auto& events = chosen.events;
     auto id = walk.before(EventId(anchor.value + 1));
@@ -163,9 +163,9 @@ AxisEvents chooseAxisEvents(const Frame& frame, const StepAxisView& view, std::s
     }
     chosen.toEnd = !id;
     chosen.lastRound = chosen.toEnd
-        ? lastRoundAfter(frame, frame.index.notableBefore(EventId(frame.known.value + 1)))
+        ? lastRoundAfter(frame, frame.index.notableBefore(EventId(frame.lastKnown.value + 1)))
         : EventId{};
-    for (id = chosen.lastRound; id && id <= frame.known; id = EventId(id.value + 1)) {
+    for (id = chosen.lastRound; id && id <= frame.lastKnown; id = EventId(id.value + 1)) {
         if (frame.trace[id].kind == Kind::Send && !frame.hides(id)) {
             events.push_back(id);
         }
@@ -182,7 +182,7 @@ bool isOfOneNode(const trace::Event& event)
             || event.kind == Kind::Cpu || event.kind == Kind::Gap);
 }
 
-std::size_t countAtOnce(const Frame& frame, EventId id)
+std::size_t countSimultaneous(const TimelineFrame& frame, EventId id)
 {
     constexpr std::size_t maximum = 10'000;
     const auto& event = frame.trace[id];
@@ -194,7 +194,7 @@ std::size_t countAtOnce(const Frame& frame, EventId id)
         const auto& other = frame.trace[EventId(landmarks[place])];
         return other.kind == event.kind && other.at == event.at;
     };
-    const auto [low, high] = TimelineIndex::between(landmarks, id, frame.known);
+    const auto [low, high] = TimelineIndex::indexRangeOf(landmarks, id, frame.lastKnown);
     auto before = low;
     while (before > 0 && frame.trace[EventId(landmarks[before - 1])].kind == Kind::Act) {
         --before;

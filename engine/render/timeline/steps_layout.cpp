@@ -21,7 +21,7 @@ constexpr double idleMargin = 14;
 constexpr double farLeft = -1e9;
 
 /// A lesson with few nodes has few events, so its arrows can be longer.
-double axisSpacingFactor(const Frame& frame, const StepAxisView& view)
+double axisSpacingFactor(const TimelineFrame& frame, const StepAxisView& view)
 {
     if (hasWholeStage(frame.options)) {
         return view.spacingFactor * (frame.options.lanes.size() > 3 ? 1.1 : 1.6);
@@ -31,10 +31,10 @@ double axisSpacingFactor(const Frame& frame, const StepAxisView& view)
     return view.spacingFactor * (!roomy || members > 5 ? 1 : members > 3 ? 1.25 : 1.6);
 }
 
-class AxisPlacer
+class AxisLayoutBuilder
 {
 public:
-    AxisPlacer(const Frame& frame, const StepAxisView& view)
+    AxisLayoutBuilder(const TimelineFrame& frame, const StepAxisView& view)
         : m_frame(frame)
         , m_view(view)
         , m_spacingFactor(axisSpacingFactor(frame, view))
@@ -51,12 +51,12 @@ public:
     void layOutEvent(EventId id)
     {
         const auto& event = m_frame.trace[id];
-        auto& knots = m_layout.axis.knots;
+        auto& knots = m_layout.axis.positions;
         const bool arrives = event.kind == Kind::Deliver || event.kind == Kind::Drop;
         const bool idles = !knots.empty() && isIdleUntil(id, event.at, arrives);
         double x = knots.empty() ? 0 : idles ? endOfIdle() : earliest(id, arrives);
         ArrowStyle look{ColorRole::Faint, 1, 0.5};
-        auto captions = m_captions.of(id, look);
+        auto captions = m_captions.captionsFor(id, look);
         auto stamp = m_stamps.next(id);
         if (const auto taken = m_stampX.find(event.node); stamp.event && taken != m_stampX.end()) {
             x = std::max(x, taken->second + 10);
@@ -73,7 +73,7 @@ public:
         if (event.kind == Kind::Send || event.kind == Kind::Duplicate) {
             m_layout.arrows.emplace(id, look);
         }
-        if (event.kind == Kind::Timer && !m_crowd.has(id)) {
+        if (event.kind == Kind::Timer && !m_crowd.contains(id)) {
             m_layout.timers.push_back(id);
         }
         if (event.kind != Kind::Drop) {
@@ -85,9 +85,9 @@ public:
     /// The present is one more knot, which creeps on while nothing happens.
     void end(EventId lastRound)
     {
-        const auto last = m_layout.axis.knots.back();
-        const EventId beyond(m_frame.known.value + 1);
-        const auto now = std::max(m_view.now, m_frame.trace[m_frame.known].at);
+        const auto last = m_layout.axis.positions.back();
+        const EventId beyond(m_frame.lastKnown.value + 1);
+        const auto now = std::max(m_view.now, m_frame.trace[m_frame.lastKnown].at);
         const bool waits = lastRound || !m_frame.index.inFlightAt(beyond).empty();
         const bool idles = isIdleUntil(beyond, now, waits);
         const auto passed = static_cast<double>((now - last.at).count());
@@ -107,7 +107,7 @@ public:
 
 private:
     /// A line of words between two lanes.
-    struct Row
+    struct CaptionRow
     {
         int number = 0;
         double baseline = 0;
@@ -115,13 +115,13 @@ private:
         double from = 0; ///< the least x of an event whose words fit there
     };
 
-    [[nodiscard]] double endX() const { return m_layout.axis.knots.back().x; }
+    [[nodiscard]] double endX() const { return m_layout.axis.positions.back().x; }
     [[nodiscard]] double endOfIdle() const { return endX() + idleWidth + 2 * idleMargin; }
 
     [[nodiscard]] double xOfKnot(EventId id) const
     {
-        const auto& knots = m_layout.axis.knots;
-        const auto knot = std::ranges::lower_bound(knots, id, {}, &StepAxis::Knot::event);
+        const auto& knots = m_layout.axis.positions;
+        const auto knot = std::ranges::lower_bound(knots, id, {}, &StepAxis::EventPosition::event);
         return knot != knots.end() && knot->event == id ? knot->x : farLeft;
     }
 
@@ -134,12 +134,12 @@ private:
 
     [[nodiscard]] bool isIdleUntil(EventId id, Instant at, bool inFlight) const
     {
-        const auto& last = m_layout.axis.knots.back();
+        const auto& last = m_layout.axis.positions.back();
         if (!m_frame.staging.shows("timers") && routineBefore(id) == 0) {
             return false; // the lesson is about order, and not about time
         }
         const bool isLog = trace::capabilitiesOf(m_frame.trace.about()).readsLines;
-        if (isLog && at - last.at < std::chrono::seconds(1) && id <= m_frame.known
+        if (isLog && at - last.at < std::chrono::seconds(1) && id <= m_frame.lastKnown
             && id.value - last.event.value <= maxEventsBetweenKnots
             && (isMoved(id) || isMoved(last.event))) {
             return false; // nothing says that this time has passed
@@ -155,7 +155,7 @@ private:
     /// How many messages were sent between the last knot and the event; a few are enough to know.
     [[nodiscard]] int routineBefore(EventId id) const
     {
-        const auto first = m_layout.axis.knots.back().event.value + 1;
+        const auto first = m_layout.axis.positions.back().event.value + 1;
         int count = 0;
         for (auto number = first; number < std::min(id.value, first + maxEventsBetweenKnots);
              ++number) {
@@ -165,15 +165,15 @@ private:
         return count;
     }
 
-    void add(const StepAxis::Knot& knot, bool idles)
+    void add(const StepAxis::EventPosition& knot, bool idles)
     {
         auto& axis = m_layout.axis;
         if (idles) {
-            const auto& last = axis.knots.back();
+            const auto& last = axis.positions.back();
             axis.idle.push_back({last, knot, last.x + idleMargin, knot.x - idleMargin,
                                  routineBefore(knot.event) > 0});
         }
-        axis.knots.push_back(knot);
+        axis.positions.push_back(knot);
     }
 
     /// The bar of an operation has room for its words, and for a pin beside them.
@@ -186,17 +186,17 @@ private:
     /// The vertical gap between a lane's line and the labels above and below it, in pixels.
     [[nodiscard]] double clearance() const
     {
-        return std::min(m_stamps.isOn() ? 9.0 : 5.0, m_spacing / 2 - 1.14 * m_layout.size - 0.05);
+        return std::min(m_stamps.isEnabled() ? 9.0 : 5.0, m_spacing / 2 - 1.14 * m_layout.size - 0.05);
     }
 
     /// Whether stamps and words cannot stand above each other.
-    [[nodiscard]] bool isTight() const { return m_stamps.isOn() && clearance() < 7.5; }
+    [[nodiscard]] bool isTight() const { return m_stamps.isEnabled() && clearance() < 7.5; }
 
     [[nodiscard]] double earliest(EventId id, bool arrives) const
     {
         const auto& event = m_frame.trace[id];
-        const auto& last = m_layout.axis.knots.back();
-        const bool crowd = m_crowd.has(id);
+        const auto& last = m_layout.axis.positions.back();
+        const bool crowd = m_crowd.contains(id);
         const double room = crowd ? 0.3 * m_view.spacingFactor : m_spacingFactor;
         double x = last.x;
         if (event.at > last.at) {
@@ -214,7 +214,7 @@ private:
         const bool isSign = landmarkStyleOf(event).weight > 1;
         const auto lane = m_laneX.find(m_frame.laneOf(event.node));
         if (isSign && !isOfOneNode(event)) {
-            x += countAtOnce(m_frame, id) > 0 ? 16 : 0;
+            x += countSimultaneous(m_frame, id) > 0 ? 16 : 0;
         } else if (!isEffect && lane != m_laneX.end()) {
             x = std::max(x, lane->second + (isSign ? 16 : 9 * room));
         }
@@ -228,17 +228,17 @@ private:
     }
 
     /// Each lane has a row above and one below it. Close lanes share the row between them.
-    [[nodiscard]] Row rowOf(const AxisCaption& caption, bool below) const
+    [[nodiscard]] CaptionRow rowOf(const EventCaption& caption, bool below) const
     {
         const double size = m_layout.size;
         const bool shared = m_spacing < 30;
-        const double y = caption.node ? m_frame.laneAt(caption.node) : m_frame.laneLayout.y(0, 0);
+        const double y = caption.node ? m_frame.laneYOf(caption.node) : m_frame.laneLayout.y(0, 0);
         const auto lane = static_cast<int>(
             std::lround((y + m_frame.options.scroll - m_frame.laneLayout.top) / m_spacing));
         const double clear = clearance();
-        Row row;
+        CaptionRow row;
         if (!caption.node) {
-            row = {shared ? 0 : -1, shared ? rulerHeight + 0.29 * size : flagRow + 0.29 * size};
+            row = {shared ? 0 : -1, shared ? rulerHeight + 0.29 * size : landmarkRowY + 0.29 * size};
         } else if (shared) {
             row = {lane + (below ? 1 : 0), y + (below ? 0.5 : -0.5) * m_spacing + 0.29 * size};
         } else {
@@ -246,8 +246,8 @@ private:
                    below ? y + clear + 0.86 * size : y - clear - 0.28 * size};
         }
         const bool crossed =
-            caption.subject.kind == Subject::Kind::Message && (below ? caption.down : caption.up);
-        row.indent = crossed ? 18 : caption.subject.kind == Subject::Kind::Fault ? 12 : 4;
+            caption.hitTarget.kind == HitTarget::Kind::Message && (below ? caption.down : caption.up);
+        row.indent = crossed ? 18 : caption.hitTarget.kind == HitTarget::Kind::Fault ? 12 : 4;
         const auto taken = m_rowX.find(row.number);
         // In the row above the lanes, a sign stands before its words.
         const double reach = caption.node ? row.indent : -2;
@@ -256,7 +256,7 @@ private:
     }
 
     /// The side that its own arrows leave free, unless the other one has room earlier.
-    [[nodiscard]] Row bestRow(const AxisCaption& caption, double x) const
+    [[nodiscard]] CaptionRow bestRow(const EventCaption& caption, double x) const
     {
         const auto above = rowOf(caption, false);
         const auto below = rowOf(caption, true);
@@ -272,7 +272,7 @@ private:
         return requested.from <= std::max(x, other.from) + 8 ? requested : other;
     }
 
-    void write(AxisStamp stamp, double x)
+    void write(ClockLabel stamp, double x)
     {
         const auto node = m_frame.trace[stamp.event].node;
         m_stampX[node] = x + stamp.width;
@@ -283,7 +283,7 @@ private:
         m_layout.stamps.push_back(std::move(stamp));
     }
 
-    void write(AxisCaption caption, double x)
+    void write(EventCaption caption, double x)
     {
         const auto row = bestRow(caption, x);
         auto& previous = m_labelsX.try_emplace(m_frame.laneOf(caption.node), farLeft).first->second;
@@ -299,14 +299,14 @@ private:
         m_layout.captions.push_back(std::move(caption));
     }
 
-    const Frame& m_frame;
+    const TimelineFrame& m_frame;
     const StepAxisView& m_view;
     double m_spacingFactor;
     double m_spacing;
     AxisLayout m_layout;
-    AxisCrowd m_crowd;
-    AxisCaptions m_captions;
-    AxisStamps m_stamps;
+    BackgroundTraffic m_crowd;
+    CaptionBuilder m_captions;
+    ClockLabeller m_stamps;
     std::map<NodeId, double> m_stampX; ///< from where each lane has room for a stamp
     std::map<NodeId, double> m_laneX; ///< of each lane's last event
     std::map<NodeId, double> m_labelsX; ///< where each lane's last words begin
@@ -317,7 +317,7 @@ private:
 
 void AxisLayout::move(double by)
 {
-    for (auto& knot : axis.knots) {
+    for (auto& knot : axis.positions) {
         knot.x += by;
     }
     for (auto& idle : axis.idle) {
@@ -331,9 +331,9 @@ void AxisLayout::move(double by)
     extent += by;
 }
 
-AxisLayout layOutAxis(const Frame& frame, const StepAxisView& view, const AxisEvents& chosen)
+AxisLayout layOutAxis(const TimelineFrame& frame, const StepAxisView& view, const AxisEvents& chosen)
 {
-    AxisPlacer placer(frame, view);
+    AxisLayoutBuilder placer(frame, view);
     for (const auto id : chosen.events) {
         placer.layOutEvent(id);
     }

@@ -10,12 +10,12 @@
 namespace lightcone::render {
 
 /// Words beside an event.
-struct AxisCaption
+struct EventCaption
 {
     std::string text;
     ColorRole color = ColorRole::Muted;
     Typeface face = Typeface::UiBold;
-    Subject subject{};
+    HitTarget hitTarget{};
     NodeId node{}; ///< none: in the row above all lanes
     bool up = false; ///< whether its arrows leave upwards
     bool down = false;
@@ -23,7 +23,7 @@ struct AxisCaption
 };
 
 /// What a clock shows at an event. It stands on the lane, right of the event.
-struct AxisStamp
+struct ClockLabel
 {
     EventId event{}; ///< none: there is no stamp
     std::string text{};
@@ -31,35 +31,35 @@ struct AxisStamp
 };
 
 /// Gives events the stamps of the clock that the person or a lesson has chosen.
-class AxisStamps
+class ClockLabeller
 {
 public:
-    explicit AxisStamps(const Frame&);
+    explicit ClockLabeller(const TimelineFrame&);
 
-    [[nodiscard]] bool isOn() const { return m_kind != Clocks::None; }
+    [[nodiscard]] bool isEnabled() const { return m_kind != ClockKind::None; }
 
     /// For events in their order. Of those that share a stamp, only the first one gets it.
-    AxisStamp next(EventId);
+    ClockLabel next(EventId);
 
 private:
-    const Frame& m_frame;
-    Clocks m_kind;
+    const TimelineFrame& m_frame;
+    ClockKind m_kind;
     bool m_lacksCounters = false; ///< there are too many lanes
     std::map<NodeId, EventId> m_newest;
 };
 
-void drawStamps(Frame&, const std::vector<AxisStamp>&);
+void drawClockLabels(TimelineFrame&, const std::vector<ClockLabel>&);
 
 /// Shades the past and the future of the message that a lesson's text is about, if it asks for it.
-void drawLightCone(Frame&);
+void drawLightCone(TimelineFrame&);
 
 /// Where the events of a stretch stand, before it is moved into the picture.
 struct AxisLayout
 {
     StepAxis axis{};
-    std::vector<AxisCaption> captions{};
+    std::vector<EventCaption> captions{};
     std::map<EventId, ArrowStyle> arrows{}; ///< of the messages among the knots
-    std::vector<AxisStamp> stamps{};
+    std::vector<ClockLabel> stamps{};
     std::vector<EventId> timers{}; ///< that get a dot
     double size = 11.5; ///< of the captions
     double extent = 0; ///< where the last caption or arrow ends
@@ -77,21 +77,21 @@ struct AxisEvents
 };
 
 /// About `before` events up to the anchor, and `after` behind it.
-AxisEvents chooseAxisEvents(const Frame&, const StepAxisView&, std::size_t before,
+AxisEvents chooseAxisEvents(const TimelineFrame&, const StepAxisView&, std::size_t before,
                             std::size_t after);
 
 /// Under load, words for every message would be noise. Every eighth request is told in full, and so
 /// is whatever is rare. The rest is the crowd: thin lines that take little room.
-class AxisCrowd
+class BackgroundTraffic
 {
 public:
-    explicit AxisCrowd(const Frame& frame)
+    explicit BackgroundTraffic(const TimelineFrame& frame)
         : m_frame(frame)
     {
     }
 
     [[nodiscard]] bool isUnderLoad(EventId) const;
-    [[nodiscard]] bool has(EventId) const;
+    [[nodiscard]] bool contains(EventId) const;
 
     /// Whether many steps shortly before sent this type of message, or wrote notes on this node.
     [[nodiscard]] bool isCommon(EventId) const;
@@ -99,15 +99,15 @@ public:
 private:
     [[nodiscard]] bool isForSampledRequest(EventId) const;
 
-    const Frame& m_frame;
+    const TimelineFrame& m_frame;
     mutable std::map<EventId, bool> m_known;
 };
 
 /// Gives an event its captions. It remembers the messages so far, because repeated ones say less.
-class AxisCaptions
+class CaptionBuilder
 {
 public:
-    AxisCaptions(const Frame& frame, const AxisCrowd& crowd, double size)
+    CaptionBuilder(const TimelineFrame& frame, const BackgroundTraffic& crowd, double size)
         : m_frame(frame)
         , m_crowd(crowd)
         , m_size(size)
@@ -115,15 +115,15 @@ public:
     }
 
     /// `look`: set for a message.
-    std::vector<AxisCaption> of(EventId, ArrowStyle& look);
+    std::vector<EventCaption> captionsFor(EventId, ArrowStyle& look);
 
 private:
-    [[nodiscard]] AxisCaption ofMessage(EventId, ArrowStyle& look);
-    [[nodiscard]] AxisCaption ofRole(EventId) const;
-    [[nodiscard]] AxisCaption ofReason(EventId);
-    [[nodiscard]] AxisCaption ofLandmark(EventId) const;
-    [[nodiscard]] AxisCaption ofNote(EventId) const;
-    [[nodiscard]] std::string within(const Label&, std::string_view type, double width) const;
+    [[nodiscard]] EventCaption messageCaption(EventId, ArrowStyle& look);
+    [[nodiscard]] EventCaption roleCaption(EventId) const;
+    [[nodiscard]] EventCaption reasonCaption(EventId);
+    [[nodiscard]] EventCaption landmarkCaption(EventId) const;
+    [[nodiscard]] EventCaption noteCaption(EventId) const;
+    [[nodiscard]] std::string fitLabel(const MessageLabel&, std::string_view type, double width) const;
 
     struct PastCaption
     {
@@ -132,19 +132,19 @@ private:
         std::string text;
         Instant at;
     };
-    const Frame& m_frame;
-    const AxisCrowd& m_crowd;
+    const TimelineFrame& m_frame;
+    const BackgroundTraffic& m_crowd;
     double m_size;
     std::vector<PastCaption> m_pastCaptions;
     std::vector<PastCaption> m_reasons; ///< the last of each node
 };
 
 /// The frame gives lanes and words; its scale is not used.
-AxisLayout layOutAxis(const Frame&, const StepAxisView&, const AxisEvents&);
+AxisLayout layOutAxis(const TimelineFrame&, const StepAxisView&, const AxisEvents&);
 
 /// How many landmarks of one kind happen at once from this one on, as the cuts of a partition do.
 /// 0 if it is not the first of them.
-std::size_t countAtOnce(const Frame&, EventId);
+std::size_t countSimultaneous(const TimelineFrame&, EventId);
 
 /// Whether a landmark happens to one node, and so is marked on its lane.
 bool isOfOneNode(const trace::Event&);

@@ -53,7 +53,7 @@ void stageLanes(const trace::About& about, const TimelineOptions& options,
 bool hasWholeStage(const TimelineOptions& options)
 {
     const auto& staging = stagingOf(options.vocabulary);
-    return staging.timelinePicture && staging.isAlone();
+    return staging.timelinePicture && staging.hasSinglePicture();
 }
 
 const std::vector<NodeId>* TimelineOptions::groupOf(NodeId node) const
@@ -97,7 +97,7 @@ std::vector<NodeId> allLanes(const TimelineIndex& index, const TimelineOptions& 
     return lanes;
 }
 
-std::vector<NodeId> allLanes(const TimelineIndex& index, Clients clients,
+std::vector<NodeId> allLanes(const TimelineIndex& index, ClientLaneMode clients,
                              std::size_t maxClientLanes)
 {
     const auto& about = index.trace().about();
@@ -118,7 +118,7 @@ std::vector<NodeId> allLanes(const TimelineIndex& index, Clients clients,
     if (many) {
         lanes.push_back(clientsLane);
     }
-    if (!many || clients == Clients::Apart) {
+    if (!many || clients == ClientLaneMode::Apart) {
         std::ranges::move(crowd, std::back_inserter(lanes));
     }
     return lanes;
@@ -130,7 +130,7 @@ std::string laneName(const TimelineIndex& index, const TimelineOptions& options,
 {
     if (const auto* group = options.groupOf(lane)) {
         return "▸ " + index.about().nameOf(lane) + " "
-            + fill(options.vocabulary.more, {grouped(group->size() - 1)});
+            + fillPlaceholders(options.vocabulary.more, {withThousandsSeparators(group->size() - 1)});
     }
     const auto& renamed = stagingOf(options.vocabulary).nodeNames;
     if (const auto name = renamed.find(lane); name != renamed.end()) {
@@ -143,12 +143,12 @@ std::string laneName(const TimelineIndex& index, const TimelineOptions& options,
     const auto count = std::ranges::count_if(nodes, isClient);
     const bool apart = std::ranges::any_of(options.lanes, isClient);
     return (apart ? "▾ " : "▸ ")
-        + fill(options.vocabulary.clients, {grouped(static_cast<std::uint64_t>(count))});
+        + fillPlaceholders(options.vocabulary.clients, {withThousandsSeparators(static_cast<std::uint64_t>(count))});
 }
 
 } // namespace
 
-double gutterFor(const TimelineIndex& index, const TimelineOptions& options,
+double gutterWidthFor(const TimelineIndex& index, const TimelineOptions& options,
                  const TextMeasure& measure)
 {
     double widest = 0;
@@ -213,7 +213,7 @@ bool LabelSpace::isFree(const Rect& rect) const
     return true;
 }
 
-void LabelSpace::block(const Rect& rect)
+void LabelSpace::reserve(const Rect& rect)
 {
     const CoveredRows rows(rect);
     m_rows.resize(std::max(m_rows.size(), rows.end));
@@ -222,16 +222,16 @@ void LabelSpace::block(const Rect& rect)
     }
 }
 
-bool LabelSpace::take(const Rect& rect)
+bool LabelSpace::tryReserve(const Rect& rect)
 {
     if (!isFree(rect)) {
         return false;
     }
-    block(rect);
+    reserve(rect);
     return true;
 }
 
-Frame::Frame(const TimelineIndex& theIndex, const Scale& theScale,
+TimelineFrame::TimelineFrame(const TimelineIndex& theIndex, const TimeScale& theScale,
              const TimelineOptions& theOptions, const TextMeasure& theMeasure, EventId upTo)
     : index(theIndex)
     , trace(theIndex.trace())
@@ -239,9 +239,9 @@ Frame::Frame(const TimelineIndex& theIndex, const Scale& theScale,
     , options(theOptions)
     , measure(theMeasure)
     , staging(stagingOf(theOptions.vocabulary))
-    , known(std::min(upTo, EventId(theIndex.size())))
+    , lastKnown(std::min(upTo, EventId(theIndex.size())))
     , m_renamed(staging.nodeNames.empty() ? std::nullopt
-                                          : withShownNames(trace.about(), theOptions.vocabulary))
+                                          : withDisplayNames(trace.about(), theOptions.vocabulary))
 {
     drawing.width = scale.width;
     drawing.height = scale.height;
@@ -255,22 +255,22 @@ Frame::Frame(const TimelineIndex& theIndex, const Scale& theScale,
         }
     }
     right = scale.gutter;
-    if (known && scale.steps) {
+    if (lastKnown && scale.steps) {
         findEventsInSteps();
-    } else if (known) {
+    } else if (lastKnown) {
         findEventsInTime();
     }
 }
 
-void Frame::findEventsInSteps()
+void TimelineFrame::findEventsInSteps()
 {
     const auto& axis = *scale.steps;
     // Events of one step share a place, and a label may begin before its event is in the picture.
-    first = std::min(axis.knotAt(scale.gutter - 1).event, known);
-    const auto beyond = std::ranges::upper_bound(axis.knots, scale.width, {}, &StepAxis::Knot::x);
-    last = beyond != axis.knots.end() ? std::min(beyond->event, known) : known;
-    end = axis.knots.back().at;
-    right = std::clamp(axis.knots.back().x, scale.gutter, std::max(scale.gutter, scale.width));
+    first = std::min(axis.positionAt(scale.gutter - 1).event, lastKnown);
+    const auto beyond = std::ranges::upper_bound(axis.positions, scale.width, {}, &StepAxis::EventPosition::x);
+    last = beyond != axis.positions.end() ? std::min(beyond->event, lastKnown) : lastKnown;
+    end = axis.positions.back().at;
+    right = std::clamp(axis.positions.back().x, scale.gutter, std::max(scale.gutter, scale.width));
     auto begin = first;
     for (const auto& idle : axis.idle) {
         if (idle.from.event >= first && idle.from.event < last) {
@@ -281,11 +281,11 @@ void Frame::findEventsInSteps()
     unfolded.push_back({begin, EventId(last.value + 1)});
 }
 
-void Frame::findEventsInTime()
+void TimelineFrame::findEventsInTime()
 {
     first = index.firstAtOrAfter(scale.first);
     last = EventId(index.firstAtOrAfter(scale.last() + Duration(1)).value - 1);
-    end = std::max(trace[known].at, options.cursor);
+    end = std::max(trace[lastKnown].at, options.cursor);
     right = std::clamp(scale.x(end), scale.gutter, scale.width);
     auto begin = first;
     for (const auto& fold : scale.folds) {
@@ -299,7 +299,7 @@ void Frame::findEventsInTime()
     }
 }
 
-NodeId Frame::laneOf(NodeId node) const
+NodeId TimelineFrame::laneOf(NodeId node) const
 {
     if (const auto shared = groupLanes.find(node); shared != groupLanes.end()) {
         return shared->second;
@@ -307,13 +307,13 @@ NodeId Frame::laneOf(NodeId node) const
     return isClient(node) && !laneY.contains(node) ? clientsLane : node;
 }
 
-std::optional<double> Frame::yOf(NodeId node) const
+std::optional<double> TimelineFrame::yOf(NodeId node) const
 {
     const auto lane = laneY.find(laneOf(node));
     return lane != laneY.end() ? std::optional(lane->second) : std::nullopt;
 }
 
-bool Frame::shows(EventId id) const
+bool TimelineFrame::shows(EventId id) const
 {
     using trace::Kind;
     if (!options.vocabulary.staging) {
@@ -344,13 +344,13 @@ bool Frame::shows(EventId id) const
     }
 }
 
-EventId Frame::newestShown(Route route) const
+EventId TimelineFrame::newestShown(Route route) const
 {
     const auto messages = index.routes().find(route);
     if (messages == index.routes().end()) {
         return {};
     }
-    for (auto count = TimelineIndex::between(messages->second, {}, known).second; count > 0;
+    for (auto count = TimelineIndex::indexRangeOf(messages->second, {}, lastKnown).second; count > 0;
          --count) {
         if (const EventId id(messages->second[count - 1]); shows(id)) {
             return id;
@@ -359,38 +359,38 @@ EventId Frame::newestShown(Route route) const
     return {};
 }
 
-bool Frame::showsHistory() const
+bool TimelineFrame::showsHistory() const
 {
     return options.vocabulary.staging && std::ranges::all_of(options.lanes, isClient);
 }
 
-bool Frame::among(EventId id) const
+bool TimelineFrame::matchesFilter(EventId id) const
 {
     return options.matches == nullptr
         || std::binary_search(options.matches->begin(), options.matches->end(), id.value);
 }
 
-bool Frame::isHighlighted(EventId id) const
+bool TimelineFrame::isHighlighted(EventId id) const
 {
-    return (!options.lightCone || options.cone.contains(trace, id)) && among(id);
+    return (!options.lightCone || options.cone.contains(trace, id)) && matchesFilter(id);
 }
 
-bool Frame::label(Point at, const std::string& text, ColorRole color, double size, Typeface face,
-                  Subject subject, bool dimmed)
+bool TimelineFrame::tryDrawLabel(Point at, const std::string& text, ColorRole color, double size, Typeface face,
+                  HitTarget target, bool dimmed)
 {
     const double width = measure.width(text, face, size);
     const Rect rect{at.x - 2, at.y - size * 0.86, width + 4, size * 1.14};
     if (rect.x < scale.gutter || rect.x + rect.width > scale.width || rect.y < 18
-        || rect.y + rect.height > scale.height || !labels.take(rect)) {
+        || rect.y + rect.height > scale.height || !labels.tryReserve(rect)) {
         return false;
     }
     // A background keeps lines behind the text from crossing it out.
     drawing.add(RectItem{rect, 3, {ColorRole::Background, 0.78}});
-    drawing.add(TextItem{at, text, color, size, face}, subject, dimmed);
+    drawing.add(TextItem{at, text, color, size, face}, target, dimmed);
     return true;
 }
 
-bool Frame::line(Point from, Point to, const Stroke& stroke, bool arrow, Subject subject,
+bool TimelineFrame::drawClippedLine(Point from, Point to, const Stroke& stroke, bool arrow, HitTarget target,
                  bool dimmed)
 {
     const double left = scale.gutter;
@@ -411,7 +411,7 @@ bool Frame::line(Point from, Point to, const Stroke& stroke, bool arrow, Subject
         to = cutAt(begin, to, width);
         arrow = false;
     }
-    drawing.add(LineItem{from, to, stroke, arrow}, subject, dimmed);
+    drawing.add(LineItem{from, to, stroke, arrow}, target, dimmed);
     return true;
 }
 
@@ -445,7 +445,7 @@ namespace {
 
 /// Calls tick(x, instant) for each visible tick of the ruler.
 template <class Tick>
-void forEachTick(const Scale& scale, std::int64_t step, Tick tick)
+void forEachTick(const TimeScale& scale, std::int64_t step, Tick tick)
 {
     auto at = roundDownTo(scale.first.time_since_epoch().count(), step);
     double free = -1e300;
@@ -468,7 +468,7 @@ void forEachTick(const Scale& scale, std::int64_t step, Tick tick)
 
 } // namespace
 
-void drawGrid(Drawing& drawing, const Scale& scale)
+void drawGrid(Drawing& drawing, const TimeScale& scale)
 {
     forEachTick(scale, niceStep(scale.nanosecondsPerPixel, 96), [&](double x, Duration) {
         const double top = rulerHeight - 10;
@@ -476,12 +476,12 @@ void drawGrid(Drawing& drawing, const Scale& scale)
     });
 }
 
-Duration roundStep(const Scale& scale, double pixels)
+Duration roundTickInterval(const TimeScale& scale, double pixels)
 {
     return Duration(niceStep(scale.nanosecondsPerPixel, pixels));
 }
 
-void drawRuler(Drawing& drawing, const Scale& scale, const trace::About& about, const Vocabulary& vocabulary,
+void drawRuler(Drawing& drawing, const TimeScale& scale, const trace::About& about, const Vocabulary& vocabulary,
                const TextMeasure& measure)
 {
     const auto step = niceStep(scale.nanosecondsPerPixel, 96);
@@ -492,7 +492,7 @@ void drawRuler(Drawing& drawing, const Scale& scale, const trace::About& about, 
             return;
         }
         auto text =
-            counts ? fill(vocabulary.translate("step {}"), {grouped(stepAt(Instant(at)))}) : toText(at);
+            counts ? fillPlaceholders(vocabulary.translate("step {}"), {withThousandsSeparators(stepAt(Instant(at)))}) : toText(at);
         // Six digits may not distinguish neighbours; then show the difference to the previous
         // label.
         if (text == before) {
@@ -507,7 +507,7 @@ void drawRuler(Drawing& drawing, const Scale& scale, const trace::About& about, 
     });
 }
 
-Drawing timelineCursor(const trace::Trace& trace, std::uint64_t events, const Scale& scale,
+Drawing drawTimelineCursor(const trace::Trace& trace, std::uint64_t events, const TimeScale& scale,
                        const TimelineOptions& options)
 {
     Drawing drawing;
@@ -517,9 +517,9 @@ Drawing timelineCursor(const trace::Trace& trace, std::uint64_t events, const Sc
     if (x < scale.gutter - 1 || x > scale.width + 1 || hasWholeStage(options)) {
         return drawing;
     }
-    const Subject cursor{Subject::Kind::Cursor, options.selected};
+    const HitTarget cursor{HitTarget::Kind::Cursor, options.selected};
     drawing.add(LineItem{{x, 18}, {x, scale.height}, {ColorRole::Cursor, 1.4}, false}, cursor);
-    drawing.add(MarkItem{Mark::Pointer, {x, 21}, 12, ColorRole::Cursor}, cursor);
+    drawing.add(IconItem{IconKind::Pointer, {x, 21}, 12, ColorRole::Cursor}, cursor);
     const auto selected = options.selected;
     if (!selected || selected.value > events) {
         return drawing;
@@ -538,7 +538,7 @@ Drawing timelineCursor(const trace::Trace& trace, std::uint64_t events, const Sc
         places.y(static_cast<std::size_t>(lane - options.lanes.begin()), options.scroll);
     if (y >= rulerHeight - 4) {
         drawing.add(EllipseItem{{at, y}, 8, 8, {ColorRole::Cursor, 0.15}, true, {ColorRole::Cursor, 2}, true},
-                    {Subject::Kind::Event, selected, event.node, event.peer});
+                    {HitTarget::Kind::Event, selected, event.node, event.peer});
     }
     return drawing;
 }
@@ -546,20 +546,20 @@ Drawing timelineCursor(const trace::Trace& trace, std::uint64_t events, const Sc
 namespace {
 
 /// Whether the node is down at the cursor's instant.
-bool isDown(const Frame& frame, NodeId node)
+bool isDown(const TimelineFrame& frame, NodeId node)
 {
     const auto lane = frame.index.lanes().find(node);
     if (lane == frame.index.lanes().end()) {
         return false;
     }
-    const auto at = frame.options.selected ? frame.options.selected : frame.known;
+    const auto at = frame.options.selected ? frame.options.selected : frame.lastKnown;
     const auto next = std::ranges::upper_bound(lane->second, at, {}, &trace::LaneChange::event);
     return next != lane->second.begin() && std::prev(next)->life == trace::Life::Crashed;
 }
 
 } // namespace
 
-void drawGutter(Frame& frame)
+void drawGutter(TimelineFrame& frame)
 {
     const auto& scale = frame.scale;
     frame.drawing.add(RectItem{{0, 20, scale.gutter - 6, scale.height - 20}, 0, {ColorRole::Background}});
@@ -569,7 +569,7 @@ void drawGutter(Frame& frame)
         if (y < rulerHeight - 4 || y > scale.height) {
             continue;
         }
-        const Subject subject{Subject::Kind::Lane, {}, node};
+        const HitTarget target{HitTarget::Kind::Lane, {}, node};
         const bool chosen = node == frame.laneOf(frame.options.selectedNode);
         const bool ofClients = isClient(node) || node == clientsLane;
         const bool highlighted = std::ranges::any_of(
@@ -580,7 +580,7 @@ void drawGutter(Frame& frame)
                      3,
                      highlighted ? Fill{ColorRole::Cursor, 0.2} : Fill{chosen ? ColorRole::Selected : ColorRole::Background},
                      true},
-            subject);
+            target);
         const auto color = isDown(frame, node) && !frame.groupLanes.contains(node) ? ColorRole::Faint
             : ofClients                                                          ? ColorRole::Muted
                                                                                  : ColorRole::Text;
@@ -589,14 +589,14 @@ void drawGutter(Frame& frame)
                                    color,
                                    size,
                                    ofClients ? Typeface::Ui : Typeface::UiBold},
-                          subject);
+                          target);
     }
 }
 
-Drawing timeline(const TimelineIndex& index, const Scale& scale, const TimelineOptions& options,
+Drawing drawTimeline(const TimelineIndex& index, const TimeScale& scale, const TimelineOptions& options,
                  const TextMeasure& measure)
 {
-    Frame frame(index, scale, options, measure);
+    TimelineFrame frame(index, scale, options, measure);
     drawGrid(frame.drawing, scale);
     if (index.size() > 0) {
         drawLanes(frame);
@@ -607,7 +607,7 @@ Drawing timeline(const TimelineIndex& index, const Scale& scale, const TimelineO
         drawAnnotations(frame);
         auto annotations = std::exchange(frame.drawing.items, {});
         drawFolds(frame);
-        drawMarks(frame);
+        drawLandmarks(frame);
         std::ranges::move(annotations, std::back_inserter(frame.drawing.items));
         std::swap(frame.drawing, marks);
         drawMessages(frame);
@@ -619,7 +619,7 @@ Drawing timeline(const TimelineIndex& index, const Scale& scale, const TimelineO
     }
     drawRuler(frame.drawing, scale, index.about(), options.vocabulary, measure);
     if (options.showCursor) {
-        auto cursor = timelineCursor(index.trace(), index.size(), scale, options);
+        auto cursor = drawTimelineCursor(index.trace(), index.size(), scale, options);
         std::ranges::move(cursor.items, std::back_inserter(frame.drawing.items));
     }
     return std::move(frame.drawing);

@@ -18,57 +18,57 @@
 namespace lightcone::render {
 
 /// A stretch of time that is drawn as one narrow mark.
-struct Fold
+struct FoldedInterval
 {
     Instant from{};
     Instant to{};
     static constexpr double width = 26; ///< pixels, at most
-    friend bool operator==(const Fold&, const Fold&) = default;
+    friend bool operator==(const FoldedInterval&, const FoldedInterval&) = default;
 };
 
 /// The longest stretches up to `last` that have only routine messages: no fault, note, request or
 /// change of role. In order.
-std::vector<Fold> quietIntervals(const trace::Trace&, EventId last);
+std::vector<FoldedInterval> quietIntervals(const trace::Trace&, EventId last);
 
 /// The axis "Steps" around one picture: see timelineSteps().
 struct StepAxis
 {
     /// An event that has room of its own. Other events stand between the knots, by their time.
-    struct Knot
+    struct EventPosition
     {
         EventId event{};
         Instant at{};
         double x = 0;
     };
     /// Idle time between two knots.
-    struct Idle
+    struct IdleInterval
     {
-        Knot from{};
-        Knot to{};
+        EventPosition from{};
+        EventPosition to{};
         double left = 0;
         double right = 0;
         bool hides = false; ///< whether routine messages are folded into it
     };
-    std::vector<Knot> knots{}; ///< in order; at least one
-    std::vector<Idle> idle{};
+    std::vector<EventPosition> positions{}; ///< in order; at least one
+    std::vector<IdleInterval> idle{};
     bool showsBegin = false; ///< of the run
     bool showsEnd = false;
 
     /// The last knot at or left of x; else the first.
-    [[nodiscard]] const Knot& knotAt(double x) const;
-    [[nodiscard]] bool isKnot(EventId) const;
-    [[nodiscard]] bool folds(EventId) const;
+    [[nodiscard]] const EventPosition& positionAt(double x) const;
+    [[nodiscard]] bool hasOwnPosition(EventId) const;
+    [[nodiscard]] bool isFolded(EventId) const;
 };
 
 /// Maps instants to x coordinates, in the drawing's own pixels.
-struct Scale
+struct TimeScale
 {
     Instant first{}; ///< at the left edge of the plot
     double nanosecondsPerPixel = 100'000;
     double width = 800;
     double height = 400;
     double gutter = 54; ///< room for the lanes' names, left of the plot
-    std::vector<Fold> folds{}; ///< in order, without overlaps
+    std::vector<FoldedInterval> folds{}; ///< in order, without overlaps
     /// Replaces the steady flow of time; such a scale cannot be zoomed, panned or fitted.
     std::shared_ptr<const StepAxis> steps{};
 
@@ -81,28 +81,28 @@ struct Scale
     [[nodiscard]] double plotWidth() const { return width > gutter ? width - gutter : 1; }
 
     /// Zooms around x; a factor below 1 shows a shorter time.
-    [[nodiscard]] Scale zoomed(double x, double factor) const;
-    [[nodiscard]] Scale panned(double pixels) const;
+    [[nodiscard]] TimeScale zoomed(double x, double factor) const;
+    [[nodiscard]] TimeScale panned(double pixels) const;
 
     /// Shows everything from first to last with a small margin.
-    [[nodiscard]] Scale fitted(Instant first, Instant last) const;
+    [[nodiscard]] TimeScale fitted(Instant first, Instant last) const;
 
     static constexpr double finest = 0.01; ///< nanoseconds per pixel
     static constexpr double coarsest = 1e12;
-    friend bool operator==(const Scale&, const Scale&) = default;
+    friend bool operator==(const TimeScale&, const TimeScale&) = default;
 };
 
 /// The shortest time of 1, 2 or 5 times a power of ten that is `pixels` wide.
-Duration roundStep(const Scale&, double pixels);
+Duration roundTickInterval(const TimeScale&, double pixels);
 
 /// Whether many clients share one lane.
-enum class Clients : std::uint8_t { Together, Apart };
+enum class ClientLaneMode : std::uint8_t { Together, Apart };
 
 /// The id of the lane that many clients share; neither a member nor a client.
 constexpr NodeId clientsLane(firstClient - 1);
 
 /// Which clock stamps the events in which a node sends or receives.
-enum class Clocks : std::uint8_t {
+enum class ClockKind : std::uint8_t {
     None,
     Physical, ///< the node's own, which may be wrong
     Lamport,
@@ -112,14 +112,14 @@ enum class Clocks : std::uint8_t {
 struct TimelineOptions
 {
     std::vector<NodeId> lanes{}; ///< from top to bottom; see allLanes()
-    Clients clients = Clients::Together; ///< for `lanes` that leave out clients
+    ClientLaneMode clients = ClientLaneMode::Together; ///< for `lanes` that leave out clients
     EventId selected{};
     NodeId selectedNode{};
     Instant cursor{};
     bool showCursor = true;
     bool lightCone = false;
     bool pastOnly = false; ///< shows only the causal past of the selected event
-    Cone cone{}; ///< the cone of the selected event
+    CausalCone cone{}; ///< the cone of the selected event
     /// The events that match the filter, in order; nullptr without a filter.
     const std::vector<std::uint32_t>* matches = nullptr;
     /// When clients' operations took effect; nullptr if unknown.
@@ -133,7 +133,7 @@ struct TimelineOptions
     bool steps = false; ///< which axis is wanted; fewer clients have a lane of their own in steps
     /// Clients share a lane if their own ones would be more than these.
     std::size_t readableLanes = std::numeric_limits<std::size_t>::max();
-    Clocks clocks = Clocks::None; ///< on the axis "Steps"; None leaves the choice to a lesson
+    ClockKind clocks = ClockKind::None; ///< on the axis "Steps"; None leaves the choice to a lesson
 
     /// nullptr if the node is in no group.
     [[nodiscard]] const std::vector<NodeId>* groupOf(NodeId) const;
@@ -144,14 +144,14 @@ struct TimelineOptions
 
 /// Members in the plan's order, then clients with events. If there are more clients than lanes for
 /// them, they share clientsLane or are listed below it.
-std::vector<NodeId> allLanes(const TimelineIndex&, Clients = Clients::Together,
+std::vector<NodeId> allLanes(const TimelineIndex&, ClientLaneMode = ClientLaneMode::Together,
                              std::size_t maxClientLanes = 12);
 
 /// The same, with one lane for each group.
 std::vector<NodeId> allLanes(const TimelineIndex&, const TimelineOptions&);
 
 /// The width of the gutter for the lanes' names.
-double gutterFor(const TimelineIndex&, const TimelineOptions&, const TextMeasure&);
+double gutterWidthFor(const TimelineIndex&, const TimelineOptions&, const TextMeasure&);
 
 /// The height of each lane, and the scroll range.
 struct LaneLayout
@@ -172,11 +172,11 @@ std::size_t readableLanes(double height);
 /// The space-time diagram: a lane for each node with its roles, an arrow for each message, marks,
 /// notes, ruler and cursor. Arrows that are too dense are combined into bundles with a count;
 /// nothing is left out. The cost depends on the picture's size, not on the trace's.
-Drawing timeline(const TimelineIndex&, const Scale&, const TimelineOptions&, const TextMeasure&);
+Drawing drawTimeline(const TimelineIndex&, const TimeScale&, const TimelineOptions&, const TextMeasure&);
 
 /// Only the cursor, which moves while everything else stays. `events`: how much of the trace may be
 /// read.
-Drawing timelineCursor(const trace::Trace&, std::uint64_t events, const Scale&,
+Drawing drawTimelineCursor(const trace::Trace&, std::uint64_t events, const TimeScale&,
                        const TimelineOptions&);
 
 } // namespace lightcone::render

@@ -33,7 +33,7 @@ std::vector<std::string> annotationLines(std::string_view text)
 }
 
 /// A free place near the point; the first one if none is free.
-Rect freeRectForCard(const Frame& frame, Point at, double width, double height)
+Rect freeRectForCard(const TimelineFrame& frame, Point at, double width, double height)
 {
     const auto inside = [&](double x, double y) {
         return Rect{std::max(frame.scale.gutter, std::min(x, frame.scale.width - width - 2)),
@@ -51,7 +51,7 @@ Rect freeRectForCard(const Frame& frame, Point at, double width, double height)
     return inside(at.x + 12, at.y + 12);
 }
 
-void drawAnnotationCard(Frame& frame, Point at, const std::string& text, const Subject& subject)
+void drawAnnotationCard(TimelineFrame& frame, Point at, const std::string& text, const HitTarget& target)
 {
     if (text.empty()
         || !Rect{frame.scale.gutter, 20, frame.scale.plotWidth(), frame.scale.height - 20}.contains(
@@ -65,29 +65,29 @@ void drawAnnotationCard(Frame& frame, Point at, const std::string& text, const S
     }
     const auto card =
         freeRectForCard(frame, at, width + 12, annotationLine * static_cast<double>(lines.size()) + 6);
-    frame.labels.block(card);
+    frame.labels.reserve(card);
     const Point edge{std::clamp(at.x, card.x, card.x + card.width),
                      std::clamp(at.y, card.y, card.y + card.height)};
     frame.drawing.add(LineItem{at, edge, {ColorRole::Text, 1}, false});
     frame.drawing.add(EllipseItem{at, 3, 3, {ColorRole::Text}});
-    frame.drawing.add(RectItem{card, 4, {ColorRole::Raised}, true, {ColorRole::Text, 1}, true}, subject);
+    frame.drawing.add(RectItem{card, 4, {ColorRole::Raised}, true, {ColorRole::Text, 1}, true}, target);
     double y = card.y;
     for (const auto& line : lines) {
         y += annotationLine;
-        frame.drawing.add(TextItem{{card.x + 6, y}, line, ColorRole::Text, annotationSize}, subject);
+        frame.drawing.add(TextItem{{card.x + 6, y}, line, ColorRole::Text, annotationSize}, target);
     }
 }
 
 } // namespace
 
-void drawAnnotations(Frame& frame)
+void drawAnnotations(TimelineFrame& frame)
 {
     drawAnomaly(frame);
     const auto pointOf = [&](EventId id) {
         return Point{frame.xOf(id), frame.yOf(frame.trace[id].node).value_or(rulerHeight - 7)};
     };
-    for (const auto& each : frame.trace.annotations().upTo(frame.known)) {
-        const Subject subject{Subject::Kind::Annotation, each.event, {}, {}, 0, each.to};
+    for (const auto& each : frame.trace.annotations().upTo(frame.lastKnown)) {
+        const HitTarget target{HitTarget::Kind::Annotation, each.event, {}, {}, 0, each.to};
         const auto from = pointOf(each.event);
         const auto to = each.to ? pointOf(each.to) : from;
         if (std::max(from.x, to.x) < frame.scale.gutter
@@ -104,10 +104,10 @@ void drawAnnotations(Frame& frame)
         const auto head = visible(to);
         if (each.to) {
             frame.drawing.add(LineItem{tail, head, {ColorRole::Text, 2, Dash::Dashed}, head.x == to.x},
-                              subject);
+                              target);
         }
         drawAnnotationCard(frame, {(tail.x + head.x) / 2, (tail.y + head.y) / 2}, each.text,
-                           subject);
+                           target);
     }
 }
 

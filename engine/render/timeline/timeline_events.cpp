@@ -13,7 +13,7 @@ using trace::Kind;
 namespace {
 
 /// The first event of each column of the density strips.
-std::vector<EventId> columnStarts(const Frame& frame, double column)
+std::vector<EventId> columnStarts(const TimelineFrame& frame, double column)
 {
     std::vector<EventId> starts;
     for (const double x : columnEdges(frame.scale.gutter, frame.scale.width + column, column)) {
@@ -23,7 +23,7 @@ std::vector<EventId> columnStarts(const Frame& frame, double column)
 }
 
 /// The number of events in each few pixels of a lane, as a bar with four possible heights.
-void drawDensity(Frame& frame, NodeId node, double y, double column,
+void drawDensity(TimelineFrame& frame, NodeId node, double y, double column,
                  const std::vector<EventId>& starts)
 {
     const auto& index = frame.index.index();
@@ -45,15 +45,15 @@ void drawDensity(Frame& frame, NodeId node, double y, double column,
             ++end;
         }
         if (step > 0) {
-            const Subject subject{
-                Subject::Kind::Bundle,         index.eventOf(node, positions[i]),      node, node,
+            const HitTarget target{
+                HitTarget::Kind::Bundle,         index.eventOf(node, positions[i]),      node, node,
                 positions[end] - positions[i], index.eventOf(node, positions[end] - 1)};
             const double height = std::round(tallest * step / 4);
             const double x = frame.scale.gutter + static_cast<double>(i) * column;
             const double width = static_cast<double>(end - i) * column;
             frame.drawing.add(
                 RectItem{{x, std::round(y - height / 2), width, height}, 0, {ColorRole::Text, 0.3}},
-                subject, frame.dims());
+                target, frame.isDimmingActive());
         }
         i = end;
     }
@@ -61,12 +61,12 @@ void drawDensity(Frame& frame, NodeId node, double y, double column,
 
 } // namespace
 
-void drawDot(Frame& frame, EventId id, double y, double& free)
+void drawDot(TimelineFrame& frame, EventId id, double y, double& free)
 {
     const auto& event = frame.trace[id];
     const double x = frame.scale.x(id, event.at);
-    const Subject subject{Subject::Kind::Event, id, event.node, event.peer};
-    const bool dimmed = frame.dims() && !frame.isHighlighted(id);
+    const HitTarget target{HitTarget::Kind::Event, id, event.node, event.peer};
+    const bool dimmed = frame.isDimmingActive() && !frame.isHighlighted(id);
     if (!frame.shows(id)) {
         return;
     }
@@ -74,7 +74,7 @@ void drawDot(Frame& frame, EventId id, double y, double& free)
     case Kind::Send:
     case Kind::Duplicate:
         if (x >= free && !frame.index.hides(event) && !trace::isCauseGuessed(frame.trace, id)) {
-            frame.drawing.add(EllipseItem{{x, y}, 2.2, 2.2, {ColorRole::Muted}}, subject, dimmed);
+            frame.drawing.add(EllipseItem{{x, y}, 2.2, 2.2, {ColorRole::Muted}}, target, dimmed);
             free = x + 1;
         }
         break;
@@ -82,11 +82,11 @@ void drawDot(Frame& frame, EventId id, double y, double& free)
     case Kind::Timer:
         if (!trace::capabilitiesOf(frame.trace.about())
                  .seesRequests) { // polls must not hide the lane's role
-            frame.drawing.add(EllipseItem{{x, y}, 1.2, 1.2, {ColorRole::Muted}}, subject, dimmed);
+            frame.drawing.add(EllipseItem{{x, y}, 1.2, 1.2, {ColorRole::Muted}}, target, dimmed);
             break;
         }
         frame.drawing.add(
-            EllipseItem{{x, y}, 3.4, 3.4, {ColorRole::Background}, true, {ColorRole::Muted, 1.4}, true}, subject,
+            EllipseItem{{x, y}, 3.4, 3.4, {ColorRole::Background}, true, {ColorRole::Muted, 1.4}, true}, target,
             dimmed);
         break;
     case Kind::Write:
@@ -95,7 +95,7 @@ void drawDot(Frame& frame, EventId id, double y, double& free)
         frame.drawing.add(RectItem{{x - 0.75, y + 5, 1.5, height},
                                    0,
                                    {event.kind == Kind::Sync ? ColorRole::Good : ColorRole::Muted, 0.8}},
-                          subject, dimmed);
+                          target, dimmed);
         break;
     }
     default:
@@ -103,7 +103,7 @@ void drawDot(Frame& frame, EventId id, double y, double& free)
     }
 }
 
-void drawEvents(Frame& frame)
+void drawEvents(TimelineFrame& frame)
 {
     const auto& index = frame.index.index();
     const double plot = std::max(1.0, frame.scale.width - frame.scale.gutter);
@@ -142,13 +142,13 @@ void drawEvents(Frame& frame)
     }
 }
 
-void drawMatches(Frame& frame)
+void drawMatches(TimelineFrame& frame)
 {
     if (frame.options.matches == nullptr) {
         return;
     }
     const auto& matches = *frame.options.matches;
-    const auto [low, high] = TimelineIndex::between(matches, frame.first, frame.last);
+    const auto [low, high] = TimelineIndex::indexRangeOf(matches, frame.first, frame.last);
     constexpr double column = 3;
     double free = -1e300;
     const bool few = high - low <= 2000;
@@ -160,9 +160,9 @@ void drawMatches(Frame& frame)
         if (x >= free) {
             const auto beyond = frame.index.firstAtOrAfter(frame.scale.at(x + column));
             const auto [from, to] =
-                TimelineIndex::between(matches, id, std::max(id, EventId(beyond.value - 1)));
+                TimelineIndex::indexRangeOf(matches, id, std::max(id, EventId(beyond.value - 1)));
             frame.drawing.add(RectItem{{x - 1, 23, column - 1, 5}, 0, {ColorRole::Cursor, 0.9}},
-                              {Subject::Kind::Bundle,
+                              {HitTarget::Kind::Bundle,
                                id,
                                {},
                                {},
@@ -173,7 +173,7 @@ void drawMatches(Frame& frame)
         const auto y = frame.yOf(event.node);
         if (few && y && *y >= rulerHeight - 4) {
             frame.drawing.add(RectItem{{x - 1, *y - 7, 2, 14}, 0, {ColorRole::Cursor}},
-                              {Subject::Kind::Event, id, event.node, event.peer});
+                              {HitTarget::Kind::Event, id, event.node, event.peer});
         }
     }
 }

@@ -5,12 +5,12 @@
 
 namespace lightcone::render {
 
-std::vector<Fold> quietIntervals(const trace::Trace& trace, EventId last)
+std::vector<FoldedInterval> quietIntervals(const trace::Trace& trace, EventId last)
 {
     using trace::Kind;
     constexpr Duration margin = std::chrono::milliseconds(15); // shows what leads to an event
     constexpr std::size_t maximum = 100;
-    std::vector<Fold> intervals;
+    std::vector<FoldedInterval> intervals;
     Instant since{};
     std::uint64_t change = 0;
     const auto& lanes = trace.lanes();
@@ -31,13 +31,13 @@ std::vector<Fold> quietIntervals(const trace::Trace& trace, EventId last)
         since = event.at;
     });
     std::ranges::stable_sort(intervals, std::ranges::greater{},
-                             [](const Fold& each) { return each.to - each.from; });
+                             [](const FoldedInterval& each) { return each.to - each.from; });
     intervals.resize(std::min(intervals.size(), maximum));
-    std::ranges::sort(intervals, {}, &Fold::from);
+    std::ranges::sort(intervals, {}, &FoldedInterval::from);
     return intervals;
 }
 
-void drawFolds(Frame& frame)
+void drawFolds(TimelineFrame& frame)
 {
     const auto& scale = frame.scale;
     for (std::size_t i = 0; i < scale.folds.size(); ++i) {
@@ -47,18 +47,18 @@ void drawFolds(Frame& frame)
         if (left >= right) {
             continue;
         }
-        const Subject subject{Subject::Kind::Fold, {}, {}, {}, i};
+        const HitTarget target{HitTarget::Kind::Fold, {}, {}, {}, i};
         frame.drawing.add(RectItem{{left, 20, right - left, scale.height - 38},
                                    3,
                                    {ColorRole::Raised, 0.85},
                                    true,
                                    {ColorRole::Faint, 1, Dash::Dashed},
                                    true},
-                          subject);
+                          target);
         const auto text = trace::durationText(fold.to - fold.from);
         const double width = frame.measure.width(text, Typeface::Data, 10.5);
-        frame.label({(left + right - width) / 2, scale.height - 5}, text, ColorRole::Muted, 10.5,
-                    Typeface::Data, subject);
+        frame.tryDrawLabel({(left + right - width) / 2, scale.height - 5}, text, ColorRole::Muted, 10.5,
+                    Typeface::Data, target);
     }
 }
 

@@ -19,9 +19,9 @@ class LabelSpace
 {
 public:
     /// Returns whether the place was free.
-    bool take(const Rect& rect);
+    bool tryReserve(const Rect& rect);
     [[nodiscard]] bool isFree(const Rect& rect) const;
-    void block(const Rect& rect);
+    void reserve(const Rect& rect);
 
 private:
     /// the occupied rectangles of each row
@@ -29,29 +29,29 @@ private:
 };
 
 /// Shared data of the functions that draw one timeline.
-struct Frame
+struct TimelineFrame
 {
-    Frame(const TimelineIndex&, const Scale&, const TimelineOptions&, const TextMeasure&,
+    TimelineFrame(const TimelineIndex&, const TimeScale&, const TimelineOptions&, const TextMeasure&,
           EventId upTo = trace::newestEvent);
 
     const TimelineIndex& index;
     const trace::Trace& trace;
-    const Scale& scale;
+    const TimeScale& scale;
     const TimelineOptions& options;
     const TextMeasure& measure;
     const Staging& staging;
-    EventId known{}; ///< later events are not shown
+    EventId lastKnown{}; ///< later events are not shown
     Drawing drawing{};
     LabelSpace labels{};
     LaneLayout laneLayout{};
     std::map<NodeId, double> laneY{};
     std::map<NodeId, NodeId> groupLanes{}; ///< of the members of groups
-    struct Range
+    struct EventRange
     {
         EventId begin;
         EventId end; ///< after the last
     };
-    std::vector<Range> unfolded{}; ///< the visible events outside of folds
+    std::vector<EventRange> unfolded{}; ///< the visible events outside of folds
     EventId first{}; ///< the first visible event
     EventId last{}; ///< none if no event is visible
     Instant end{}; ///< the current end of the trace
@@ -71,7 +71,7 @@ struct Frame
     [[nodiscard]] std::optional<double> yOf(NodeId) const;
 
     /// The node must have a lane: see yOf().
-    [[nodiscard]] double laneAt(NodeId node) const { return laneY.at(laneOf(node)); }
+    [[nodiscard]] double laneYOf(NodeId node) const { return laneY.at(laneOf(node)); }
 
     [[nodiscard]] double xOf(EventId id) const { return scale.x(id, trace[id].at); }
 
@@ -79,7 +79,7 @@ struct Frame
     [[nodiscard]] EventId endOf(EventId message) const
     {
         const auto ended = index.index().endOf(message);
-        return ended <= known ? ended : EventId{};
+        return ended <= lastKnown ? ended : EventId{};
     }
 
     /// With the names that the picture shows.
@@ -108,15 +108,15 @@ struct Frame
 
     /// Whether the event is highlighted: in the cone and among the matches.
     [[nodiscard]] bool isHighlighted(EventId) const;
-    [[nodiscard]] bool dims() const { return options.lightCone || options.matches != nullptr; }
-    [[nodiscard]] bool among(EventId) const;
+    [[nodiscard]] bool isDimmingActive() const { return options.lightCone || options.matches != nullptr; }
+    [[nodiscard]] bool matchesFilter(EventId) const;
 
     /// Draws a text if it fits into the plot without overlapping another one.
-    bool label(Point at, const std::string& text, ColorRole, double size, Typeface, Subject = {},
+    bool tryDrawLabel(Point at, const std::string& text, ColorRole, double size, Typeface, HitTarget = {},
                bool dimmed = false);
 
     /// Draws a line, clipped to the plot. Returns whether any of it is visible.
-    bool line(Point from, Point to, const Stroke&, bool arrow, Subject, bool dimmed);
+    bool drawClippedLine(Point from, Point to, const Stroke&, bool arrow, HitTarget, bool dimmed);
 
 private:
     void findEventsInTime();
@@ -129,22 +129,22 @@ private:
 bool hasWholeStage(const TimelineOptions&);
 
 /// "read x → 2": the words on the bar of an operation, with its answer once it is known.
-std::string operationLabel(const Frame&, EventId request);
+std::string operationLabel(const TimelineFrame&, EventId request);
 
-void drawGrid(Drawing&, const Scale&);
-void drawRuler(Drawing&, const Scale&, const trace::About&, const Vocabulary&, const TextMeasure&);
-void drawLanes(Frame&);
-void labelRoles(Frame&); ///< those that have no label yet, wherever their bands have room
-void drawOperations(Frame&);
-void drawMessages(Frame&); ///< includes the dots or density of events on the lanes
-void drawMarks(Frame&); ///< faults, narration, notes
-void drawGutter(Frame&);
-void drawFolds(Frame&);
-void drawAnnotations(Frame&);
+void drawGrid(Drawing&, const TimeScale&);
+void drawRuler(Drawing&, const TimeScale&, const trace::About&, const Vocabulary&, const TextMeasure&);
+void drawLanes(TimelineFrame&);
+void labelRoles(TimelineFrame&); ///< those that have no label yet, wherever their bands have room
+void drawOperations(TimelineFrame&);
+void drawMessages(TimelineFrame&); ///< includes the dots or density of events on the lanes
+void drawLandmarks(TimelineFrame&); ///< faults, narration, notes
+void drawGutter(TimelineFrame&);
+void drawFolds(TimelineFrame&);
+void drawAnnotations(TimelineFrame&);
 
-void drawEvents(Frame&);
-void drawMatches(Frame&); ///< a strip below the ruler, and ticks on the lanes
-void drawDot(Frame&, EventId, double y, double& free); ///< `free`: where the lane's last dot ends
+void drawEvents(TimelineFrame&);
+void drawMatches(TimelineFrame&); ///< a strip below the ruler, and ticks on the lanes
+void drawDot(TimelineFrame&, EventId, double y, double& free); ///< `free`: where the lane's last dot ends
 
 struct ArrowStyle
 {
@@ -154,13 +154,13 @@ struct ArrowStyle
 };
 
 /// The arrow of a message, whose ends must have lanes.
-void drawMessage(Frame&, EventId message, ArrowStyle);
-bool isDimmed(const Frame&, EventId message);
+void drawMessage(TimelineFrame&, EventId message, ArrowStyle);
+bool isDimmed(const TimelineFrame&, EventId message);
 
 /// How a fault or another landmark is marked.
 struct LandmarkStyle
 {
-    Mark mark = Mark::Star;
+    IconKind icon = IconKind::Star;
     ColorRole color = ColorRole::Muted;
     int weight = 0; ///< the mark with the largest weight is visible
 };
@@ -175,7 +175,7 @@ std::string landmarkLabel(const trace::About&, const trace::Event&, std::size_t 
 std::optional<node::Reason> reasonAt(const TimelineIndex&, EventId step, EventId known);
 
 /// Whether a role is worth a band and a label: those of followers are not.
-bool standsOut(const trace::LaneChange&);
+bool isNotableRole(const trace::LaneChange&);
 bool showsRole(const trace::About&, const trace::LaneChange&, const Vocabulary&);
 ColorRole roleColor(const trace::About&, const trace::LaneChange&, const Vocabulary&);
 
@@ -186,7 +186,7 @@ std::string roleEnumerator(const trace::About&, std::uint16_t role);
 std::string roleLabel(const trace::About&, const trace::LaneChange&, const Vocabulary&);
 
 /// A message's label, as much of it as has at most that width. It cuts no word.
-std::string labelWithinWidth(const TextMeasure&, const Label&, std::string_view type, double size,
+std::string labelWithinWidth(const TextMeasure&, const MessageLabel&, std::string_view type, double size,
                         double width);
 
 /// The colour of the type of a message, request or reply.
@@ -196,7 +196,7 @@ ColorRole messageColor(const trace::Event&);
 std::vector<double> columnEdges(double first, double end, double column);
 
 constexpr double rulerHeight = 34;
-constexpr double flagRow = 27; ///< the row for events without a lane
+constexpr double landmarkRowY = 27; ///< the row for events without a lane
 
 /// If more events than this are visible, arrows are drawn as bundles.
 constexpr std::uint64_t maxUnbundledEvents = 20'000;

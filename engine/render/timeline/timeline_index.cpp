@@ -75,13 +75,13 @@ void TimelineIndex::grow(EventId last)
         if ((number - 1) % notableBlockSize == 0) {
             m_instants.push_back(event.at);
         }
-        takeIn(EventId(number), event);
+        indexEvent(EventId(number), event);
     }
     m_size = end;
-    takeInLanes(EventId(end));
+    indexLaneChanges(EventId(end));
 }
 
-void TimelineIndex::takeIn(EventId id, const trace::Event& event)
+void TimelineIndex::indexEvent(EventId id, const trace::Event& event)
 {
     const auto number = static_cast<std::uint32_t>(id.value);
     switch (event.kind) {
@@ -106,20 +106,20 @@ void TimelineIndex::takeIn(EventId id, const trace::Event& event)
         break;
     case Kind::Deliver:
     case Kind::Drop:
-        end(event.cause, id);
+        recordEnd(event.cause, id);
         break;
     case Kind::Reply:
         if (const auto next = m_model.ended().subspan(m_endCount);
             !next.empty() && next.front().end == id) {
             const auto begin = next.front().begin;
-            m_ends[between(m_requests, begin, begin).first] = ++m_endCount;
-            end(begin, id);
+            m_ends[indexRangeOf(m_requests, begin, begin).first] = ++m_endCount;
+            recordEnd(begin, id);
         }
         break;
     case Kind::Note:
         m_notes.push_back(number);
         if (const auto lane = trace::laneAtContact(trace(), id)) {
-            takeInLanes(id);
+            indexLaneChanges(id);
             m_lanes[lane->node].push_back(*lane);
         }
         break;
@@ -131,7 +131,7 @@ void TimelineIndex::takeIn(EventId id, const trace::Event& event)
     }
 }
 
-void TimelineIndex::end(EventId begun, EventId by)
+void TimelineIndex::recordEnd(EventId begun, EventId by)
 {
     const auto number = static_cast<std::uint32_t>(begun.value);
     // Messages that began last usually end first, so search from the end.
@@ -145,7 +145,7 @@ void TimelineIndex::end(EventId begun, EventId by)
     }
 }
 
-void TimelineIndex::takeInLanes(EventId last)
+void TimelineIndex::indexLaneChanges(EventId last)
 {
     const auto& track = trace().lanes();
     const auto published = track.size();
@@ -219,7 +219,7 @@ bool repeatsInVain(const TimelineIndex& index, EventId id)
     if (!event.cause || trace[event.cause].kind != Kind::Timer || route == index.routes().end()) {
         return false;
     }
-    const auto place = TimelineIndex::between(route->second, id, id).first;
+    const auto place = TimelineIndex::indexRangeOf(route->second, id, id).first;
     const auto before = place > 0 ? EventId(route->second[place - 1]) : EventId{};
     const auto end = before ? index.index().endOf(before) : EventId{};
     if (!end || end > id || trace[end].kind != Kind::Drop || trace[before].tag != event.tag) {
@@ -276,7 +276,7 @@ EventId TimelineIndex::notableBefore(EventId id) const
     const auto last = std::min(id ? id.value - 1 : 0, m_size);
     for (auto interval = (last + notableBlockSize - 1) / notableBlockSize; interval > 0; --interval) {
         const auto& found = notablesOf(interval - 1);
-        if (const auto count = between(found, {}, EventId(last)).second; count > 0) {
+        if (const auto count = indexRangeOf(found, {}, EventId(last)).second; count > 0) {
             return EventId(found[count - 1]);
         }
     }
@@ -288,7 +288,7 @@ EventId TimelineIndex::notableAfter(EventId id, EventId last) const
     last = std::min(last, EventId(m_size));
     for (auto interval = id.value / notableBlockSize; interval * notableBlockSize < last.value; ++interval) {
         const auto& found = notablesOf(interval);
-        if (const auto [low, high] = between(found, EventId(id.value + 1), last); low < high) {
+        if (const auto [low, high] = indexRangeOf(found, EventId(id.value + 1), last); low < high) {
             return EventId(found[low]);
         }
     }
@@ -327,7 +327,7 @@ std::vector<EventId> TimelineIndex::inFlightAt(EventId first) const
 
 const analysis::requests::Request* TimelineIndex::requestAt(EventId id) const
 {
-    const auto [low, high] = between(m_requests, id, id);
+    const auto [low, high] = indexRangeOf(m_requests, id, id);
     return low < high && m_ends[low] != 0 ? &m_model.ended()[m_ends[low] - 1] : nullptr;
 }
 
@@ -337,7 +337,7 @@ EventId TimelineIndex::replyOf(EventId request) const
     return found != nullptr ? found->end : EventId{};
 }
 
-std::pair<std::size_t, std::size_t> TimelineIndex::between(const std::vector<std::uint32_t>& sorted,
+std::pair<std::size_t, std::size_t> TimelineIndex::indexRangeOf(const std::vector<std::uint32_t>& sorted,
                                                            EventId first, EventId last)
 {
     const auto low = std::lower_bound(sorted.begin(), sorted.end(), first.value);

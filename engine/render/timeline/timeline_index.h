@@ -118,13 +118,13 @@ public:
     [[nodiscard]] std::shared_ptr<LogicalClocks>& clocks() const { return m_clocks; }
 
     /// The elements of a sorted list within first … last.
-    static std::pair<std::size_t, std::size_t> between(const std::vector<std::uint32_t>& sorted,
+    static std::pair<std::size_t, std::size_t> indexRangeOf(const std::vector<std::uint32_t>& sorted,
                                                        EventId first, EventId last);
 
 private:
-    void takeIn(EventId id, const trace::Event& event);
-    void takeInLanes(EventId last);
-    void end(EventId begun, EventId by);
+    void indexEvent(EventId id, const trace::Event& event);
+    void indexLaneChanges(EventId last);
+    void recordEnd(EventId begun, EventId by);
 
     [[nodiscard]] const std::vector<std::uint32_t>& notablesOf(std::uint64_t interval) const;
 

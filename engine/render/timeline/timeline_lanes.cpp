@@ -29,7 +29,7 @@ struct LaneInterval
 /// Narrower parts are combined and look like the last of them.
 constexpr double narrowest = 5;
 
-std::vector<LaneInterval> laneIntervalsOf(const Frame& frame, const std::vector<LaneChange>& changes)
+std::vector<LaneInterval> laneIntervalsOf(const TimelineFrame& frame, const std::vector<LaneChange>& changes)
 {
     std::vector<LaneInterval> intervals;
     const auto& scale = frame.scale;
@@ -40,7 +40,7 @@ std::vector<LaneInterval> laneIntervalsOf(const Frame& frame, const std::vector<
     }
     const bool crowded = changes.end() - change > 2000 && !scale.steps;
     for (; change != changes.end(); ++change) {
-        if (change->event > frame.known) {
+        if (change->event > frame.lastKnown) {
             break;
         }
         if (intervals.size() > 1 && crowded) {
@@ -76,12 +76,12 @@ std::vector<LaneInterval> laneIntervalsOf(const Frame& frame, const std::vector<
 }
 
 /// Adds the line in the middle to `lines`, because painters draw many lines at once faster.
-void drawLaneInterval(Frame& frame, NodeId node, double y, const LaneInterval& interval,
-                 std::vector<Item>& lines)
+void drawLaneInterval(TimelineFrame& frame, NodeId node, double y, const LaneInterval& interval,
+                 std::vector<DrawingItem>& lines)
 {
     const double half = std::clamp(frame.laneLayout.spacing * 0.12, 2.5, 4.5);
     const double width = interval.to - interval.from;
-    const Subject subject{Subject::Kind::Lane, interval.laneState.event, node};
+    const HitTarget target{HitTarget::Kind::Lane, interval.laneState.event, node};
     const Point from{interval.from, y};
     const Point to{interval.to, y};
     auto& drawing = frame.drawing;
@@ -89,40 +89,40 @@ void drawLaneInterval(Frame& frame, NodeId node, double y, const LaneInterval& i
     case Life::NotStarted:
         return;
     case Life::Crashed:
-        lines.push_back({LineItem{from, to, {ColorRole::Bad, 1.2, Dash::Dashed, 0.4}, false}, subject});
+        lines.push_back({LineItem{from, to, {ColorRole::Bad, 1.2, Dash::Dashed, 0.4}, false}, target});
         return;
     case Life::Paused:
     case Life::Up:
         break;
     }
     const bool paused = interval.laneState.life == Life::Paused;
-    if (standsOut(interval.laneState) && showsRole(frame.about(), interval.laneState, frame.options.vocabulary)) {
+    if (isNotableRole(interval.laneState) && showsRole(frame.about(), interval.laneState, frame.options.vocabulary)) {
         const bool leads = interval.laneState.tone == describe::Tone::Strong;
         const double thick = leads ? half : half / 2;
         drawing.add(RectItem{{interval.from, y - thick, width, 2 * thick},
                              width > 12 ? thick : 0.0,
                              {roleColor(frame.about(), interval.laneState, frame.options.vocabulary),
                               paused ? 0.2 : 0.45}},
-                    subject);
+                    target);
     } else if (!frame.scale.steps && interval.laneState.epoch > 0) {
         drawing.add(RectItem{{interval.from, y - half / 2, width, half},
                              0,
                              {termColor(interval.laneState.epoch), paused ? 0.06 : 0.14}},
-                    subject);
+                    target);
     }
     Stroke stroke{ColorRole::Faint, 1.2, Dash::Solid, paused ? 0.9 : 0.45};
     if (paused) {
         stroke.dash = Dash::Dotted;
     }
-    lines.push_back({LineItem{from, to, stroke, false}, subject});
+    lines.push_back({LineItem{from, to, stroke, false}, target});
 }
 
 } // namespace
 
-void drawLanes(Frame& frame)
+void drawLanes(TimelineFrame& frame)
 {
     const auto& scale = frame.scale;
-    std::vector<Item> lines;
+    std::vector<DrawingItem> lines;
     for (const auto node : frame.options.lanes) {
         const double y = frame.laneY.at(node);
         if (y < rulerHeight - 4 || y > scale.height) {
@@ -133,18 +133,18 @@ void drawLanes(Frame& frame)
                                        {scale.steps ? scale.width : frame.right, y},
                                        {ColorRole::Faint, 1, Dash::Dotted, 0.6},
                                        false},
-                              {Subject::Kind::Lane, {}, node});
+                              {HitTarget::Kind::Lane, {}, node});
             continue;
         }
         if (frame.groupLanes.contains(node)) {
             const double left = std::clamp(scale.x(EventId(1), {}), scale.gutter, frame.right);
             frame.drawing.add(RectItem{{left, y - 5, frame.right - left, 10}, 5, {ColorRole::Line}},
-                              {Subject::Kind::Lane, {}, node});
+                              {HitTarget::Kind::Lane, {}, node});
             continue;
         }
         if (scale.steps && frame.right < scale.width) {
             lines.push_back({LineItem{{frame.right, y}, {scale.width, y}, {ColorRole::Line}, false},
-                             {Subject::Kind::Lane, {}, node}});
+                             {HitTarget::Kind::Lane, {}, node}});
         }
         const auto lane = frame.index.lanes().find(node);
         if (lane == frame.index.lanes().end()) {
@@ -170,19 +170,19 @@ struct RoleInterval
 };
 
 /// The label stays on its band: at the beginning, or at the first free place.
-void labelRole(Frame& frame, const RoleInterval& role)
+void labelRole(TimelineFrame& frame, const RoleInterval& role)
 {
     const auto& [from, to, look] = role.interval;
     const double size = frame.laneLayout.spacing >= 35 ? 11.5 : 10.5;
     const double lift = std::clamp(frame.laneLayout.spacing / 2 - size, 3.0, 5.0) + 0.28 * size;
-    const Subject subject{Subject::Kind::Event, look.event, look.node};
+    const HitTarget target{HitTarget::Kind::Event, look.event, look.node};
     const auto text = roleLabel(frame.trace.about(), look, frame.options.vocabulary);
     for (const auto& form : {text, shortForm(text)}) {
         for (int step = 0; !form.empty() && step < 30 && (step == 0 || from + 24 * step < to - 40);
              ++step) {
-            if (frame.label({from + 3 + 24 * step, role.y - lift}, form,
+            if (frame.tryDrawLabel({from + 3 + 24 * step, role.y - lift}, form,
                             roleColor(frame.about(), look, frame.options.vocabulary), size,
-                            Typeface::UiBold, subject)) {
+                            Typeface::UiBold, target)) {
                 return;
             }
         }
@@ -191,7 +191,7 @@ void labelRole(Frame& frame, const RoleInterval& role)
 
 } // namespace
 
-void labelRoles(Frame& frame)
+void labelRoles(TimelineFrame& frame)
 {
     constexpr std::size_t maximum = 40;
     std::vector<RoleInterval> roles;
@@ -207,7 +207,7 @@ void labelRoles(Frame& frame)
             const bool labelled =
                 frame.scale.steps && frame.xOf(interval.laneState.event) >= frame.scale.gutter;
             const double minimum = intervals.size() > maximum || frame.scale.steps ? 24 : 0;
-            if (standsOut(interval.laneState) && !labelled && interval.to - interval.from >= minimum) {
+            if (isNotableRole(interval.laneState) && !labelled && interval.to - interval.from >= minimum) {
                 roles.push_back({interval, y->second});
             }
         }
@@ -225,7 +225,7 @@ constexpr int maxRows = 4;
 constexpr int maxCrowdRows = 8;
 
 /// The visible properties of an operation's bar.
-struct Bar
+struct OperationBar
 {
     double from = 0;
     double to = 0;
@@ -237,10 +237,10 @@ struct Bar
 };
 
 /// One bar for every few pixels, without looking at single operations.
-std::vector<Bar> crowdOf(const Frame& frame, const std::vector<std::uint32_t>& requests)
+std::vector<OperationBar> crowdOf(const TimelineFrame& frame, const std::vector<std::uint32_t>& requests)
 {
     constexpr double column = 4;
-    std::vector<Bar> bars;
+    std::vector<OperationBar> bars;
     const auto& scale = frame.scale;
     const auto firstFrom = [&](auto from, EventId event) {
         return std::lower_bound(from, requests.end(), event.value);
@@ -261,9 +261,9 @@ std::vector<Bar> crowdOf(const Frame& frame, const std::vector<std::uint32_t>& r
 
 /// Stacks overlapping bars in rows. When the last row is full, its bars are combined with a count,
 /// if their clients may share a bar.
-std::vector<Bar> inRows(std::vector<Bar> bars, int maximum, bool share)
+std::vector<OperationBar> inRows(std::vector<OperationBar> bars, int maximum, bool share)
 {
-    std::vector<Bar> placed;
+    std::vector<OperationBar> placed;
     std::vector<double> freeFrom(static_cast<std::size_t>(maximum), -1e300);
     std::optional<std::size_t> inLast;
     for (auto& bar : bars) {
@@ -287,13 +287,13 @@ std::vector<Bar> inRows(std::vector<Bar> bars, int maximum, bool share)
 }
 
 /// The bars of visible operations in order. Bars that are too short are combined with a count.
-std::vector<Bar> barsOf(const Frame& frame, std::span<const std::uint32_t> requests)
+std::vector<OperationBar> barsOf(const TimelineFrame& frame, std::span<const std::uint32_t> requests)
 {
-    std::vector<Bar> bars;
+    std::vector<OperationBar> bars;
     for (const auto number : requests) {
         const EventId request(number);
         const auto end = frame.index.replyOf(request);
-        const auto reply = end <= frame.known ? end : EventId{};
+        const auto reply = end <= frame.lastKnown ? end : EventId{};
         const double from = frame.xOf(request);
         const double to = reply ? frame.xOf(reply) : frame.right;
         if (to < frame.scale.gutter) {
@@ -310,20 +310,20 @@ std::vector<Bar> barsOf(const Frame& frame, std::span<const std::uint32_t> reque
     return bars;
 }
 
-std::vector<Bar> barsOfClient(const Frame& frame, const std::vector<std::uint32_t>& requests)
+std::vector<OperationBar> barsOfClient(const TimelineFrame& frame, const std::vector<std::uint32_t>& requests)
 {
     if (frame.eventsInView() > maxUnbundledEvents && !frame.scale.steps) {
         return crowdOf(frame, requests);
     }
     // Operations of one client rarely overlap much: search back a little for those that reach into
     // the picture.
-    const auto [low, high] = TimelineIndex::between(requests, frame.first, frame.last);
+    const auto [low, high] = TimelineIndex::indexRangeOf(requests, frame.first, frame.last);
     const auto first = low - std::min<std::size_t>(64, low);
     return inRows(barsOf(frame, std::span(requests).subspan(first, high - first)), maxRows, false);
 }
 
 /// The bars of all clients without a lane of their own.
-std::vector<Bar> barsOfCrowd(const Frame& frame)
+std::vector<OperationBar> barsOfCrowd(const TimelineFrame& frame)
 {
     const auto& requests = frame.index.requests();
     if (frame.eventsInView() > maxUnbundledEvents && !frame.scale.steps) {
@@ -335,7 +335,7 @@ std::vector<Bar> barsOfCrowd(const Frame& frame)
             shown.push_back(static_cast<std::uint32_t>(id.value));
         }
     }
-    const auto [low, high] = TimelineIndex::between(requests, frame.first, frame.last);
+    const auto [low, high] = TimelineIndex::indexRangeOf(requests, frame.first, frame.last);
     for (auto i = low; i < high; ++i) {
         shown.push_back(requests[i]);
     }
@@ -343,7 +343,7 @@ std::vector<Bar> barsOfCrowd(const Frame& frame)
 }
 
 /// Red is reserved for impossible operations, not for missing answers.
-ColorRole barColor(const Frame& frame, const Bar& bar, bool impossible)
+ColorRole barColor(const TimelineFrame& frame, const OperationBar& bar, bool impossible)
 {
     if (impossible) {
         return ColorRole::Bad;
@@ -365,7 +365,7 @@ ColorRole barColor(const Frame& frame, const Bar& bar, bool impossible)
 
 /// Steps have no instants between their events. There a pin stands just behind its request, and
 /// behind the pin before it.
-double pinInSteps(const Frame& frame, const Linearization::Point& point)
+double pinInSteps(const TimelineFrame& frame, const Linearization::Point& point)
 {
     constexpr int maxBefore = 8;
     double x = 0;
@@ -378,7 +378,7 @@ double pinInSteps(const Frame& frame, const Linearization::Point& point)
 }
 
 /// When the operation took effect (Herlihy and Wing 1990), if that is known and visible.
-std::optional<double> pinOf(const Frame& frame, const Bar& bar, const Rect& rect)
+std::optional<double> pinOf(const TimelineFrame& frame, const OperationBar& bar, const Rect& rect)
 {
     const auto& known = frame.options.linearization;
     const auto* point = known ? known->find(bar.request) : nullptr;
@@ -392,27 +392,27 @@ std::optional<double> pinOf(const Frame& frame, const Bar& bar, const Rect& rect
 }
 
 /// Draws a pin through the bar, or only its head if a label is there.
-void drawPin(Frame& frame, double x, const Rect& rect, bool throughWords, const Subject& subject,
+void drawPin(TimelineFrame& frame, double x, const Rect& rect, bool throughWords, const HitTarget& target,
              bool dimmed)
 {
     const double top = rect.y - 1;
     const double half = std::min(4.5, rect.height / 3);
     if (!throughWords) {
         frame.drawing.add(LineItem{{x, top}, {x, rect.y + rect.height}, {ColorRole::Text, 1.6}, false},
-                          subject, dimmed);
+                          target, dimmed);
     }
     frame.drawing.add(PathItem{{{x, top - half}, {x + half, top}, {x, top + half}, {x - half, top}},
                                {ColorRole::Background, 1},
                                true,
                                {ColorRole::Text},
                                true},
-                      subject, dimmed);
+                      target, dimmed);
 }
 
 /// Draws the request's text if the bar has room, beside the pin if possible. Returns whether the
 /// text covers the pin's position.
-bool labelBar(Frame& frame, const Bar& bar, const Rect& rect, std::optional<double> pin,
-              const Subject& subject, bool dimmed)
+bool labelBar(TimelineFrame& frame, const OperationBar& bar, const Rect& rect, std::optional<double> pin,
+              const HitTarget& target, bool dimmed)
 {
     const auto& request = frame.trace[bar.request];
     const double room = rect.width - 10;
@@ -433,12 +433,12 @@ bool labelBar(Frame& frame, const Bar& bar, const Rect& rect, std::optional<doub
         x = *pin + clear + 1;
     }
     const double y = rect.y + rect.height / 2 + 3.7;
-    frame.drawing.add(TextItem{{x, y}, text, ColorRole::Text, 10.5, Typeface::Data}, subject, dimmed);
-    frame.labels.block(rect);
+    frame.drawing.add(TextItem{{x, y}, text, ColorRole::Text, 10.5, Typeface::Data}, target, dimmed);
+    frame.labels.reserve(rect);
     return meets();
 }
 
-void drawBar(Frame& frame, NodeId lane, double y, double height, const Bar& bar)
+void drawBar(TimelineFrame& frame, NodeId lane, double y, double height, const OperationBar& bar)
 {
     const auto& scale = frame.scale;
     const auto& request = frame.trace[bar.request];
@@ -451,18 +451,18 @@ void drawBar(Frame& frame, NodeId lane, double y, double height, const Bar& bar)
     const auto color = barColor(frame, bar, impossible);
     const double from = std::max(bar.from, scale.gutter);
     const double to = std::min(std::max(bar.to, from + 3), scale.width);
-    Subject subject{Subject::Kind::Operation, bar.request, request.node, request.peer};
+    HitTarget target{HitTarget::Kind::Operation, bar.request, request.node, request.peer};
     if (bar.count > 1) {
-        subject.kind = Subject::Kind::Bundle;
-        subject.node = lane;
-        subject.count = bar.count;
-        subject.last = bar.reply;
+        target.kind = HitTarget::Kind::Bundle;
+        target.node = lane;
+        target.count = bar.count;
+        target.last = bar.reply;
     }
     const bool dimmed =
-        frame.dims() && !(frame.isHighlighted(bar.request) || (bar.reply && frame.isHighlighted(bar.reply)));
+        frame.isDimmingActive() && !(frame.isHighlighted(bar.request) || (bar.reply && frame.isHighlighted(bar.reply)));
     const Rect rect{from, y - height / 2, to - from, height};
     if (frame.showsHistory()) { // the lane must not cross the words out
-        frame.drawing.add(RectItem{rect, 4, {ColorRole::Background}}, subject);
+        frame.drawing.add(RectItem{rect, 4, {ColorRole::Background}}, target);
     }
     frame.drawing.add(
         RectItem{rect,
@@ -471,16 +471,16 @@ void drawBar(Frame& frame, NodeId lane, double y, double height, const Bar& bar)
                  true,
                  {color, impossible ? 2.0 : 1.0, open ? Dash::Dashed : Dash::Solid, 0.9},
                  rect.width > 6 && (impossible || !scale.steps || frame.showsHistory())},
-        subject, dimmed);
+        target, dimmed);
     const auto pin = pinOf(frame, bar, rect);
-    const bool inWords = labelBar(frame, bar, rect, pin, subject, dimmed);
+    const bool inWords = labelBar(frame, bar, rect, pin, target, dimmed);
     if (pin) {
-        drawPin(frame, *pin, rect, inWords, subject, dimmed);
+        drawPin(frame, *pin, rect, inWords, target, dimmed);
     }
     if (impossible && bar.count == 1 && bar.to <= scale.width) {
         const double size = std::min(13.0, frame.laneLayout.spacing);
-        frame.drawing.add(MarkItem{Mark::Violation, {to + size, y}, size, ColorRole::Bad}, subject);
-        frame.labels.block({to, y - size / 2, size * 1.6, size});
+        frame.drawing.add(IconItem{IconKind::Violation, {to + size, y}, size, ColorRole::Bad}, target);
+        frame.labels.reserve({to, y - size / 2, size * 1.6, size});
     }
 }
 
@@ -488,9 +488,9 @@ void drawBar(Frame& frame, NodeId lane, double y, double height, const Bar& bar)
 
 namespace {
 
-void drawBars(Frame& frame, NodeId lane, const std::vector<Bar>& bars)
+void drawBars(TimelineFrame& frame, NodeId lane, const std::vector<OperationBar>& bars)
 {
-    const double y = frame.laneAt(lane);
+    const double y = frame.laneYOf(lane);
     int rows = 1;
     for (const auto& bar : bars) {
         rows = std::max(rows, bar.row + 1);
@@ -508,7 +508,7 @@ void drawBars(Frame& frame, NodeId lane, const std::vector<Bar>& bars)
 
 } // namespace
 
-void drawOperations(Frame& frame)
+void drawOperations(TimelineFrame& frame)
 {
     if (!frame.last) {
         return;

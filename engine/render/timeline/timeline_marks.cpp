@@ -30,32 +30,32 @@ std::string shortened(const std::string& text, std::size_t maximum)
     return text;
 }
 
-std::string signText(const Frame& frame, const trace::Event& event)
+std::string signText(const TimelineFrame& frame, const trace::Event& event)
 {
     const auto& words = frame.options.vocabulary;
     const auto& about = frame.about();
     const auto name = about.nameOf(event.node);
     switch (event.kind) {
     case Kind::Crash:
-        return fill(downNodeLabels(about, event, words).sign, {name});
+        return fillPlaceholders(downNodeLabels(about, event, words).sign, {name});
     case Kind::Restart:
-        return fill(words.restarted, {name});
+        return fillPlaceholders(words.restarted, {name});
     case Kind::Pause:
-        return fill(words.paused, {name});
+        return fillPlaceholders(words.paused, {name});
     case Kind::Resume:
-        return fill(words.resumed, {name});
+        return fillPlaceholders(words.resumed, {name});
     case Kind::Cut:
     case Kind::Heal:
         if (event.detail != static_cast<std::uint8_t>(trace::Direction::OneWay)) {
             return landmarkLabel(about, event, 1, words);
         }
-        return fill(event.kind == Kind::Cut ? words.cut : words.healed,
+        return fillPlaceholders(event.kind == Kind::Cut ? words.cut : words.healed,
                     {name, about.nameOf(event.peer)});
     case Kind::Clock:
     case Kind::Disk:
     case Kind::Cpu:
     case Kind::Link:
-        return conditionOf(event);
+        return conditionText(event);
     case Kind::Act:
         return {};
     default:
@@ -67,7 +67,7 @@ std::string signText(const Frame& frame, const trace::Event& event)
     }
 }
 
-struct MarkSign
+struct LandmarkIcon
 {
     EventId first{};
     EventId last{};
@@ -86,11 +86,11 @@ bool isOnLane(Kind kind)
 }
 
 /// The row of an event's mark; between two lanes if it concerns both.
-double rowOf(const Frame& frame, const trace::Event& event)
+double rowOf(const TimelineFrame& frame, const trace::Event& event)
 {
     const auto y = frame.yOf(event.node);
     if (!isOnLane(event.kind) || !y) {
-        return flagRow;
+        return landmarkRowY;
     }
     const auto peer = frame.yOf(event.peer);
     const bool between =
@@ -98,11 +98,11 @@ double rowOf(const Frame& frame, const trace::Event& event)
     return between && peer ? (*y + *peer) / 2 : *y;
 }
 
-std::vector<MarkSign> signsInView(const Frame& frame)
+std::vector<LandmarkIcon> signsInView(const TimelineFrame& frame)
 {
     const auto& landmarks = frame.index.landmarks();
-    const auto [low, high] = TimelineIndex::between(landmarks, frame.first, frame.last);
-    std::map<std::pair<int, int>, MarkSign> cells;
+    const auto [low, high] = TimelineIndex::indexRangeOf(landmarks, frame.first, frame.last);
+    std::map<std::pair<int, int>, LandmarkIcon> cells;
     const bool crowded = high - low > 20'000;
     for (auto i = low; i < high;) {
         const EventId id(landmarks[i]);
@@ -112,14 +112,14 @@ std::vector<MarkSign> signsInView(const Frame& frame)
             continue;
         }
         const double x = frame.scale.x(event.at);
-        const double y = crowded ? flagRow : rowOf(frame, event);
+        const double y = crowded ? landmarkRowY : rowOf(frame, event);
         const auto column = static_cast<int>(std::floor(x / cell));
         auto next = i + 1;
         if (crowded) {
             const auto beyond = frame.index.firstAtOrAfter(frame.scale.at((column + 1) * cell));
             next = std::max(
                 next,
-                TimelineIndex::between(landmarks, EventId(1), EventId(beyond.value - 1)).second);
+                TimelineIndex::indexRangeOf(landmarks, EventId(1), EventId(beyond.value - 1)).second);
         }
         auto& sign = cells[{static_cast<int>(std::lround(y)), column}];
         const auto look = landmarkStyleOf(event);
@@ -134,24 +134,24 @@ std::vector<MarkSign> signsInView(const Frame& frame)
         sign.count += next - i;
         i = next;
     }
-    std::vector<MarkSign> signs;
+    std::vector<LandmarkIcon> signs;
     for (const auto& [place, sign] : cells) {
-        if (sign.x >= frame.scale.gutter && (sign.y == flagRow || sign.y >= rulerHeight - 4)) {
+        if (sign.x >= frame.scale.gutter && (sign.y == landmarkRowY || sign.y >= rulerHeight - 4)) {
             signs.push_back(sign);
         }
     }
     std::ranges::stable_sort(signs, std::ranges::greater{},
-                             [](const MarkSign& sign) { return sign.style.weight; });
+                             [](const LandmarkIcon& sign) { return sign.style.weight; });
     return signs;
 }
 
-void drawSign(Frame& frame, const MarkSign& sign)
+void drawSign(TimelineFrame& frame, const LandmarkIcon& sign)
 {
     const auto& event = frame.trace[sign.shown];
-    Subject subject{Subject::Kind::Fault, sign.shown, event.node, event.peer, 0, sign.last};
+    HitTarget target{HitTarget::Kind::Fault, sign.shown, event.node, event.peer, 0, sign.last};
     if (sign.count > 1) {
-        subject = {
-            Subject::Kind::Bundle, sign.first, event.node, event.peer, sign.count, sign.last};
+        target = {
+            HitTarget::Kind::Bundle, sign.first, event.node, event.peer, sign.count, sign.last};
     }
     const auto from = frame.yOf(event.node);
     const auto to = frame.yOf(event.peer);
@@ -159,28 +159,28 @@ void drawSign(Frame& frame, const MarkSign& sign)
         frame.drawing.add(
             LineItem{
                 {sign.x, *from}, {sign.x, *to}, {sign.style.color, 1.2, Dash::Dashed, 0.7}, false},
-            subject);
+            target);
     }
     if (event.kind == Kind::Violation) {
-        frame.drawing.add(LineItem{{sign.x, flagRow},
+        frame.drawing.add(LineItem{{sign.x, landmarkRowY},
                                    {sign.x, frame.scale.height},
                                    {ColorRole::Bad, 1.2, Dash::Dotted, 0.8},
                                    false},
-                          subject);
+                          target);
     }
     const double size = std::min(event.kind == Kind::Crash ? 17.0 : 14.0, frame.laneLayout.spacing);
-    frame.drawing.add(MarkItem{sign.style.mark, {sign.x, sign.y}, size, sign.style.color}, subject);
-    frame.labels.block({sign.x - size / 2, sign.y - size / 2, size, size});
+    frame.drawing.add(IconItem{sign.style.icon, {sign.x, sign.y}, size, sign.style.color}, target);
+    frame.labels.reserve({sign.x - size / 2, sign.y - size / 2, size, size});
 }
 
 /// The cuts or heals of one moment, as those of a partition, which have one label together.
-struct LinksAtOnce
+struct SimultaneousLinkChanges
 {
     EventId first;
     std::uint64_t count = 1;
 };
 
-LinksAtOnce linksAround(const Frame& frame, EventId id)
+SimultaneousLinkChanges linksAround(const TimelineFrame& frame, EventId id)
 {
     constexpr std::uint64_t maxLinks = 1'000;
     const auto& event = frame.trace[id];
@@ -190,7 +190,7 @@ LinksAtOnce linksAround(const Frame& frame, EventId id)
             && (frame.trace[EventId(other)].kind == event.kind
                 || frame.trace[EventId(other)].kind == Kind::Act);
     };
-    LinksAtOnce links{id};
+    SimultaneousLinkChanges links{id};
     for (const int step : {-1, 1}) {
         for (auto other = id.value + static_cast<std::uint64_t>(step);
              links.count < maxLinks && isAlike(other); other += static_cast<std::uint64_t>(step)) {
@@ -203,14 +203,14 @@ LinksAtOnce linksAround(const Frame& frame, EventId id)
     return links;
 }
 
-void labelSign(Frame& frame, const MarkSign& sign, std::set<EventId>& labelled)
+void labelSign(TimelineFrame& frame, const LandmarkIcon& sign, std::set<EventId>& labelled)
 {
     const auto& event = frame.trace[sign.shown];
-    const Subject subject{Subject::Kind::Fault, sign.shown, event.node, event.peer};
+    const HitTarget target{HitTarget::Kind::Fault, sign.shown, event.node, event.peer};
     auto text = signText(frame, event);
     const auto links = event.kind == Kind::Cut || event.kind == Kind::Heal
         ? linksAround(frame, sign.shown)
-        : LinksAtOnce{sign.shown};
+        : SimultaneousLinkChanges{sign.shown};
     if (labelled.contains(links.first)) {
         return;
     }
@@ -218,29 +218,29 @@ void labelSign(Frame& frame, const MarkSign& sign, std::set<EventId>& labelled)
         text = landmarkLabel(frame.about(), event, links.count, frame.options.vocabulary);
     } else if (sign.count > 1) {
         // The weightiest of them is named.
-        const auto others = fill(frame.options.vocabulary.more, {grouped(sign.count - 1)});
+        const auto others = fillPlaceholders(frame.options.vocabulary.more, {withThousandsSeparators(sign.count - 1)});
         text = sign.style.weight >= 5 ? text + " " + others
-                                     : fill(frame.options.vocabulary.times, {grouped(sign.count)});
+                                     : fillPlaceholders(frame.options.vocabulary.times, {withThousandsSeparators(sign.count)});
     }
     if (text.empty()) {
         return;
     }
     const bool strong = sign.style.weight >= 5;
     const auto face = strong && sign.count == 1 ? Typeface::UiBold : Typeface::Ui;
-    const auto color = sign.y == flagRow && !strong ? ColorRole::Muted : sign.style.color;
+    const auto color = sign.y == landmarkRowY && !strong ? ColorRole::Muted : sign.style.color;
     const double width = frame.measure.width(text, face, 10.5);
-    const bool flag = sign.y == flagRow;
+    const bool flag = sign.y == landmarkRowY;
     for (const auto at : {Point{sign.x + 11, sign.y + (flag ? 4 : -9)},
                           Point{sign.x + 11, sign.y + (flag ? 4 : 17)},
                           Point{sign.x - 11 - width, sign.y + (flag ? 4 : -9)}}) {
-        if (frame.label(at, text, color, 10.5, face, subject)) {
+        if (frame.tryDrawLabel(at, text, color, 10.5, face, target)) {
             labelled.insert(links.first);
             return;
         }
     }
 }
 
-bool labelNote(Frame& frame, EventId id, double y, ColorRole color, Typeface face, double size)
+bool labelNote(TimelineFrame& frame, EventId id, double y, ColorRole color, Typeface face, double size)
 {
     const auto& event = frame.trace[id];
     const auto note = trace::textOf(event);
@@ -248,17 +248,17 @@ bool labelNote(Frame& frame, EventId id, double y, ColorRole color, Typeface fac
         return false;
     }
     const auto text =
-        noteOf(frame.about(), event.node, note, shortened(frame.options.vocabulary.translate(note), 70));
+        noteWithNodeName(frame.about(), event.node, note, shortened(frame.options.vocabulary.translate(note), 70));
     const double x = frame.scale.x(event.at);
     const double width = frame.measure.width(text, face, size);
-    const Subject subject{Subject::Kind::Event, id, event.node, event.peer};
-    const bool dimmed = frame.dims() && !frame.isHighlighted(id);
+    const HitTarget target{HitTarget::Kind::Event, id, event.node, event.peer};
+    const bool dimmed = frame.isDimmingActive() && !frame.isHighlighted(id);
     // Never left of its event, so that labels stand in the order of their events. Only the selected
     // note must be read at the right edge too.
     const double left =
         color == ColorRole::Cursor ? std::min(x + 10, frame.scale.width - width - 3) : x + 10;
     for (const auto at : {Point{left, y + 20}, Point{left, y - 10}}) {
-        if (frame.label(at, text, color, size, face, subject, dimmed)) {
+        if (frame.tryDrawLabel(at, text, color, size, face, target, dimmed)) {
             return true;
         }
     }
@@ -266,7 +266,7 @@ bool labelNote(Frame& frame, EventId id, double y, ColorRole color, Typeface fac
 }
 
 /// The selected step's note is emphasised and placed first. Returns that note.
-EventId labelSelected(Frame& frame)
+EventId labelSelected(TimelineFrame& frame)
 {
     const auto selected = frame.options.selected;
     if (!selected || selected.value > frame.index.size()) {
@@ -284,10 +284,10 @@ EventId labelSelected(Frame& frame)
     return {};
 }
 
-void drawNotes(Frame& frame, EventId labelled)
+void drawNotes(TimelineFrame& frame, EventId labelled)
 {
     const auto& notes = frame.index.notes();
-    const auto [low, high] = TimelineIndex::between(notes, frame.first, frame.last);
+    const auto [low, high] = TimelineIndex::indexRangeOf(notes, frame.first, frame.last);
     constexpr double column = 4;
     const auto columnOf = [&](EventId id) {
         return static_cast<int>(std::floor(frame.xOf(id) / column));
@@ -302,7 +302,7 @@ void drawNotes(Frame& frame, EventId labelled)
             const auto beyond =
                 frame.index.firstAtOrAfter(frame.scale.at((columnOf(id) + 1) * column));
             next = std::max(
-                next, TimelineIndex::between(notes, EventId(1), EventId(beyond.value - 1)).second);
+                next, TimelineIndex::indexRangeOf(notes, EventId(1), EventId(beyond.value - 1)).second);
         }
         auto& tick = ticks[{frame.trace[id].node, columnOf(id)}];
         tick.first = tick.second == 0 ? id : tick.first;
@@ -318,13 +318,13 @@ void drawNotes(Frame& frame, EventId labelled)
         if (!y || *y < rulerHeight - 4 || x < frame.scale.gutter || !frame.shows(id)) {
             continue;
         }
-        Subject subject{Subject::Kind::Event, id, event.node, event.peer};
+        HitTarget target{HitTarget::Kind::Event, id, event.node, event.peer};
         if (count > 1) {
-            subject = {Subject::Kind::Bundle, id, event.node, event.peer, count, id};
+            target = {HitTarget::Kind::Bundle, id, event.node, event.peer, count, id};
         }
-        const bool dimmed = frame.dims() && !frame.isHighlighted(id);
+        const bool dimmed = frame.isDimmingActive() && !frame.isHighlighted(id);
         const double half = std::min(8.0, frame.laneLayout.spacing / 2);
-        frame.drawing.add(RectItem{{x - 1, *y - half, 2, 2 * half}, 0, {ColorRole::Strong, 0.9}}, subject,
+        frame.drawing.add(RectItem{{x - 1, *y - half, 2, 2 * half}, 0, {ColorRole::Strong, 0.9}}, target,
                           dimmed);
         if (id != labelled && frame.laneLayout.spacing >= 30 && ++tries <= 120
             && !trace::isPollNote(frame.about(), event)) {
@@ -334,7 +334,7 @@ void drawNotes(Frame& frame, EventId labelled)
 }
 
 /// Says why steps refused or ignored something, while single steps can be seen.
-void labelReasons(Frame& frame)
+void labelReasons(TimelineFrame& frame)
 {
     constexpr double size = 10.5;
     if (frame.eventsInView() > 2'000 || !frame.staging.shows("reasons")) {
@@ -343,17 +343,17 @@ void labelReasons(Frame& frame)
     for (const auto& range : frame.unfolded) {
         for (auto number = range.begin.value; number < range.end.value; ++number) {
             const EventId id(number);
-            const auto reason = reasonAt(frame.index, id, frame.known);
+            const auto reason = reasonAt(frame.index, id, frame.lastKnown);
             const auto y = reason ? frame.yOf(frame.trace[id].node) : std::nullopt;
             if (!y) {
                 continue;
             }
             const auto text = textOf(*reason, frame.options.vocabulary);
             const auto color = reason->kind == node::Reason::Kind::Refuses ? ColorRole::Bad : ColorRole::Muted;
-            const Subject subject{Subject::Kind::Event, id, frame.trace[id].node};
+            const HitTarget target{HitTarget::Kind::Event, id, frame.trace[id].node};
             const auto put = [&](const std::string& form, double down) {
-                return frame.label({frame.xOf(id) + 10, *y + down}, form, color, size, Typeface::Ui,
-                                   subject, frame.dims() && !frame.isHighlighted(id));
+                return frame.tryDrawLabel({frame.xOf(id) + 10, *y + down}, form, color, size, Typeface::Ui,
+                                   target, frame.isDimmingActive() && !frame.isHighlighted(id));
             };
             if (!put(text, -7) && !put(text, 15) && !put(shortForm(text), -7)) {
                 put(shortForm(text), 15);
@@ -364,9 +364,9 @@ void labelReasons(Frame& frame)
 
 } // namespace
 
-void drawMarks(Frame& frame)
+void drawLandmarks(TimelineFrame& frame)
 {
-    const auto signs = frame.last ? signsInView(frame) : std::vector<MarkSign>{};
+    const auto signs = frame.last ? signsInView(frame) : std::vector<LandmarkIcon>{};
     for (auto sign = signs.rbegin(); sign != signs.rend(); ++sign) {
         drawSign(frame, *sign);
     }

@@ -35,7 +35,7 @@ ColorRole messageColor(const trace::Event& event)
 
 namespace {
 
-struct Arrow
+struct MessageArrow
 {
     EventId begin{};
     EventId end{}; ///< none while under way
@@ -49,17 +49,17 @@ struct Arrow
 };
 
 /// A log that lacks the arrival of a message does not say that it is still on its way.
-bool leavesTheLog(const Frame& frame, const Arrow& arrow)
+bool leavesTheLog(const TimelineFrame& frame, const MessageArrow& arrow)
 {
     return arrow.end ? !arrow.dead && !arrow.arrives
                      : trace::capabilitiesOf(frame.trace.about()).readsLines
-            && frame.known.value == frame.trace.size();
+            && frame.lastKnown.value == frame.trace.size();
 }
 
-Arrow arrowOf(const Frame& frame, EventId id)
+MessageArrow arrowOf(const TimelineFrame& frame, EventId id)
 {
     const auto& event = frame.trace[id];
-    Arrow arrow{id, frame.endOf(id), event.node, event.peer};
+    MessageArrow arrow{id, frame.endOf(id), event.node, event.peer};
     arrow.x1 = frame.scale.x(id, event.at);
     arrow.x2 = arrow.end    ? frame.xOf(arrow.end)
         : frame.scale.steps ? std::max(frame.right + 14, arrow.x1 + 36)
@@ -67,7 +67,7 @@ Arrow arrowOf(const Frame& frame, EventId id)
     arrow.dead = arrow.end && trace::isLostMessage(frame.trace[arrow.end]);
     arrow.arrives = arrow.end && frame.trace[arrow.end].kind != Kind::Drop;
     arrow.x2 = leavesTheLog(frame, arrow) ? arrow.x1 + 24 : arrow.x2;
-    if (frame.dims()) {
+    if (frame.isDimmingActive()) {
         arrow.highlighted = frame.isHighlighted(id) || (arrow.end && frame.isHighlighted(arrow.end));
         if (frame.options.lightCone && arrow.highlighted) {
             // An arrow belongs to the cone if both its ends do.
@@ -79,9 +79,9 @@ Arrow arrowOf(const Frame& frame, EventId id)
     return arrow;
 }
 
-std::vector<Arrow> arrowsInView(const Frame& frame)
+std::vector<MessageArrow> arrowsInView(const TimelineFrame& frame)
 {
-    std::vector<Arrow> arrows;
+    std::vector<MessageArrow> arrows;
     const auto take = [&](EventId id) {
         const auto& event = frame.trace[id];
         if (event.kind != Kind::Send && event.kind != Kind::Duplicate) {
@@ -112,10 +112,10 @@ std::vector<Arrow> arrowsInView(const Frame& frame)
 }
 
 /// The position of the arrowhead: short of the lane if the message was lost.
-Point headOf(const Frame& frame, const Arrow& arrow)
+Point headOf(const TimelineFrame& frame, const MessageArrow& arrow)
 {
-    const double y1 = frame.laneAt(arrow.from);
-    const double y2 = frame.laneAt(arrow.to);
+    const double y1 = frame.laneYOf(arrow.from);
+    const double y2 = frame.laneYOf(arrow.to);
     if (leavesTheLog(frame, arrow)) {
         return {arrow.x2,
                 y2 - (y2 - y1) / std::max(std::abs(y2 - y1), 1.0) * frame.laneLayout.spacing / 2};
@@ -139,7 +139,7 @@ Point headOf(const Frame& frame, const Arrow& arrow)
 }
 
 /// Refusals are red, and heartbeats faint.
-ArrowStyle arrowStyleOfVoice(const Frame& frame, EventId message, double width, double opacity)
+ArrowStyle arrowStyleOfVoice(const TimelineFrame& frame, EventId message, double width, double opacity)
 {
     switch (voiceOf(frame.trace, message)) {
     case node::Voice::Refusal:
@@ -155,7 +155,7 @@ ArrowStyle arrowStyleOfVoice(const Frame& frame, EventId message, double width, 
 }
 
 /// Whether a text is about the message, or it is the newest on a link that a text is about.
-bool isSpokenOf(const Frame& frame, const Arrow& arrow)
+bool isSpokenOf(const TimelineFrame& frame, const MessageArrow& arrow)
 {
     const auto& highlighted = frame.options.highlight;
     return std::ranges::count(highlighted.messages, arrow.begin) > 0
@@ -171,7 +171,7 @@ bool isSpokenOf(const Frame& frame, const Arrow& arrow)
 
 /// Whether the arrow is in the causal cone, and a guess links it to its cause. The cone of a
 /// request follows causes all the way, so there the guess may be an earlier one.
-bool isGuessedInCone(const Frame& frame, const Arrow& arrow)
+bool isGuessedInCone(const TimelineFrame& frame, const MessageArrow& arrow)
 {
     const auto apex = frame.options.cone.apex();
     if (!frame.options.lightCone || !arrow.highlighted || !apex) {
@@ -181,10 +181,10 @@ bool isGuessedInCone(const Frame& frame, const Arrow& arrow)
                                             : trace::isCauseGuessed(frame.trace, arrow.begin);
 }
 
-void drawArrow(Frame& frame, const Arrow& arrow, ArrowStyle style)
+void drawArrow(TimelineFrame& frame, const MessageArrow& arrow, ArrowStyle style)
 {
     const auto color = style.color;
-    const bool dimmed = frame.dims() && !arrow.highlighted;
+    const bool dimmed = frame.isDimmingActive() && !arrow.highlighted;
     const auto selected = frame.options.selected;
     const bool chosen = selected && !hasWholeStage(frame.options)
         && (selected == arrow.begin || selected == arrow.end);
@@ -194,29 +194,29 @@ void drawArrow(Frame& frame, const Arrow& arrow, ArrowStyle style)
     if (trace::isInferred(frame.trace, arrow.begin) || isGuessedInCone(frame, arrow)) {
         stroke.dash = Dash::Dotted;
     }
-    if (chosen || (frame.dims() && arrow.highlighted)) {
+    if (chosen || (frame.isDimmingActive() && arrow.highlighted)) {
         stroke.width = chosen ? 2.2 : style.width * 1.4;
         stroke.opacity = 1;
     }
-    const Subject subject{Subject::Kind::Message, arrow.begin, arrow.from, arrow.to, 0, arrow.end};
-    const Point tail{arrow.x1, frame.laneAt(arrow.from)};
+    const HitTarget target{HitTarget::Kind::Message, arrow.begin, arrow.from, arrow.to, 0, arrow.end};
+    const Point tail{arrow.x1, frame.laneYOf(arrow.from)};
     const Point head = headOf(frame, arrow);
     if (isSpokenOf(frame, arrow)) {
-        frame.line(tail, head, {ColorRole::Cursor, 7, Dash::Solid, 0.25}, false, subject, dimmed);
+        frame.drawClippedLine(tail, head, {ColorRole::Cursor, 7, Dash::Solid, 0.25}, false, target, dimmed);
         stroke = {color == ColorRole::Faint ? ColorRole::Muted : color, std::max(stroke.width, 1.8), stroke.dash};
     }
     const bool points = arrow.end ? arrow.arrives : frame.scale.steps != nullptr;
-    const bool seen = frame.line(tail, head, stroke, points, subject, dimmed);
+    const bool seen = frame.drawClippedLine(tail, head, stroke, points, target, dimmed);
     if (seen && arrow.dead && head.x >= frame.scale.gutter && head.x <= frame.scale.width) {
-        frame.drawing.add(MarkItem{Mark::Death, head, 9, ColorRole::Bad}, subject, dimmed);
+        frame.drawing.add(IconItem{IconKind::MessageLost, head, 9, ColorRole::Bad}, target, dimmed);
     }
     if (seen && tail.x >= frame.scale.gutter && trace::isCauseGuessed(frame.trace, arrow.begin)) {
-        frame.drawing.add(guessedCauseMark(tail, stroke.color), subject, dimmed);
+        frame.drawing.add(guessedCauseMarker(tail, stroke.color), target, dimmed);
     }
 }
 
 /// Labels each kind of message at some distance from the previous label.
-void labelArrows(Frame& frame, const std::vector<Arrow>& arrows)
+void labelArrows(TimelineFrame& frame, const std::vector<MessageArrow>& arrows)
 {
     if (frame.laneLayout.spacing < 24) {
         return;
@@ -226,7 +226,7 @@ void labelArrows(Frame& frame, const std::vector<Arrow>& arrows)
     std::map<std::string, double> labelled;
     for (const auto& arrow : arrows) {
         const auto& event = frame.trace[arrow.begin];
-        if (!event.payload || (frame.dims() && !arrow.highlighted)) {
+        if (!event.payload || (frame.isDimmingActive() && !arrow.highlighted)) {
             continue;
         }
         const std::string type(event.payload->name());
@@ -243,7 +243,7 @@ void labelArrows(Frame& frame, const std::vector<Arrow>& arrows)
             continue;
         }
         const auto text = labelWithinWidth(frame.measure, label, type, size, 160);
-        const Point tail{arrow.x1, frame.laneAt(arrow.from)};
+        const Point tail{arrow.x1, frame.laneYOf(arrow.from)};
         const Point head = headOf(frame, arrow);
         const double width = frame.measure.width(text, Typeface::Ui, size);
         const double length = std::hypot(head.x - tail.x, head.y - tail.y);
@@ -255,18 +255,18 @@ void labelArrows(Frame& frame, const std::vector<Arrow>& arrows)
         const double drop = std::min(std::abs(head.y - tail.y), frame.laneLayout.spacing) * 0.5;
         const double share = std::abs(head.y - tail.y) > 1 ? drop / std::abs(head.y - tail.y) : 0.5;
         const Point at{tail.x + (head.x - tail.x) * share + 7, tail.y + down * drop + 4};
-        const Subject subject{
-            Subject::Kind::Message, arrow.begin, arrow.from, arrow.to, 0, arrow.end};
-        if (frame.label(at, text, label.color, size, Typeface::Ui, subject)) {
+        const HitTarget target{
+            HitTarget::Kind::Message, arrow.begin, arrow.from, arrow.to, 0, arrow.end};
+        if (frame.tryDrawLabel(at, text, label.color, size, Typeface::Ui, target)) {
             labelled[type] = arrow.x1;
         }
     }
 }
 
 /// Arrows in one direction that begin in the same column and end in the same column.
-struct Bundle
+struct ArrowBundle
 {
-    Arrow first{};
+    MessageArrow first{};
     EventId last{};
     std::uint64_t count = 0;
     double x1 = 0;
@@ -274,9 +274,9 @@ struct Bundle
     bool highlighted = false;
 };
 
-using Bundles = std::map<std::tuple<NodeId, NodeId, int, int, bool, bool>, Bundle>;
+using Bundles = std::map<std::tuple<NodeId, NodeId, int, int, bool, bool>, ArrowBundle>;
 
-Bundles bundlesOf(const Frame& frame, const std::vector<Arrow>& arrows, double column)
+Bundles bundlesOf(const TimelineFrame& frame, const std::vector<MessageArrow>& arrows, double column)
 {
     Bundles bundles;
     const auto columnOf = [&](double x) { return static_cast<int>(std::floor(x / column)); };
@@ -297,7 +297,7 @@ Bundles bundlesOf(const Frame& frame, const std::vector<Arrow>& arrows, double c
     return bundles;
 }
 
-void drawBundles(Frame& frame, const std::vector<Arrow>& arrows)
+void drawBundles(TimelineFrame& frame, const std::vector<MessageArrow>& arrows)
 {
     auto bundles = bundlesOf(frame, arrows, 4);
     for (double column = 8; bundles.size() > maxArrows && column <= 512; column *= 2) {
@@ -312,33 +312,33 @@ void drawBundles(Frame& frame, const std::vector<Arrow>& arrows)
         }
         middle.x1 = bundle.x1 / count;
         middle.x2 = bundle.x2 / count;
-        const Subject subject{
-            Subject::Kind::Bundle,   bundle.first.begin, frame.laneOf(middle.from),
+        const HitTarget target{
+            HitTarget::Kind::Bundle,   bundle.first.begin, frame.laneOf(middle.from),
             frame.laneOf(middle.to), bundle.count,       bundle.last};
-        const bool dimmed = frame.dims() && !bundle.highlighted;
-        const Point tail{middle.x1, frame.laneAt(middle.from)};
+        const bool dimmed = frame.isDimmingActive() && !bundle.highlighted;
+        const Point tail{middle.x1, frame.laneYOf(middle.from)};
         const Point head = headOf(frame, middle);
         // Thin lines are painted several times faster than thick ones, so the count changes the
         // opacity.
         const double opacity = std::min(0.4 + 0.12 * std::log2(count), 1.0);
         const auto color = arrowStyleOfVoice(frame, bundle.first.begin, 1, 1).color;
         const auto dash = trace::isInferred(frame.trace, middle.begin) ? Dash::Dotted : Dash::Solid;
-        if (!frame.line(tail, head, {color, 1, dash, opacity}, !middle.dead, subject, dimmed)) {
+        if (!frame.drawClippedLine(tail, head, {color, 1, dash, opacity}, !middle.dead, target, dimmed)) {
             continue;
         }
         if (middle.dead) {
-            frame.drawing.add(MarkItem{Mark::Death, head, 9, ColorRole::Bad}, subject, dimmed);
+            frame.drawing.add(IconItem{IconKind::MessageLost, head, 9, ColorRole::Bad}, target, dimmed);
         }
         if (bundle.count >= 3 && frame.laneLayout.spacing >= 24 && !dimmed) {
             const Point at{(tail.x + head.x) / 2 + 4, (tail.y + head.y) / 2 + 4};
-            frame.label(at, fill(frame.options.vocabulary.times, {grouped(bundle.count)}), color, 10.5,
-                        Typeface::Data, subject);
+            frame.tryDrawLabel(at, fillPlaceholders(frame.options.vocabulary.times, {withThousandsSeparators(bundle.count)}), color, 10.5,
+                        Typeface::Data, target);
         }
     }
 }
 
 /// Routes that are combined because there are too many.
-struct Direction
+struct CombinedRoutes
 {
     NodeId from{};
     NodeId to{}; ///< the most distant receiver
@@ -347,30 +347,30 @@ struct Direction
     std::size_t routes = 0;
 };
 
-void addRoute(Direction& direction, const std::vector<std::uint32_t>& messages, std::size_t at)
+void addRoute(CombinedRoutes& direction, const std::vector<std::uint32_t>& messages, std::size_t at)
 {
     direction.messages.push_back(&messages);
     direction.at.push_back(at);
     ++direction.routes;
 }
 
-std::vector<Direction> valuesOf(auto& directions)
+std::vector<CombinedRoutes> valuesOf(auto& directions)
 {
-    std::vector<Direction> values;
+    std::vector<CombinedRoutes> values;
     for (auto& [key, direction] : directions) {
         values.push_back(std::move(direction));
     }
     return values;
 }
 
-std::vector<Direction> directionsInView(const Frame& frame, std::size_t maximum)
+std::vector<CombinedRoutes> directionsInView(const TimelineFrame& frame, std::size_t maximum)
 {
-    std::map<Route, Direction> single;
-    std::map<std::pair<NodeId, bool>, Direction> merged;
+    std::map<Route, CombinedRoutes> single;
+    std::map<std::pair<NodeId, bool>, CombinedRoutes> merged;
     for (const auto& [route, messages] : frame.index.routes()) {
         const auto from = frame.yOf(route.from);
         const auto to = frame.yOf(route.to);
-        const auto [low, high] = TimelineIndex::between(messages, frame.first, frame.last);
+        const auto [low, high] = TimelineIndex::indexRangeOf(messages, frame.first, frame.last);
         if (!from || !to || low == high || (*from == *to && route.from != route.to)) {
             continue;
         }
@@ -380,7 +380,7 @@ std::vector<Direction> directionsInView(const Frame& frame, std::size_t maximum)
         own.to = lanes.to;
         addRoute(own, messages, low);
         auto& group = merged[{lanes.from, *to > *from}];
-        if (group.routes == 0 || std::abs(*to - *from) > std::abs(frame.laneAt(group.to) - *from)) {
+        if (group.routes == 0 || std::abs(*to - *from) > std::abs(frame.laneYOf(group.to) - *from)) {
             group.to = lanes.to;
         }
         group.from = lanes.from;
@@ -389,18 +389,18 @@ std::vector<Direction> directionsInView(const Frame& frame, std::size_t maximum)
     return single.size() <= maximum ? valuesOf(single) : valuesOf(merged);
 }
 
-struct Band
+struct DensityBand
 {
     Rect rect{};
-    Subject subject{};
+    HitTarget hitTarget{};
     ColorRole color = ColorRole::Calm;
     double maxOfAll = 0;
 };
 
 /// Counts the direction's messages that begin before `beyond`, continuing from the last call.
-Subject countUpTo(Direction& direction, EventId beyond)
+HitTarget countUpTo(CombinedRoutes& direction, EventId beyond)
 {
-    Subject subject{Subject::Kind::Bundle, {}, direction.from, direction.to};
+    HitTarget target{HitTarget::Kind::Bundle, {}, direction.from, direction.to};
     for (std::size_t i = 0; i < direction.messages.size(); ++i) {
         const auto& list = *direction.messages[i];
         const auto begin = list.begin() + static_cast<std::ptrdiff_t>(direction.at[i]);
@@ -417,17 +417,17 @@ Subject countUpTo(Direction& direction, EventId beyond)
         }
         const EventId first(*begin);
         const EventId last(*std::prev(next));
-        subject.event = subject.event ? std::min(subject.event, first) : first;
-        subject.last = std::max(subject.last, last);
-        subject.count += static_cast<std::uint64_t>(next - begin);
+        target.event = target.event ? std::min(target.event, first) : first;
+        target.last = std::max(target.last, last);
+        target.count += static_cast<std::uint64_t>(next - begin);
         direction.at[i] = static_cast<std::size_t>(next - list.begin());
     }
-    return subject;
+    return target;
 }
 
 /// When there are too many messages for arrows: bands with a count for every few pixels and each
 /// direction.
-void drawBands(Frame& frame)
+void drawBands(TimelineFrame& frame)
 {
     const auto& scale = frame.scale;
     auto directions = directionsInView(frame, 60);
@@ -439,7 +439,7 @@ void drawBands(Frame& frame)
     const double column =
         std::ceil(std::max({4.0, lanes, plot * lanes / static_cast<double>(maxBundles)}));
     const double part = std::max(1.0, std::floor(column / lanes));
-    std::vector<Band> bands;
+    std::vector<DensityBand> bands;
     std::uint64_t maximum = 2;
     for (const double x : columnEdges(scale.gutter, scale.width, column)) {
         const auto beyond = frame.index.firstAtOrAfter(scale.at(std::min(x + column, scale.width)));
@@ -448,8 +448,8 @@ void drawBands(Frame& frame)
             if (subject.count == 0) {
                 continue;
             }
-            const double y1 = frame.laneAt(subject.node);
-            const double y2 = frame.laneAt(subject.peer);
+            const double y1 = frame.laneYOf(subject.node);
+            const double y2 = frame.laneYOf(subject.peer);
             const double left = x + std::floor(column * static_cast<double>(i) / lanes);
             const double width = std::min(std::max(1.0, part - 1), 4.0);
             bands.push_back({{left, std::min(y1, y2), width, std::abs(y2 - y1)},
@@ -460,40 +460,40 @@ void drawBands(Frame& frame)
     }
     const double loudest = std::log1p(static_cast<double>(maximum));
     for (const auto& band : bands) {
-        const double share = std::log1p(static_cast<double>(band.subject.count)) / loudest;
+        const double share = std::log1p(static_cast<double>(band.hitTarget.count)) / loudest;
         // Only eight opacities, so that a painter can draw many bands at once.
         const double opacity = 0.12 + 0.6 * std::ceil(share * 8) / 8;
         const bool dimmed =
-            frame.dims() && !(frame.isHighlighted(band.subject.event) || frame.isHighlighted(band.subject.last));
-        frame.drawing.add(RectItem{band.rect, 0, {band.color, opacity}}, band.subject, dimmed);
+            frame.isDimmingActive() && !(frame.isHighlighted(band.hitTarget.event) || frame.isHighlighted(band.hitTarget.last));
+        frame.drawing.add(RectItem{band.rect, 0, {band.color, opacity}}, band.hitTarget, dimmed);
     }
     std::ranges::stable_sort(bands, std::ranges::greater{},
-                             [](const Band& band) { return band.subject.count; });
+                             [](const DensityBand& band) { return band.hitTarget.count; });
     const auto named = std::min<std::size_t>(bands.size(), 24);
     for (std::size_t i = 0; i < named && frame.laneLayout.spacing >= 24; ++i) {
         const auto& band = bands[i];
-        const double gap = frame.laneAt(band.subject.peer) > frame.laneAt(band.subject.node)
+        const double gap = frame.laneYOf(band.hitTarget.peer) > frame.laneYOf(band.hitTarget.node)
             ? frame.laneLayout.spacing / 2
             : -frame.laneLayout.spacing / 2;
-        frame.label({band.rect.x + 4, frame.laneAt(band.subject.node) + gap + 4},
-                    fill(frame.options.vocabulary.times, {grouped(band.subject.count)}), ColorRole::Muted,
-                    10.5, Typeface::Data, band.subject);
+        frame.tryDrawLabel({band.rect.x + 4, frame.laneYOf(band.hitTarget.node) + gap + 4},
+                    fillPlaceholders(frame.options.vocabulary.times, {withThousandsSeparators(band.hitTarget.count)}), ColorRole::Muted,
+                    10.5, Typeface::Data, band.hitTarget);
     }
 }
 
 } // namespace
 
-void drawMessage(Frame& frame, EventId message, ArrowStyle look)
+void drawMessage(TimelineFrame& frame, EventId message, ArrowStyle look)
 {
     drawArrow(frame, arrowOf(frame, message), look);
 }
 
-bool isDimmed(const Frame& frame, EventId message)
+bool isDimmed(const TimelineFrame& frame, EventId message)
 {
-    return frame.dims() && !arrowOf(frame, message).highlighted;
+    return frame.isDimmingActive() && !arrowOf(frame, message).highlighted;
 }
 
-void drawMessages(Frame& frame)
+void drawMessages(TimelineFrame& frame)
 {
     if (!frame.last) {
         return;

@@ -14,22 +14,22 @@ double inNanoseconds(Duration time)
 }
 
 /// The share of its unfolded width that a fold takes.
-double foldedShare(const Scale& scale, const Fold& fold)
+double foldedShare(const TimeScale& scale, const FoldedInterval& fold)
 {
     return std::min(1.0,
-                    Fold::width * scale.nanosecondsPerPixel / inNanoseconds(fold.to - fold.from));
+                    FoldedInterval::width * scale.nanosecondsPerPixel / inNanoseconds(fold.to - fold.from));
 }
 
 /// How much of the fold lies between the instants; negative if `to` is the earlier one.
-double foldedTime(const Fold& fold, Instant from, Instant to)
+double foldedTime(const FoldedInterval& fold, Instant from, Instant to)
 {
     return inNanoseconds(std::clamp(to, fold.from, fold.to) - std::clamp(from, fold.from, fold.to));
 }
 
-using AxisKnots = std::vector<StepAxis::Knot>;
+using EventPositions = std::vector<StepAxis::EventPosition>;
 
 /// The place of an instant in front of the knot `next`. What no knot reaches is far outside.
-double xBeforePosition(const AxisKnots& knots, AxisKnots::const_iterator next, Instant instant)
+double xBeforePosition(const EventPositions& knots, EventPositions::const_iterator next, Instant instant)
 {
     constexpr double outside = 400;
     if (next == knots.begin()) {
@@ -47,9 +47,9 @@ double xBeforePosition(const AxisKnots& knots, AxisKnots::const_iterator next, I
     return before.x + (next->x - before.x) * std::min(share, 1.0);
 }
 
-Instant instantAmong(const AxisKnots& knots, double x)
+Instant instantAmong(const EventPositions& knots, double x)
 {
-    const auto next = std::ranges::upper_bound(knots, x, {}, &StepAxis::Knot::x);
+    const auto next = std::ranges::upper_bound(knots, x, {}, &StepAxis::EventPosition::x);
     if (next == knots.begin() || next == knots.end()) {
         return next == knots.begin() ? next->at : knots.back().at;
     }
@@ -60,39 +60,39 @@ Instant instantAmong(const AxisKnots& knots, double x)
 
 } // namespace
 
-const StepAxis::Knot& StepAxis::knotAt(double x) const
+const StepAxis::EventPosition& StepAxis::positionAt(double x) const
 {
-    const auto next = std::ranges::upper_bound(knots, x, {}, &Knot::x);
-    return next == knots.begin() ? *next : *std::prev(next);
+    const auto next = std::ranges::upper_bound(positions, x, {}, &EventPosition::x);
+    return next == positions.begin() ? *next : *std::prev(next);
 }
 
-bool StepAxis::isKnot(EventId id) const
+bool StepAxis::hasOwnPosition(EventId id) const
 {
-    return std::ranges::binary_search(knots, id, {}, &Knot::event);
+    return std::ranges::binary_search(positions, id, {}, &EventPosition::event);
 }
 
-bool StepAxis::folds(EventId id) const
+bool StepAxis::isFolded(EventId id) const
 {
     return std::ranges::any_of(
-        idle, [id](const Idle& each) { return each.from.event < id && id < each.to.event; });
+        idle, [id](const IdleInterval& each) { return each.from.event < id && id < each.to.event; });
 }
 
-double Scale::x(EventId id, Instant instant) const
+double TimeScale::x(EventId id, Instant instant) const
 {
     if (!steps) {
         return x(instant);
     }
-    const auto& knots = steps->knots;
-    const auto next = std::ranges::upper_bound(knots, id, {}, &StepAxis::Knot::event);
+    const auto& knots = steps->positions;
+    const auto next = std::ranges::upper_bound(knots, id, {}, &StepAxis::EventPosition::event);
     return next == knots.begin() && !id && steps->showsBegin ? next->x
                                                              : xBeforePosition(knots, next, instant);
 }
 
-double Scale::x(Instant instant) const
+double TimeScale::x(Instant instant) const
 {
     if (steps) {
-        const auto& knots = steps->knots;
-        return xBeforePosition(knots, std::ranges::upper_bound(knots, instant, {}, &StepAxis::Knot::at),
+        const auto& knots = steps->positions;
+        return xBeforePosition(knots, std::ranges::upper_bound(knots, instant, {}, &StepAxis::EventPosition::at),
                            instant);
     }
     double away = inNanoseconds(instant - first);
@@ -102,10 +102,10 @@ double Scale::x(Instant instant) const
     return gutter + away / nanosecondsPerPixel;
 }
 
-Instant Scale::at(double x) const
+Instant TimeScale::at(double x) const
 {
     if (steps) {
-        return instantAmong(steps->knots, x);
+        return instantAmong(steps->positions, x);
     }
     const bool forward = x >= gutter;
     const double sign = forward ? 1 : -1;
@@ -128,7 +128,7 @@ Instant Scale::at(double x) const
     return first + Duration(std::llround(sign * away));
 }
 
-Scale Scale::zoomed(double x, double factor) const
+TimeScale TimeScale::zoomed(double x, double factor) const
 {
     auto result = *this;
     result.nanosecondsPerPixel = std::clamp(nanosecondsPerPixel * factor, finest, coarsest);
@@ -136,14 +136,14 @@ Scale Scale::zoomed(double x, double factor) const
     return result.panned(gutter - x);
 }
 
-Scale Scale::panned(double pixels) const
+TimeScale TimeScale::panned(double pixels) const
 {
     auto result = *this;
     result.first = at(gutter + pixels);
     return result;
 }
 
-Scale Scale::fitted(Instant from, Instant to) const
+TimeScale TimeScale::fitted(Instant from, Instant to) const
 {
     const double margin = std::min(24.0, plotWidth() / 10);
     const double room = std::max(1.0, plotWidth() - 2 * margin);

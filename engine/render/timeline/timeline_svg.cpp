@@ -14,25 +14,25 @@ namespace {
 
 /// The steps from `first` to `last` in a picture that is as wide as they need; nothing if they do
 /// not fit into the scale.
-std::optional<Drawing> wholeSteps(const TimelineIndex& index, Scale scale, EventId first,
+std::optional<Drawing> wholeSteps(const TimelineIndex& index, TimeScale scale, EventId first,
                                   EventId last, const TimelineOptions& options,
                                   const TextMeasure& measure)
 {
     const StepAxisView view{last, options.cursor, first, scale.gutter + 16};
-    const auto widest = timelineSteps(index, scale, view, options, measure);
+    const auto widest = drawStepTimeline(index, scale, view, options, measure);
     if (!widest.scale.steps->showsEnd) {
         return std::nullopt;
     }
     // What comes before `first` may have filled the left side.
     const double unused = widest.scale.x(first, index.trace()[first].at) - view.x;
     scale.width = std::min(scale.width, std::max(900.0, std::ceil(widest.extent - unused + 12)));
-    return timelineSteps(index, scale, view, options, measure).drawing;
+    return drawStepTimeline(index, scale, view, options, measure).drawing;
 }
 
 /// A picture that is handed on explains its guesses itself, in a line below it.
 Drawing withKeyOfGuesses(Drawing drawing, const trace::About& about, const Vocabulary& vocabulary)
 {
-    if (const auto key = keyOfGuesses(drawing, about, vocabulary); !key.empty()) {
+    if (const auto key = legendOfGuesses(drawing, about, vocabulary); !key.empty()) {
         drawing.height += 20;
         drawing.add(TextItem{{4, drawing.height - 6}, key, ColorRole::Muted, 11.5});
     }
@@ -52,7 +52,7 @@ Drawing wholeOverview(const trace::TracePtr& trace, const SvgOptions& requested,
                             last.value < trace->size() ? end : std::max(end, options.now),
                             requested.width > 0 ? requested.width : 1100,
                             requested.height > 0 ? requested.height : 170 + 30 * lanes};
-    return overview(trace, room, options, measure);
+    return drawOverview(trace, room, options, measure);
 }
 
 } // namespace
@@ -76,7 +76,7 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
     options.lanes = allLanes(index, options);
     options.scroll = 0;
     if (options.lightCone) {
-        const auto cone = Cone::of(index, options.selected);
+        const auto cone = CausalCone::of(index, options.selected);
         options.cone = options.pastOnly ? cone.past() : cone;
         options.lightCone = static_cast<bool>(cone.apex());
     }
@@ -94,9 +94,9 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
     }
     options.showCursor = false;
     options.cursor = (*trace)[last].at;
-    Scale scale;
+    TimeScale scale;
     scale.folds = requested.folds;
-    scale.gutter = gutterFor(index, options, measure);
+    scale.gutter = gutterWidthFor(index, options, measure);
     const auto events = static_cast<double>(last.value - first.value + 1);
     scale.width = requested.width > 0
         ? requested.width
@@ -112,7 +112,7 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
     }
     const auto from = requested.first ? (*trace)[first].at : Instant{};
     scale = scale.fitted(from, std::max((*trace)[last].at, from + Duration(1)));
-    return withKeyOfGuesses(timeline(index, scale, options, measure), trace->about(),
+    return withKeyOfGuesses(drawTimeline(index, scale, options, measure), trace->about(),
                             options.vocabulary);
 }
 

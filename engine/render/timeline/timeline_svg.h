@@ -21,7 +21,7 @@ struct SvgOptions
     std::function<bool(EventId, const trace::Event&)> where{};
     TimelineOptions timelineOptions{}; ///< its words, groups and selection; steps, if they fit
     MessageTypes hidden{};
-    std::vector<Fold> folds{};
+    std::vector<FoldedInterval> folds{};
     std::optional<OverviewOptions> overview{}; ///< instead of the messages
 };
 

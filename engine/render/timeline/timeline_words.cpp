@@ -17,42 +17,42 @@ LandmarkStyle landmarkStyleOf(const trace::Event& event)
 {
     switch (event.kind) {
     case Kind::Violation:
-        return {Mark::Violation, ColorRole::Bad, 9};
+        return {IconKind::Violation, ColorRole::Bad, 9};
     case Kind::Crash:
-        return {Mark::Crash, ColorRole::Bad, 8};
+        return {IconKind::Crash, ColorRole::Bad, 8};
     case Kind::Expect:
         if (event.detail == trace::notCheckedDetail) {
-            return {Mark::Ask, ColorRole::Muted, 3};
+            return {IconKind::Ask, ColorRole::Muted, 3};
         }
-        return event.detail != 0 ? LandmarkStyle{Mark::Held, ColorRole::Good, 3}
-                                 : LandmarkStyle{Mark::Failed, ColorRole::Bad, 8};
+        return event.detail != 0 ? LandmarkStyle{IconKind::Held, ColorRole::Good, 3}
+                                 : LandmarkStyle{IconKind::Failed, ColorRole::Bad, 8};
     case Kind::Cut:
-        return {Mark::Cut, ColorRole::Bad, 7};
+        return {IconKind::Cut, ColorRole::Bad, 7};
     case Kind::Gap:
-        return {Mark::Gap, ColorRole::Bad, 7};
+        return {IconKind::Gap, ColorRole::Bad, 7};
     case Kind::Restart:
-        return {Mark::Restart, ColorRole::Good, 6};
+        return {IconKind::Restart, ColorRole::Good, 6};
     case Kind::Heal:
-        return {Mark::Heal, ColorRole::Good, 6};
+        return {IconKind::Heal, ColorRole::Good, 6};
     case Kind::Pause:
-        return {Mark::Pause, ColorRole::Strong, 5};
+        return {IconKind::Pause, ColorRole::Strong, 5};
     case Kind::Resume:
-        return {Mark::Resume, ColorRole::Good, 5};
+        return {IconKind::Resume, ColorRole::Good, 5};
     case Kind::Ask:
-        return {Mark::Ask, ColorRole::Strong, 5};
+        return {IconKind::Ask, ColorRole::Strong, 5};
     case Kind::Rule:
-        return {Mark::Rule, ColorRole::Strong, 4};
+        return {IconKind::Rule, ColorRole::Strong, 4};
     case Kind::Link:
-        return {Mark::Link, ColorRole::Strong, 4};
+        return {IconKind::Link, ColorRole::Strong, 4};
     case Kind::Cpu:
     case Kind::Clock:
-        return {Mark::Clock, ColorRole::Strong, 4};
+        return {IconKind::Clock, ColorRole::Strong, 4};
     case Kind::Disk:
-        return {Mark::Disk, ColorRole::Strong, 4};
+        return {IconKind::Disk, ColorRole::Strong, 4};
     case Kind::Say:
-        return {Mark::Say, ColorRole::Calm, 2};
+        return {IconKind::Say, ColorRole::Calm, 2};
     default:
-        return {Mark::Act, ColorRole::Muted, 1};
+        return {IconKind::Act, ColorRole::Muted, 1};
     }
 }
 
@@ -65,7 +65,7 @@ std::string ruleLabel(const trace::About& about, const trace::Event& event, cons
         return vocabulary.translate("message rule removed");
     }
     const auto rule = event.payload ? event.payload->describe() : describe::Value{};
-    const Scope scope(about, &rule);
+    const ValueFormatter scope(about, &rule);
     if (!scope.holds("action=drop|hold|delay|duplicate")) {
         return vocabulary.translate("some messages are affected");
     }
@@ -76,7 +76,7 @@ std::string ruleLabel(const trace::About& about, const trace::Event& event, cons
                                                   : "duplicated";
     const auto text = vocabulary.translate(std::string(some ? "some " : "") + "messages are " + outcome);
     const auto end = [&](const char* path) {
-        return scope.holds(path) ? scope.text(path, vocabulary) : vocabulary.translate("any");
+        return scope.holds(path) ? scope.formatPath(path, vocabulary) : vocabulary.translate("any");
     };
     return scope.holds("from") || scope.holds("to") ? text + ": " + end("from") + "→" + end("to")
                                                     : text;
@@ -85,9 +85,9 @@ std::string ruleLabel(const trace::About& about, const trace::Event& event, cons
 std::string diskLabel(const trace::About& about, const trace::Event& event, const Vocabulary& vocabulary)
 {
     const auto disk = event.payload ? event.payload->describe() : describe::Value{};
-    return Scope(about, &disk).holds("kind=forgetful")
+    return ValueFormatter(about, &disk).holds("kind=forgetful")
         ? vocabulary.translate("disk loses writes in a crash")
-        : vocabulary.translate("disk") + ": " + conditionOf(event);
+        : vocabulary.translate("disk") + ": " + conditionText(event);
 }
 
 } // namespace
@@ -108,26 +108,26 @@ std::string landmarkLabel(const trace::About& about, const trace::Event& event, 
     case Kind::Resume:
         return vocabulary.translate("resumes");
     case Kind::Cut:
-        return count > 1 ? fill(vocabulary.translate("{} links are cut"), {grouped(count)})
-                         : fill(vocabulary.translate("the link {} is cut"), {link});
+        return count > 1 ? fillPlaceholders(vocabulary.translate("{} links are cut"), {withThousandsSeparators(count)})
+                         : fillPlaceholders(vocabulary.translate("the link {} is cut"), {link});
     case Kind::Heal:
-        return count > 1 ? fill(vocabulary.translate("{} links are healed"), {grouped(count)})
-                         : fill(vocabulary.translate("the link {} is healed"), {link});
+        return count > 1 ? fillPlaceholders(vocabulary.translate("{} links are healed"), {withThousandsSeparators(count)})
+                         : fillPlaceholders(vocabulary.translate("the link {} is healed"), {link});
     case Kind::Rule:
         return ruleLabel(about, event, vocabulary);
     case Kind::Link:
-        return vocabulary.translate("network") + ": " + conditionOf(event);
+        return vocabulary.translate("network") + ": " + conditionText(event);
     case Kind::Cpu:
-        return vocabulary.translate("CPU") + ": " + conditionOf(event);
+        return vocabulary.translate("CPU") + ": " + conditionText(event);
     case Kind::Clock:
-        return vocabulary.translate("clock") + ": " + conditionOf(event);
+        return vocabulary.translate("clock") + ": " + conditionText(event);
     case Kind::Disk:
         return diskLabel(about, event, vocabulary);
     case Kind::Gap:
         return vocabulary.translate("events are missing");
     case Kind::Violation:
         return event.tag < about.card.invariants.size()
-            ? fill(vocabulary.translate("violated: {}"), {vocabulary.translate(about.card.invariants[event.tag].name)})
+            ? fillPlaceholders(vocabulary.translate("violated: {}"), {vocabulary.translate(about.card.invariants[event.tag].name)})
             : vocabulary.translate("invariant violated");
     default:
         return {};
@@ -156,7 +156,7 @@ std::optional<node::Reason> reasonAt(const TimelineIndex& index, EventId step, E
     return std::nullopt;
 }
 
-bool standsOut(const trace::LaneChange& look)
+bool isNotableRole(const trace::LaneChange& look)
 {
     return (look.life == trace::Life::Up || look.life == trace::Life::Paused)
         && look.tone != describe::Tone::Neutral && look.tone != describe::Tone::Calm;
@@ -164,11 +164,11 @@ bool standsOut(const trace::LaneChange& look)
 
 ColorRole roleColor(const trace::About& about, const trace::LaneChange& look, const Vocabulary& vocabulary)
 {
-    if (!standsOut(look)) {
+    if (!isNotableRole(look)) {
         return ColorRole::Muted;
     }
     if (look.tone == describe::Tone::Bad
-        && isPassingRole(about, roleEnumerator(about, look.role))) {
+        && isTransientRole(about, roleEnumerator(about, look.role))) {
         return warningColor(vocabulary);
     }
     return look.epoch > 0 && look.tone != describe::Tone::Bad ? termColor(look.epoch)
@@ -194,7 +194,7 @@ bool needsNoState(const node::WordsCard& card)
 }
 
 const node::WordsCard* statelessCard(const std::vector<node::WordsCard>& cards,
-                                     const std::string& name, const Scope& scope)
+                                     const std::string& name, const ValueFormatter& scope)
 {
     const auto card = std::ranges::find_if(cards, [&](const node::WordsCard& each) {
         return (each.name.empty() || each.name == name) && needsNoState(each)
@@ -204,10 +204,10 @@ const node::WordsCard* statelessCard(const std::vector<node::WordsCard>& cards,
 }
 
 std::string nameOnCard(const std::vector<node::WordsCard>& cards, const std::string& name,
-                       const Scope& scope, const Vocabulary& vocabulary)
+                       const ValueFormatter& scope, const Vocabulary& vocabulary)
 {
     const auto* card = statelessCard(cards, name, scope);
-    return card != nullptr ? scope.say(card->words, vocabulary) : vocabulary.named(name);
+    return card != nullptr ? scope.fillTemplate(card->words, vocabulary) : vocabulary.displayName(name);
 }
 
 /// See Staging::roleKey(). A lane in an alarming state is not drawn as its fixed role.
@@ -216,7 +216,7 @@ std::string roleKeyOfLane(const trace::About& about, const trace::LaneChange& lo
 {
     const auto own = roleEnumerator(about, look.role);
     const auto* card =
-        statelessCard(about.card.pictures.roles, own, Scope(about, nullptr, look.node));
+        statelessCard(about.card.pictures.roles, own, ValueFormatter(about, nullptr, look.node));
     return card == nullptr || look.tone == describe::Tone::Bad ? own
                                                                : staging.roleKey(own, card->words);
 }
@@ -229,7 +229,7 @@ bool showsRole(const trace::About& about, const trace::LaneChange& look, const V
         return true;
     }
     const auto key = roleKeyOfLane(about, look, *vocabulary.staging);
-    return vocabulary.staging->roles.has(key) || vocabulary.staging->roleNames.contains(key);
+    return vocabulary.staging->roles.isVisible(key) || vocabulary.staging->roleNames.contains(key);
 }
 
 std::string roleEnumerator(const trace::About& about, std::uint16_t role)
@@ -248,13 +248,13 @@ std::string roleLabel(const trace::About& about, const trace::LaneChange& look, 
         return {};
     }
     const auto& state = about.card.state;
-    const Scope scope(about, nullptr, look.node);
+    const ValueFormatter scope(about, nullptr, look.node);
     const auto& pictures = about.card.pictures;
 
     auto text = nameOnCard(pictures.roles, own, scope, vocabulary);
     // "participant" says nothing of a node that is in doubt.
     if (look.tone == describe::Tone::Bad && text == nameOnCard(pictures.roles, {}, scope, vocabulary)) {
-        text = vocabulary.named(own);
+        text = vocabulary.displayName(own);
     }
     const auto& staging = stagingOf(vocabulary);
     if (const auto renamed = staging.roleNames.find(roleKeyOfLane(about, look, staging));
@@ -274,16 +274,16 @@ std::string roleLabel(const trace::About& about, const trace::LaneChange& look, 
     return text;
 }
 
-std::string operationLabel(const Frame& frame, EventId request)
+std::string operationLabel(const TimelineFrame& frame, EventId request)
 {
     const auto& words = frame.options.vocabulary;
     const auto reply = frame.index.replyOf(request);
     const auto asked = labelOf(frame.trace, request, words).text;
-    return reply && reply <= frame.known ? asked + " → " + labelOf(frame.trace, reply, words).text
+    return reply && reply <= frame.lastKnown ? asked + " → " + labelOf(frame.trace, reply, words).text
                                          : asked;
 }
 
-std::string labelWithinWidth(const TextMeasure& measure, const Label& label, std::string_view type,
+std::string labelWithinWidth(const TextMeasure& measure, const MessageLabel& label, std::string_view type,
                         double size, double width)
 {
     if (label.text.empty()) {
@@ -302,7 +302,7 @@ std::string labelWithinWidth(const TextMeasure& measure, const Label& label, std
         }
         text.resize(end);
     }
-    const auto name = spoken(type);
+    const auto name = hyphenatedName(type);
     return measure.width(name, Typeface::UiBold, size) <= width ? name : std::string();
 }
 

@@ -22,7 +22,7 @@ NodeId receiverOf(const trace::About& about, const trace::ClusterState& state,
 {
     std::pair<std::uint64_t, NodeId> best{};
     for (const auto& node : state.nodes) {
-        if (isRunning(node) && Scope(about, node).holdsAbout(condition, selected)) {
+        if (isRunning(node) && ValueFormatter(about, node).holdsAbout(condition, selected)) {
             const auto epoch = numberIn(node.state.findFacet(describe::Facet::Epoch)).value_or(0);
             best = !best.second || epoch > best.first ? std::pair(epoch, node.id) : best;
         }
@@ -45,10 +45,10 @@ NodeId neighbourOf(const trace::ClusterState& state, NodeId selected)
 
 } // namespace
 
-std::vector<NodeOffer> offersOf(const trace::About& about, const trace::ClusterState& state,
+std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::About& about, const trace::ClusterState& state,
                                 NodeId selected)
 {
-    std::vector<NodeOffer> offers;
+    std::vector<OfferedNodeRequest> offers;
     const auto* node = state.node(selected);
     if (node == nullptr || !node->state.exists()) {
         return offers;
@@ -60,7 +60,7 @@ std::vector<NodeOffer> offersOf(const trace::About& about, const trace::ClusterS
             : isRunning(*node)                 ? selected
                                                : NodeId();
         const bool lacksOther = !other && card.request.find("{other}") != std::string::npos;
-        if (receiver && !lacksOther && Scope(about, *node).holdsAbout(card.when, selected)) {
+        if (receiver && !lacksOther && ValueFormatter(about, *node).holdsAbout(card.when, selected)) {
             auto line = "request " + card.request + " to " + about.nameOf(receiver);
             boost::replace_all(line, "{node}", about.nameOf(selected));
             boost::replace_all(line, "{other}", other ? about.nameOf(other) : "");

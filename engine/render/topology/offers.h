@@ -9,15 +9,15 @@
 namespace lightcone::render {
 
 /// A request of the protocol that concerns one node, such as handing over its leadership.
-struct NodeOffer
+struct OfferedNodeRequest
 {
     std::string label; ///< as on the card, not translated
     std::string line; ///< of a scenario: "request drain b1 to lb1"
 
-    friend bool operator==(const NodeOffer&, const NodeOffer&) = default;
+    friend bool operator==(const OfferedNodeRequest&, const OfferedNodeRequest&) = default;
 };
 
 /// The card's offers that apply to the node in that state.
-std::vector<NodeOffer> offersOf(const trace::About&, const trace::ClusterState&, NodeId);
+std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::About&, const trace::ClusterState&, NodeId);
 
 } // namespace lightcone::render

@@ -4,7 +4,7 @@
 
 namespace lightcone::render {
 
-std::vector<trace::Flight> flightsAt(const Replay& replay, const trace::ClusterState& state,
+std::vector<trace::Flight> flightsAt(const ReplayMoment& replay, const trace::ClusterState& state,
                                      const trace::Trace& trace)
 {
     using trace::Kind;

@@ -6,15 +6,15 @@
 namespace lightcone::render {
 
 /// An earlier moment whose messages are drawn over the present state.
-struct Replay
+struct ReplayMoment
 {
     EventId event{};
     Instant now{};
-    friend bool operator==(const Replay&, const Replay&) = default;
+    friend bool operator==(const ReplayMoment&, const ReplayMoment&) = default;
 };
 
 /// The messages that were under way then. It reads the events from there to the state's.
-std::vector<trace::Flight> flightsAt(const Replay&, const trace::ClusterState&,
+std::vector<trace::Flight> flightsAt(const ReplayMoment&, const trace::ClusterState&,
                                      const trace::Trace&);
 
 } // namespace lightcone::render

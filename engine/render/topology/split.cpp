@@ -11,9 +11,9 @@ bool isLeftOf(Point from, Point to, Point point)
 
 } // namespace
 
-std::optional<Split> splitAlong(const TopologyLayout& layout, Point from, Point to)
+std::optional<PartitionSides> splitAlong(const TopologyLayout& layout, Point from, Point to)
 {
-    Split sides;
+    PartitionSides sides;
     bool passesBetween = false;
     for (const auto& [node, card] : layout.nodes) {
         const auto centre = card.centre();
@@ -35,7 +35,7 @@ std::optional<Split> splitAlong(const TopologyLayout& layout, Point from, Point 
     return passesBetween ? std::optional(sides) : std::nullopt;
 }
 
-std::string partitionLine(const trace::About& about, const Split& sides)
+std::string partitionLine(const trace::About& about, const PartitionSides& sides)
 {
     std::string line = "partition";
     for (const auto& side : sides) {

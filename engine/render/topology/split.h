@@ -8,13 +8,13 @@
 
 namespace lightcone::render {
 
-using Split = std::array<std::vector<NodeId>, 2>;
+using PartitionSides = std::array<std::vector<NodeId>, 2>;
 
 /// The members on each side of a line that a person has drawn. Nothing unless it passes between two
 /// cards. Members that share a card are on its side.
-std::optional<Split> splitAlong(const TopologyLayout&, Point from, Point to);
+std::optional<PartitionSides> splitAlong(const TopologyLayout&, Point from, Point to);
 
 /// "partition {n1 n2} {n3}"
-std::string partitionLine(const trace::About&, const Split&);
+std::string partitionLine(const trace::About&, const PartitionSides&);
 
 } // namespace lightcone::render

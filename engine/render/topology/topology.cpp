@@ -16,14 +16,14 @@ void drawHeader(Drawing& drawing, const CardContext& context)
     const double room = options.width - 36;
     if (!options.title.empty()) {
         drawing.add(TextItem{{18, 29},
-                             fitted(context.measure, options.title, Typeface::UiBold, 12.5, room),
+                             elideText(context.measure, options.title, Typeface::UiBold, 12.5, room),
                              ColorRole::Text,
                              12.5,
                              Typeface::UiBold});
     }
     if (!options.subtitle.empty()) {
         drawing.add(TextItem{{18, 46},
-                             fitted(context.measure, options.subtitle, Typeface::Ui, 11.5, room),
+                             elideText(context.measure, options.subtitle, Typeface::Ui, 11.5, room),
                              ColorRole::Muted,
                              11.5,
                              Typeface::Ui});
@@ -31,7 +31,7 @@ void drawHeader(Drawing& drawing, const CardContext& context)
 }
 
 /// A lesson's marks: a ring around a card, and a tag on its upper border.
-void drawMarks(Wiring& wiring)
+void drawMarks(LinkCanvas& wiring)
 {
     const auto& context = wiring.context;
     std::map<NodeId, Gauge> marks;
@@ -43,35 +43,35 @@ void drawMarks(Wiring& wiring)
     }
     for (const auto& [node, mark] : marks) {
         const auto& card = *wiring.layout.find(node);
-        const Subject subject{Subject::Kind::Node, {}, node};
+        const HitTarget target{HitTarget::Kind::Node, {}, node};
         // The dashed border and the cross of a crash stay visible.
         const auto* known = context.state.node(node);
         const bool isCrashed = known != nullptr && known->life == trace::Life::Crashed;
         if (!isCrashed) {
             wiring.drawing.add(
                 RectItem{card, isClient(node) ? 12.0 : 8.0, {}, false, {mark.color, 2.4}, true},
-                subject);
+                target);
         }
         if (mark.text.empty()) {
             continue;
         }
         auto text =
-            fit(context.measure, {{}, mark.text, ColorRole::Panel, 10.5, Typeface::UiBold, Align::Centre},
+            fitText(context.measure, {{}, mark.text, ColorRole::Panel, 10.5, Typeface::UiBold, Align::Centre},
                 card.width + 24, 8);
-        const double width = boxOf(context.measure, text).width + 14;
+        const double width = textBounds(context.measure, text).width + 14;
         const double x = std::max(card.centre().x - width / 2, isCrashed ? card.x + 8 : 6.0);
         const Rect tag{std::max(6.0, std::min(x, context.options.width - width - 6)), card.y - 11,
                        width, 15};
         text.at = {tag.centre().x, tag.centre().y + 0.35 * text.size};
-        wiring.drawing.add(RectItem{tag, 7.5, {mark.color}}, subject);
-        wiring.drawing.add(std::move(text), subject);
+        wiring.drawing.add(RectItem{tag, 7.5, {mark.color}}, target);
+        wiring.drawing.add(std::move(text), target);
         wiring.occupied.push_back(tag);
     }
 }
 
 /// A frame around the cards of each region, unless other cards stand among them. Returns the names,
 /// which must lie above the links.
-Drawing drawRegions(Wiring& wiring, std::vector<Rect>& frames)
+Drawing drawRegions(LinkCanvas& wiring, std::vector<Rect>& frames)
 {
     const auto& context = wiring.context;
     Drawing names;
@@ -94,11 +94,11 @@ Drawing drawRegions(Wiring& wiring, std::vector<Rect>& frames)
             continue;
         }
         frames.push_back(frame);
-        const Subject subject{Subject::Kind::Region, {}, {}, {}, i};
-        const bool isHovered = context.options.hovered == subject;
+        const HitTarget target{HitTarget::Kind::Region, {}, {}, {}, i};
+        const bool isHovered = context.options.hovered == target;
         wiring.drawing.add(RectItem{
             frame, 10, {ColorRole::Calm, 0.05}, true, {isHovered ? ColorRole::Calm : ColorRole::Line, 1}, true});
-        auto name = fit(context.measure,
+        auto name = fitText(context.measure,
                         {{frame.x + frame.width - 9, frame.y + 14},
                          region.name + " ▾",
                          ColorRole::Calm,
@@ -106,10 +106,10 @@ Drawing drawRegions(Wiring& wiring, std::vector<Rect>& frames)
                          Typeface::UiBold,
                          Align::Right},
                         frame.width - 14);
-        const auto plate = boxOf(context.measure, name).grown(3);
+        const auto plate = textBounds(context.measure, name).grown(3);
         wiring.occupied.push_back(plate);
-        names.add(RectItem{plate, 4, {isHovered ? ColorRole::Selected : ColorRole::Panel}}, subject);
-        names.add(std::move(name), subject);
+        names.add(RectItem{plate, 4, {isHovered ? ColorRole::Selected : ColorRole::Panel}}, target);
+        names.add(std::move(name), target);
     }
     return names;
 }
@@ -128,7 +128,7 @@ Drawing nodesPanel(double width, double height)
 
 } // namespace
 
-Drawing topology(const trace::About& all, const trace::ClusterState& stateOfAll,
+Drawing drawTopology(const trace::About& all, const trace::ClusterState& stateOfAll,
                  const trace::Trace* trace, const TopologyOptions& options,
                  const TextMeasure& measure)
 {
@@ -144,17 +144,17 @@ Drawing topology(const trace::About& all, const trace::ClusterState& stateOfAll,
     }
     Drawing drawing;
     const CardContext context{
-        about, state, placed.options, measure, Light(placed.options.highlight, state, trace, all.names()),
+        about, state, placed.options, measure, HighlightSet(placed.options.highlight, state, trace, all.names()),
         trace};
-    const auto exchanges = exchangesAt(trace, state.event, layout);
-    Wiring wiring(drawing, context, layout, trace);
+    const auto exchanges = clientOperationsAt(trace, state.event, layout);
+    LinkCanvas wiring(drawing, context, layout, trace);
     std::vector<Rect> regions;
     auto regionNames = drawRegions(wiring, regions);
-    auto badges = drawLimits(wiring);
+    auto badges = drawUtilisation(wiring);
     drawLinks(wiring, exchanges);
-    drawWall(wiring, regions);
+    drawPartitionWall(wiring, regions);
     drawing.addDrawing(std::move(regionNames), {});
-    drawLost(wiring);
+    drawLostMessages(wiring);
     for (const auto& [node, rect] : layout.nodes) {
         const auto* known = state.node(node);
         const trace::NodeState unknown{node};
@@ -163,7 +163,7 @@ Drawing topology(const trace::About& all, const trace::ClusterState& stateOfAll,
     }
     drawClients(drawing, context, layout, trace, exchanges, wiring.sides);
     drawMarks(wiring);
-    drawFlights(wiring);
+    drawMessagesInFlight(wiring);
     drawing.addDrawing(std::move(badges), {});
     drawHeader(drawing, context);
     drawing.enlarge(placed.factor, placed.offset);

@@ -34,11 +34,11 @@ struct Zoom
     Point centre{0.5, 0.5}; ///< shares of the picture's width and height
 
     /// Where a point of the whole picture appears, and back.
-    [[nodiscard]] Point seen(Point whole, double width, double height) const;
-    [[nodiscard]] Point whole(Point seen, double width, double height) const;
+    [[nodiscard]] Point toViewport(Point whole, double width, double height) const;
+    [[nodiscard]] Point toPicture(Point seen, double width, double height) const;
 
     /// The zoom by another factor at which that visible point stays where it is.
-    [[nodiscard]] Zoom around(Point seen, double newFactor, double width, double height) const;
+    [[nodiscard]] Zoom zoomedAround(Point seen, double newFactor, double width, double height) const;
     /// The same factor, with the picture moved by that many pixels.
     [[nodiscard]] Zoom moved(Point by, double width, double height) const;
 
@@ -48,7 +48,7 @@ struct Zoom
     }
 };
 
-struct ShownRequest;
+struct FocusedRequest;
 
 struct TopologyOptions
 {
@@ -57,14 +57,14 @@ struct TopologyOptions
     std::string title{}; ///< "Raft · 5 nodes · seed 42"
     std::string subtitle{};
     Instant now{}; ///< at or after the state's event; determines the positions of messages
-    Duration falling{}; ///< how long a lost message remains visible; zero: not at all
+    Duration lostMessageLifetime{}; ///< how long a lost message remains visible; zero: not at all
     NodeId selected{};
-    Subject hovered{};
+    HitTarget hovered{};
     /// Cards that the user has moved: shares of the picture's width and height.
     std::map<NodeId, Point> positions{};
     Highlight highlight{};
     /// The names of state fields that cards hide behind a "?" while a question about them is open.
-    std::vector<std::string> covered{};
+    std::vector<std::string> coveredFields{};
     /// Real nodes from which nothing is heard. Their states are old, and are drawn so.
     std::vector<NodeId> silentNodes{};
 
@@ -79,13 +79,13 @@ struct TopologyOptions
     /// What a lesson draws at this instant. What it hides and renames is in `words`.
     std::vector<Gauge> gauges{};
     /// The request that boards show; nullptr: they choose.
-    std::shared_ptr<const ShownRequest> request{};
-    std::optional<Replay> replay{};
+    std::shared_ptr<const FocusedRequest> request{};
+    std::optional<ReplayMoment> replay{};
 
     /// The moment whose messages are drawn.
-    [[nodiscard]] Replay momentOfMessages(const trace::ClusterState& state) const
+    [[nodiscard]] ReplayMoment momentOfMessages(const trace::ClusterState& state) const
     {
-        return replay.value_or(Replay{state.event, now});
+        return replay.value_or(ReplayMoment{state.event, now});
     }
 };
 
@@ -95,8 +95,8 @@ struct TopologyLayout
     CardSize size = CardSize::Large;
     std::map<NodeId, Rect> nodes; ///< members
     std::map<NodeId, Rect> clients;
-    Rect crowd{}; ///< a single card for all clients, if there are too many
-    std::uint64_t crowdCount = 0;
+    Rect sharedClientCard{}; ///< a single card for all clients, if there are too many
+    std::uint64_t sharedClientCount = 0;
     double scale = 1; ///< the size of type, including the zoom
     /// For each member that shares a card, the first of them. Only that one is in `nodes`.
     std::map<NodeId, NodeId> folded{};
@@ -109,7 +109,7 @@ TopologyLayout layOutNodes(const trace::About&, const trace::ClusterState&, cons
 
 /// The cluster at one instant: cards, links and messages under way. The trace has lost messages and
 /// what clients asked; it may be nullptr. Exactly the items that move with the instant have keys.
-Drawing topology(const trace::About&, const trace::ClusterState&, const trace::Trace*,
+Drawing drawTopology(const trace::About&, const trace::ClusterState&, const trace::Trace*,
                  const TopologyOptions&, const TextMeasure&);
 
 } // namespace lightcone::render

@@ -19,7 +19,7 @@ using Centres = std::vector<Point>;
 struct CardArea
 {
     Rect area{};
-    Extent card{};
+    CardExtent card{};
     std::size_t count = 0;
 
     /// The area for the centres of the cards.
@@ -95,10 +95,10 @@ Centres unitCurve(double power)
 }
 
 /// A unit curve, stretched to an area and measured in cards, so that cards do not touch.
-class Track
+class CardCurve
 {
 public:
-    Track(const Rect& inner, Extent card, const Centres& curve)
+    CardCurve(const Rect& inner, CardExtent card, const Centres& curve)
     {
         const auto middle = inner.centre();
         m_points.reserve(curve.size());
@@ -136,7 +136,7 @@ std::optional<Centres> onTracks(const CardArea& space, const Centres& curve)
 {
     const auto count = static_cast<double>(space.count);
     auto inner = space.inner();
-    const Track outer(inner, space.card, curve);
+    const CardCurve outer(inner, space.card, curve);
     if (outer.cards() < 4) {
         return std::nullopt;
     }
@@ -155,7 +155,7 @@ std::optional<Centres> onTracks(const CardArea& space, const Centres& curve)
     if (inner.width < 0 || inner.height < 0) {
         return std::nullopt;
     }
-    const Track within(inner, space.card, curve);
+    const CardCurve within(inner, space.card, curve);
     const double outside =
         std::min(count, std::ceil(count * outer.cards() / (outer.cards() + within.cards())));
     for (int place = 0; place < static_cast<int>(outside); ++place) {
@@ -198,7 +198,7 @@ Centres inGrid(const CardArea& space)
     return centres;
 }
 
-CardRects cardsAround(const Centres& centres, Extent card)
+CardRects cardsAround(const Centres& centres, CardExtent card)
 {
     CardRects places;
     for (const auto& centre : centres) {
@@ -240,7 +240,7 @@ std::vector<RowPart> rowPartsOf(const std::vector<CardRow>& rows, double width)
 
 } // namespace
 
-std::optional<CardRects> layOutOnRing(const Rect& area, Extent card, std::size_t count)
+std::optional<CardRects> layOutOnRing(const Rect& area, CardExtent card, std::size_t count)
 {
     const CardArea space{area, card, count};
     // Rounder layouts look better; wider ones have more room.
@@ -258,7 +258,7 @@ std::optional<CardRects> layOutOnRing(const Rect& area, Extent card, std::size_t
     return std::nullopt;
 }
 
-std::optional<CardRects> layOutInRows(const Rect& area, Extent card,
+std::optional<CardRects> layOutInRows(const Rect& area, CardExtent card,
                                       const std::vector<CardRow>& rows, double between,
                                       bool asColumns)
 {
@@ -301,7 +301,7 @@ std::optional<CardRects> layOutInRows(const Rect& area, Extent card,
     return places;
 }
 
-CardRects layOutInGrid(const Rect& area, Extent card, std::size_t count)
+CardRects layOutInGrid(const Rect& area, CardExtent card, std::size_t count)
 {
     return cardsAround(inGrid({area, card, count}), card);
 }

@@ -11,7 +11,7 @@
 namespace lightcone::render {
 
 /// Width and height of a card.
-struct Extent
+struct CardExtent
 {
     double width = 0;
     double height = 0;
@@ -20,7 +20,7 @@ struct Extent
 using CardRects = std::vector<Rect>;
 
 /// Clockwise from the top. No card stands at the bottom, where the lines of clients come in.
-std::optional<CardRects> layOutOnRing(const Rect& area, Extent card, std::size_t count);
+std::optional<CardRects> layOutOnRing(const Rect& area, CardExtent card, std::size_t count);
 
 /// Cards that stand side by side.
 struct CardRow
@@ -32,10 +32,10 @@ struct CardRow
 
 /// Rows from top to bottom, with a gap of at least `between` before each; or columns from left to
 /// right. A row that is too long takes several.
-std::optional<CardRects> layOutInRows(const Rect& area, Extent card, const std::vector<CardRow>&,
+std::optional<CardRects> layOutInRows(const Rect& area, CardExtent card, const std::vector<CardRow>&,
                                       double between, bool asColumns);
 
 /// The last resort, in which cards may overlap.
-CardRects layOutInGrid(const Rect& area, Extent card, std::size_t count);
+CardRects layOutInGrid(const Rect& area, CardExtent card, std::size_t count);
 
 } // namespace lightcone::render

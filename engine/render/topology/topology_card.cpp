@@ -96,11 +96,11 @@ std::string fieldsSummary(const Value& state, const CardContext& context)
     std::string text;
     for (std::size_t i = 0; i < std::min({fields.size(), state.children().size(), maximum}); ++i) {
         const auto& value = state.children()[i].held();
-        if (!value.exists() || fields[i].facet == Facet::Epoch || context.covers(fields[i].name)
+        if (!value.exists() || fields[i].facet == Facet::Epoch || context.isHiddenByQuestion(fields[i].name)
             || !stagingOf(context.options.vocabulary).showsField(fields[i].name)) {
             continue;
         }
-        auto name = context.options.vocabulary.named(fields[i].name);
+        auto name = context.options.vocabulary.displayName(fields[i].name);
         std::ranges::replace(name, '-', ' ');
         const auto shown = value.kind() == ShapeKind::Text && value.asText().size() < 256
             ? value.asText()
@@ -113,10 +113,10 @@ std::string fieldsSummary(const Value& state, const CardContext& context)
 }
 
 /// Draws one member's card.
-class MemberCard
+class MemberCardPainter
 {
 public:
-    MemberCard(Drawing& drawing, const CardContext& context, const trace::NodeState& node,
+    MemberCardPainter(Drawing& drawing, const CardContext& context, const trace::NodeState& node,
                Rect rect, CardSize size)
         : m_drawing(drawing)
         , m_context(context)
@@ -126,9 +126,9 @@ public:
         , m_scope(context.about, node)
         , m_rect(rect)
         , m_size(size)
-        , m_subject{Subject::Kind::Node, node.lastStep, node.id}
+        , m_hitTarget{HitTarget::Kind::Node, node.lastStep, node.id}
         , m_role(roleOf(context.about, node, m_vocabulary))
-        , m_isCovered(context.covers(node.state, Facet::Role))
+        , m_isCovered(context.isHiddenByQuestion(node.state, Facet::Role))
         , m_isOld(node.life != Life::Crashed
                   && std::ranges::count(context.options.silentNodes, node.id) > 0)
         , m_down(node.life == Life::Crashed || node.life == Life::NotStarted || m_isOld)
@@ -147,7 +147,7 @@ public:
         if (isShared) {
             stack();
         }
-        drawCardHalo(m_drawing, m_context, m_node.id, m_rect, m_subject);
+        drawCardHalo(m_drawing, m_context, m_node.id, m_rect, m_hitTarget);
         border();
         double base = m_rect.y + (m_size == CardSize::Small ? 16.5 : 17.5);
         const double nameEnd = line(m_context.about.nameOf(m_node.id), base, m_right, 13,
@@ -166,7 +166,7 @@ public:
         if (m_staging.shows("faults")) {
             faults();
         }
-        if (m_context.light.isOn() && !m_context.light.node(m_node.id)) {
+        if (m_context.highlights.isActive() && !m_context.highlights.hasNode(m_node.id)) {
             dimFrom(m_drawing, first);
         }
         if (!isShared) {
@@ -175,7 +175,7 @@ public:
     }
 
 private:
-    void add(Shape shape) { m_drawing.add(std::move(shape), m_subject); }
+    void add(Shape shape) { m_drawing.add(std::move(shape), m_hitTarget); }
 
     [[nodiscard]] bool plain() const
     {
@@ -211,12 +211,12 @@ private:
     void gauges()
     {
         const auto first = m_drawing.items.size();
-        Rect row{m_left, m_bottom - 1, m_right - m_left, gaugeRow};
+        Rect row{m_left, m_bottom - 1, m_right - m_left, gaugeRowHeight};
         for (const auto& gauge : m_context.options.gauges) {
             if (gauge.node == m_node.id && gauge.kind != GaugeKind::Mark
-                && row.y + gaugeRow <= m_rect.y + m_rect.height) {
-                drawGauge(m_drawing, gauge, row, m_subject, m_context.measure);
-                row.y += gaugeRow;
+                && row.y + gaugeRowHeight <= m_rect.y + m_rect.height) {
+                drawGauge(m_drawing, gauge, row, m_hitTarget, m_context.measure);
+                row.y += gaugeRowHeight;
             }
         }
         if (m_down) {
@@ -228,9 +228,9 @@ private:
     double line(std::string text, double base, double right, double size, ColorRole color,
                 Typeface face = Typeface::Ui)
     {
-        auto item = fit(m_context.measure, {{m_left, base}, std::move(text), color, size, face},
+        auto item = fitText(m_context.measure, {{m_left, base}, std::move(text), color, size, face},
                         right - m_left);
-        const double width = boxOf(m_context.measure, item).width;
+        const double width = textBounds(m_context.measure, item).width;
         if (!item.text.empty()) {
             add(std::move(item));
         }
@@ -264,7 +264,7 @@ private:
         }
         add(RectItem{m_rect, cardRadius, {m_down ? ColorRole::Panel : ColorRole::Raised}, true, stroke, true});
         if (m_node.life == Life::Crashed || (m_node.life == Life::Paused && !m_isOld)) {
-            add(MarkItem{m_down ? Mark::Crash : Mark::Pause,
+            add(IconItem{m_down ? IconKind::Crash : IconKind::Pause,
                          {m_rect.x, m_rect.y},
                          14,
                          m_down ? ColorRole::Bad : ColorRole::Strong});
@@ -285,14 +285,14 @@ private:
             return {};
         }
         const auto* card = m_scope.choose(m_context.about.card.pictures.fields, path);
-        const bool covered = m_context.covers(path);
+        const bool covered = m_context.isHiddenByQuestion(path);
         const bool named = card != nullptr && !card->words.empty();
         if (card != nullptr && !named && !covered) {
             return {};
         }
         return {{},
                 (named && !m_staging.fieldNames.contains(path) ? m_vocabulary.translate(card->words)
-                                                               : m_vocabulary.named(path))
+                                                               : m_vocabulary.displayName(path))
                     + " " + (covered ? "?" : std::to_string(*number)),
                 covered || m_down ? ColorRole::Faint : ColorRole::Muted,
                 10.5,
@@ -310,7 +310,7 @@ private:
         item.at = {right, base};
         for (const double size : {item.size, minCardFontSize}) {
             item.size = size;
-            if (boxOf(m_context.measure, item).width <= right - left - 5) {
+            if (textBounds(m_context.measure, item).width <= right - left - 5) {
                 add(std::move(item));
                 return true;
             }
@@ -344,7 +344,7 @@ private:
         if (m_isCovered && !m_role.name.empty()) {
             // The width is fixed, so that it does not reveal the role.
             const double width = std::min(44.0, m_right - m_left - 16);
-            drawCover(m_drawing, {m_left, base - 10.5, width, 13.5}, cardType, m_subject);
+            drawHiddenValue(m_drawing, {m_left, base - 10.5, width, 13.5}, cardType, m_hitTarget);
             return m_left + width;
         }
         if (m_role.name == m_context.about.nameOf(m_node.id)) {
@@ -379,7 +379,7 @@ private:
         const Point centre{m_right - 5, base - 4};
         add(ArcItem{centre, 5, 0, 360, {ColorRole::Faint, 2.2, Dash::Solid, 0.25}});
         add(ArcItem{centre, 5, 0, 360 * left, {ColorRole::Cursor, 2.2}});
-        m_drawing.name(m_drawing.items.size() - 1, "timer of " + std::to_string(m_node.id.value));
+        m_drawing.assignKeys(m_drawing.items.size() - 1, "timer of " + std::to_string(m_node.id.value));
         return m_right - 14;
     }
 
@@ -389,14 +389,14 @@ private:
         const auto& state = m_node.state;
         const auto votes = elementsOf(state.findFacet(Facet::Votes)).size();
         const auto needed = numberIn(state.findFacet(Facet::Quorum)).value_or(0);
-        if (votes > 0 && votes < needed && !m_isCovered && !m_context.covers(state, Facet::Votes)
-            && !m_context.covers(state, Facet::Quorum) && !hides(Facet::Votes)) {
-            return m_vocabulary.translate(fill("{} of {} votes", {grouped(votes), grouped(needed)}));
+        if (votes > 0 && votes < needed && !m_isCovered && !m_context.isHiddenByQuestion(state, Facet::Votes)
+            && !m_context.isHiddenByQuestion(state, Facet::Quorum) && !hides(Facet::Votes)) {
+            return m_vocabulary.translate(fillPlaceholders("{} of {} votes", {withThousandsSeparators(votes), withThousandsSeparators(needed)}));
         }
         const auto names = m_context.about.names();
-        const auto badges = stateSummary(state, names, m_vocabulary, m_context.options.covered);
+        const auto badges = stateSummary(state, names, m_vocabulary, m_context.options.coveredFields);
         const auto [data, keys] = hides(Facet::Store) ? StoredKeys{}
-            : m_context.covers(state, Facet::Store)   ? StoredKeys{"?"}
+            : m_context.isHiddenByQuestion(state, Facet::Store)   ? StoredKeys{"?"}
                                                       : storedIn(state, names);
         if (badges.empty() && data.empty()) {
             return fieldsSummary(state, m_context);
@@ -412,7 +412,7 @@ private:
     void wrappedFact(double base, double right)
     {
         const auto lines =
-            wrapped(m_context.measure, factByFacets(), Typeface::Ui, factType, right - m_left);
+            wrapText(m_context.measure, factByFacets(), Typeface::Ui, factType, right - m_left);
         for (std::size_t i = 0; i < lines.size(); ++i, base += cardLine) {
             const bool last = base + cardLine > m_bottom - 5;
             auto text = lines[i];
@@ -433,7 +433,7 @@ private:
         }
         if (m_isOld) {
             if (!plain()) {
-                line(m_vocabulary.translate(fill("was {}", {m_role.name})), base, right, factType,
+                line(m_vocabulary.translate(fillPlaceholders("was {}", {m_role.name})), base, right, factType,
                      ColorRole::Muted);
             }
             return;
@@ -442,11 +442,11 @@ private:
             return wrappedFact(base, right);
         }
         for (const auto& card : m_context.about.card.pictures.facts) {
-            if (m_down || m_context.covers(card.when) || m_context.covers(card.words)
+            if (m_down || m_context.isHiddenByQuestion(card.when) || m_context.isHiddenByQuestion(card.words)
                 || hides(card.when) || hides(card.words) || !m_scope.holds(card.when)) {
                 continue;
             }
-            auto text = m_scope.say(card.words, m_vocabulary);
+            auto text = m_scope.fillTemplate(card.words, m_vocabulary);
             const auto alarm = m_role.tone == Tone::Busy ? warningColor(m_vocabulary) : ColorRole::Bad;
             const auto color = card.voice == node::Voice::Refusal ? alarm
                 : card.voice == node::Voice::Consent            ? ColorRole::Good
@@ -462,22 +462,22 @@ private:
     {
         constexpr double bare = 17;
         double x = m_rect.x + 4;
-        const auto pill = [&](Mark mark, const std::string& text, double kept) {
+        const auto pill = [&](IconKind kind, const std::string& text, double kept) {
             const double wide = m_context.measure.width(text, Typeface::Ui, minCardFontSize) + 23;
             const bool fits = x + wide + kept <= m_rect.x + m_rect.width;
             const Rect rect{x, m_rect.y + m_rect.height - 3, fits ? wide : bare, 15};
             add(RectItem{rect, 7.5, {ColorRole::Panel}, true, {ColorRole::Bad, 1}, true});
-            add(MarkItem{mark, {x + 8.5, rect.y + 7.5}, 11, ColorRole::Bad});
+            add(IconItem{kind, {x + 8.5, rect.y + 7.5}, 11, ColorRole::Bad});
             if (fits) {
                 add(TextItem{{x + 17, rect.y + 11}, text, ColorRole::Bad, minCardFontSize});
             }
             x += rect.width + 3;
         };
         if (!m_node.disk.empty()) {
-            pill(Mark::Disk, m_vocabulary.translate(m_node.disk), hasClockFault(m_node) ? bare + 3 : 0);
+            pill(IconKind::Disk, m_vocabulary.translate(m_node.disk), hasClockFault(m_node) ? bare + 3 : 0);
         }
         if (hasClockFault(m_node)) {
-            pill(Mark::Clock, clockFaultOf(m_node), 0);
+            pill(IconKind::Clock, clockFaultOf(m_node), 0);
         }
     }
 
@@ -486,11 +486,11 @@ private:
     const Vocabulary& m_vocabulary;
     const Staging& m_staging;
     const trace::NodeState& m_node;
-    Scope m_scope;
+    ValueFormatter m_scope;
     Rect m_rect;
     CardSize m_size;
-    Subject m_subject;
-    ShownRole m_role;
+    HitTarget m_hitTarget;
+    RoleLabel m_role;
     bool m_isCovered; ///< whether the role is hidden
     bool m_isOld; ///< whether nothing is heard from it
     bool m_down;
@@ -501,42 +501,42 @@ private:
 
 } // namespace
 
-bool CardContext::covers(std::string_view paths) const
+bool CardContext::isHiddenByQuestion(std::string_view paths) const
 {
-    return !options.covered.empty() && namesAny(paths, [this](std::string_view word) {
-        return std::ranges::find(options.covered, word) != options.covered.end();
+    return !options.coveredFields.empty() && namesAny(paths, [this](std::string_view word) {
+        return std::ranges::find(options.coveredFields, word) != options.coveredFields.end();
     });
 }
 
-bool CardContext::covers(const Value& value, Facet facet) const
+bool CardContext::isHiddenByQuestion(const Value& value, Facet facet) const
 {
     const auto field = value.exists() ? value.shape()->fieldWith(facet) : std::nullopt;
-    return field && covers(value.shape()->fields[*field].name);
+    return field && isHiddenByQuestion(value.shape()->fields[*field].name);
 }
 
-void drawCover(Drawing& drawing, const Rect& rect, double size, const Subject& subject)
+void drawHiddenValue(Drawing& drawing, const Rect& rect, double size, const HitTarget& target)
 {
-    drawing.add(RectItem{rect, 3, {ColorRole::Line, 0.7}}, subject);
+    drawing.add(RectItem{rect, 3, {ColorRole::Line, 0.7}}, target);
     drawing.add(TextItem{{rect.x + rect.width / 2, rect.y + rect.height / 2 + size * 0.36},
                          "?",
                          ColorRole::Muted,
                          size,
                          Typeface::UiBold,
                          Align::Centre},
-                subject);
+                target);
 }
 
 void drawCardHalo(Drawing& drawing, const CardContext& context, NodeId node, const Rect& rect,
-                  const Subject& subject)
+                  const HitTarget& target)
 {
-    const bool highlighted = context.light.node(node);
+    const bool highlighted = context.highlights.hasNode(node);
     if (highlighted || context.options.selected == node) {
         const Stroke halo{highlighted ? ColorRole::Cursor : ColorRole::Calm, highlighted ? 2.5 : 1.6};
-        drawing.add(RectItem{rect.grown(3), cardRadius + 3, {}, false, halo, true}, subject);
+        drawing.add(RectItem{rect.grown(3), cardRadius + 3, {}, false, halo, true}, target);
     }
 }
 
-double faultsBelowCard(const trace::NodeState& node)
+double faultIconOverhang(const trace::NodeState& node)
 {
     return !node.disk.empty() || hasClockFault(node) ? 15 : 0;
 }
@@ -544,7 +544,7 @@ double faultsBelowCard(const trace::NodeState& node)
 void drawCard(Drawing& drawing, const CardContext& context, const trace::NodeState& node,
               const Rect& rect, CardSize size, bool isShared)
 {
-    MemberCard(drawing, context, node, rect, size).draw(isShared);
+    MemberCardPainter(drawing, context, node, rect, size).draw(isShared);
 }
 
 } // namespace lightcone::render

@@ -38,7 +38,7 @@ constexpr bool isWideStage(const TopologyOptions& options)
 inline double gaugeSpaceOf(const TopologyOptions& options, CardSize size)
 {
     const auto rows = size == CardSize::Small ? 0 : stagingOf(options.vocabulary).gaugesOnCards;
-    return gaugeRow * static_cast<double>(rows);
+    return gaugeRowHeight * static_cast<double>(rows);
 }
 
 /// What drawing a card needs.
@@ -48,31 +48,31 @@ struct CardContext
     const trace::ClusterState& state;
     const TopologyOptions& options;
     const TextMeasure& measure;
-    Light light{};
+    HighlightSet highlights{};
     const trace::Trace* trace = nullptr;
 
     /// Whether a question is open about a field that this condition or these words name.
-    [[nodiscard]] bool covers(std::string_view paths) const;
+    [[nodiscard]] bool isHiddenByQuestion(std::string_view paths) const;
     /// Whether a question is open about a node's field with that facet.
-    [[nodiscard]] bool covers(const describe::Value& state, describe::Facet) const;
+    [[nodiscard]] bool isHiddenByQuestion(const describe::Value& state, describe::Facet) const;
 };
 
 /// The side of the partition on which each node is; empty if there is none. Side 0 is the largest.
 /// A client that reaches several sides has none.
-using Sides = std::map<NodeId, std::size_t>;
-Sides sidesOf(const trace::ClusterState&, const TopologyLayout&);
+using SideByNode = std::map<NodeId, std::size_t>;
+SideByNode sidesOf(const trace::ClusterState&, const TopologyLayout&);
 
 /// What lies behind the cards of a side other than 0.
 Fill tintOfSide(std::size_t side);
 
 /// Draws a muted "?" in place of a value that would answer an open question.
-void drawCover(Drawing&, const Rect&, double size, const Subject&);
+void drawHiddenValue(Drawing&, const Rect&, double size, const HitTarget&);
 
 /// Draws what surrounds a card that is lit or selected.
-void drawCardHalo(Drawing&, const CardContext&, NodeId, const Rect&, const Subject&);
+void drawCardHalo(Drawing&, const CardContext&, NodeId, const Rect&, const HitTarget&);
 
 /// How far the marks of disk and clock faults stand out below a node's card; 0 if it has none.
-double faultsBelowCard(const trace::NodeState&);
+double faultIconOverhang(const trace::NodeState&);
 
 /// A card that equal members share is a stack, and says only what they have in common.
 void drawCard(Drawing&, const CardContext&, const trace::NodeState&, const Rect&, CardSize,

@@ -13,7 +13,7 @@ namespace {
 constexpr std::uint64_t maxSearchedForClients = 20'000;
 
 /// What the client was told, or whom it waits for.
-Label responseLabelOf(const Exchange& exchange, const trace::Trace& trace, const Vocabulary& vocabulary)
+MessageLabel responseLabelOf(const ClientOperation& exchange, const trace::Trace& trace, const Vocabulary& vocabulary)
 {
     if (!exchange.reply) {
         const auto& staging = stagingOf(vocabulary);
@@ -21,9 +21,9 @@ Label responseLabelOf(const Exchange& exchange, const trace::Trace& trace, const
         const auto name = renamed != staging.nodeNames.end() ? renamed->second
                                                              : trace.about().nameOf(exchange.asked);
         const bool named = exchange.asked && staging.shows(exchange.asked);
-        return {named ? fill(vocabulary.waitsFor, {name}) : "", ColorRole::Muted};
+        return {named ? fillPlaceholders(vocabulary.waitsFor, {name}) : "", ColorRole::Muted};
     }
-    if (gotNoAnswer(trace, exchange.reply)) {
+    if (isUnlabelledTimeout(trace, exchange.reply)) {
         return {vocabulary.translate("timed out"), ColorRole::Bad};
     }
     auto label = labelOf(trace, exchange.reply, vocabulary);
@@ -34,29 +34,29 @@ Label responseLabelOf(const Exchange& exchange, const trace::Trace& trace, const
 }
 
 void drawClientCard(Drawing& drawing, const CardContext& context, const Rect& rect,
-                    const Subject& subject, const std::string& name, const Label& asked,
-                    const Label& reported)
+                    const HitTarget& target, const std::string& name, const MessageLabel& asked,
+                    const MessageLabel& reported)
 {
     const double left = rect.x + 9;
     const double right = rect.x + rect.width - 7;
     const auto write = [&](TextItem item) {
-        item = fit(context.measure, item, right - item.at.x);
+        item = fitText(context.measure, item, right - item.at.x);
         if (!item.text.empty()) {
-            drawing.add(item, subject);
+            drawing.add(item, target);
         }
-        return item.at.x + boxOf(context.measure, item).width;
+        return item.at.x + textBounds(context.measure, item).width;
     };
     drawing.add(RectItem{rect, 12, {ColorRole::Panel}, true, {ColorRole::Faint, 1.1, Dash::Solid, 0.7}, true},
-                subject);
+                target);
     const double end = write({{left, rect.y + 17}, name, ColorRole::Text, 12, Typeface::UiBold});
     write({{end + 6, rect.y + 17}, asked.text, asked.color, 11});
     write({{left, rect.y + 32}, reported.text, reported.color, 11});
 }
 
 void drawClientsSide(Drawing& drawing, const CardContext& context, const Rect& card,
-                     const Subject& subject, const Sides& sides)
+                     const HitTarget& target, const SideByNode& sides)
 {
-    const auto side = sides.at(subject.node);
+    const auto side = sides.at(target.node);
     std::string names;
     for (const auto& [node, other] : sides) {
         if (other == side && !isClient(node)) {
@@ -65,31 +65,31 @@ void drawClientsSide(Drawing& drawing, const CardContext& context, const Rect& c
     }
     const auto& words = context.options.vocabulary;
     TextItem text{{card.centre().x, card.y + card.height + 8},
-                  fill(words.translate("reaches only {}"), {names}),
+                  fillPlaceholders(words.translate("reaches only {}"), {names}),
                   ColorRole::Bad,
                   9.5,
                   Typeface::Ui,
                   Align::Centre};
-    if (boxOf(context.measure, text).width > card.width - 12) {
+    if (textBounds(context.measure, text).width > card.width - 12) {
         text.text = words.translate("reaches one side");
     }
     if (side > 0) {
-        drawing.add(RectItem{card, 12, tintOfSide(side)}, subject);
+        drawing.add(RectItem{card, 12, tintOfSide(side)}, target);
     }
-    const double width = boxOf(context.measure, text).width + 12;
+    const double width = textBounds(context.measure, text).width + 12;
     const Rect plate{text.at.x - width / 2, card.y + card.height - 3, width, 15};
-    drawing.add(RectItem{plate, 7.5, {ColorRole::Panel}, true, {ColorRole::Bad, 1}, true}, subject);
-    drawing.add(std::move(text), subject);
+    drawing.add(RectItem{plate, 7.5, {ColorRole::Panel}, true, {ColorRole::Bad, 1}, true}, target);
+    drawing.add(std::move(text), target);
 }
 
 } // namespace
 
-Exchanges exchangesAt(const trace::Trace* trace, EventId at, const TopologyLayout& layout)
+ClientOperations clientOperationsAt(const trace::Trace* trace, EventId at, const TopologyLayout& layout)
 {
     using trace::Kind;
-    Exchanges found;
+    ClientOperations found;
     const auto last = trace != nullptr ? std::min(at.value, trace->size()) : 0;
-    auto missing = layout.crowdCount > 0 ? std::size_t{1} : layout.clients.size();
+    auto missing = layout.sharedClientCount > 0 ? std::size_t{1} : layout.clients.size();
     for (auto id = last; id > 0 && last - id < maxSearchedForClients && missing > 0; --id) {
         const auto& event = (*trace)[EventId(id)];
         if (!isClient(event.node) || !layout.clients.contains(event.node)
@@ -97,8 +97,8 @@ Exchanges exchangesAt(const trace::Trace* trace, EventId at, const TopologyLayou
                 && event.kind != Kind::Send)) {
             continue;
         }
-        const auto card = layout.crowdCount > 0 ? layout.clients.begin()->first : event.node;
-        auto& exchange = found.try_emplace(card, Exchange{event.node}).first->second;
+        const auto card = layout.sharedClientCount > 0 ? layout.clients.begin()->first : event.node;
+        auto& exchange = found.try_emplace(card, ClientOperation{event.node}).first->second;
         if (exchange.client != event.node || exchange.request) {
             continue;
         }
@@ -124,38 +124,38 @@ Exchanges exchangesAt(const trace::Trace* trace, EventId at, const TopologyLayou
 }
 
 void drawClients(Drawing& drawing, const CardContext& context, const TopologyLayout& layout,
-                 const trace::Trace* trace, const Exchanges& exchanges, const Sides& sides)
+                 const trace::Trace* trace, const ClientOperations& exchanges, const SideByNode& sides)
 {
     const auto& words = context.options.vocabulary;
     for (const auto& [client, rect] : layout.clients) {
-        Label asked;
+        MessageLabel asked;
         const auto& staging = stagingOf(words);
-        Label reported{staging.nodeNames.contains(client) ? "" : words.translate("client"), ColorRole::Faint};
-        if (layout.crowdCount > 0
-            && RequestStatuses(context.about, trace, context.state.event, context.state.now)
+        MessageLabel reported{staging.nodeNames.contains(client) ? "" : words.translate("client"), ColorRole::Faint};
+        if (layout.sharedClientCount > 0
+            && RequestStatusFinder(context.about, trace, context.state.event, context.state.now)
                    .isUnderLoad()) {
             reported = {words.translate("sending requests"), ColorRole::Muted};
         } else if (const auto found = exchanges.find(client); found != exchanges.end()
                    && (!found->second.request
                        || staging.showsMessage(*trace, found->second.request))) {
             const auto& exchange = found->second;
-            asked = exchange.request ? labelOf(*trace, exchange.request, words) : Label{};
+            asked = exchange.request ? labelOf(*trace, exchange.request, words) : MessageLabel{};
             asked.color = colorNamedBy(asked.text).value_or(ColorRole::Text);
             reported = responseLabelOf(exchange, *trace, words);
-        } else if (layout.crowdCount > 0) {
+        } else if (layout.sharedClientCount > 0) {
             reported = {};
         }
-        if (layout.crowdCount > 0) {
-            const Subject crowd{Subject::Kind::Bundle, {}, client, {}, layout.crowdCount};
+        if (layout.sharedClientCount > 0) {
+            const HitTarget crowd{HitTarget::Kind::Bundle, {}, client, {}, layout.sharedClientCount};
             drawClientCard(drawing, context, rect, crowd,
-                           fill(words.clients, {grouped(layout.crowdCount)}), asked, reported);
+                           fillPlaceholders(words.clients, {withThousandsSeparators(layout.sharedClientCount)}), asked, reported);
             return;
         }
-        const Subject subject{Subject::Kind::Node, {}, client};
-        drawCardHalo(drawing, context, client, rect, subject);
-        drawClientCard(drawing, context, rect, subject, context.about.nameOf(client), asked, reported);
+        const HitTarget target{HitTarget::Kind::Node, {}, client};
+        drawCardHalo(drawing, context, client, rect, target);
+        drawClientCard(drawing, context, rect, target, context.about.nameOf(client), asked, reported);
         if (sides.contains(client)) {
-            drawClientsSide(drawing, context, rect, subject, sides);
+            drawClientsSide(drawing, context, rect, target, sides);
         }
     }
 }

@@ -7,7 +7,7 @@
 namespace lightcone::render {
 
 /// A client's newest operation, as far as the recent events tell it.
-struct Exchange
+struct ClientOperation
 {
     NodeId client{};
     EventId request{};
@@ -17,12 +17,12 @@ struct Exchange
 };
 
 /// By client. A crowd has only the newest of all, under its first client.
-using Exchanges = std::map<NodeId, Exchange>;
-Exchanges exchangesAt(const trace::Trace*, EventId, const TopologyLayout&);
+using ClientOperations = std::map<NodeId, ClientOperation>;
+ClientOperations clientOperationsAt(const trace::Trace*, EventId, const TopologyLayout&);
 
 /// Draws the clients' cards: what each last asked, and what it was told. They stand outside a
 /// partition's wall, so they say which side they reach.
 void drawClients(Drawing&, const CardContext&, const TopologyLayout&, const trace::Trace*,
-                 const Exchanges&, const Sides&);
+                 const ClientOperations&, const SideByNode&);
 
 } // namespace lightcone::render

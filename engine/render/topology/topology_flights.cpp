@@ -50,10 +50,10 @@ double shareOf(const trace::Flight& flight, Instant now)
 
 /// Many messages from one node to another: dots that stream along the link. Dots at the same place
 /// become one, so that thousands cost no more than a few hundred.
-class Stream
+class MessageStream
 {
 public:
-    explicit Stream(Wire wire)
+    explicit MessageStream(LinkPath wire)
         : m_wire(std::move(wire))
         , m_length(m_wire.length())
         , m_dots(rows * (static_cast<std::size_t>(m_length / dotStep) + 1))
@@ -72,7 +72,7 @@ public:
         }
     }
 
-    void draw(Wiring& wiring, NodeId from, NodeId to) const
+    void draw(LinkCanvas& wiring, NodeId from, NodeId to) const
     {
         // Both directions keep to their right, so that requests and answers do not mix.
         const Point side{-m_wire.direction().y, m_wire.direction().x};
@@ -84,9 +84,9 @@ public:
             const double away = 3.5 + 4 * static_cast<double>(i % rows);
             auto at = m_wire.at(share);
             at = {at.x + side.x * away, at.y + side.y * away};
-            const Subject subject{Subject::Kind::Flight, message, from, to};
+            const HitTarget target{HitTarget::Kind::Flight, message, from, to};
             if (status.kind == RequestStatus::Kind::Refused) {
-                addFlightPart(wiring.drawing, MarkItem{Mark::Death, at, 9, ColorRole::Bad}, subject,
+                addFlightPart(wiring.drawing, IconItem{IconKind::MessageLost, at, 9, ColorRole::Bad}, target,
                               FlightPart::Dot);
                 continue;
             }
@@ -94,7 +94,7 @@ public:
                 : status.color == ColorRole::Cursor             ? 3.8
                                                         : 3.2;
             const double radius = m_messages <= maxNamedOnLink ? usual * 1.4 : usual;
-            addFlightPart(wiring.drawing, EllipseItem{at, radius, radius, {status.color}}, subject,
+            addFlightPart(wiring.drawing, EllipseItem{at, radius, radius, {status.color}}, target,
                           FlightPart::Dot);
         }
     }
@@ -117,20 +117,20 @@ private:
                                                            : 0;
     }
 
-    Wire m_wire;
+    LinkPath m_wire;
     double m_length;
     std::vector<Dot> m_dots;
     std::size_t m_messages = 0;
 };
 
 /// Draws all messages under way.
-class Flights
+class InFlightPainter
 {
 public:
-    explicit Flights(Wiring& wiring)
-        : m_wiring(wiring)
+    explicit InFlightPainter(LinkCanvas& wiring)
+        : m_canvas(wiring)
         , m_options(wiring.context.options)
-        , m_light(wiring.context.light)
+        , m_highlights(wiring.context.highlights)
         , m_moment(m_options.momentOfMessages(wiring.context.state))
         , m_requestStatuses(wiring.context.about, wiring.trace, m_moment.event, m_moment.now)
     {
@@ -138,14 +138,14 @@ public:
 
     void draw()
     {
-        const auto first = m_wiring.drawing.items.size();
-        auto sights = sightsOutsideStreams();
+        const auto first = m_canvas.drawing.items.size();
+        auto sights = messagesOutsideStreams();
         addEnded(sights);
         for (const auto& [ends, stream] : m_streams) {
-            stream.draw(m_wiring, ends.first, ends.second);
+            stream.draw(m_canvas, ends.first, ends.second);
         }
-        if (m_light.isOn()) {
-            dimFrom(m_wiring.drawing, first);
+        if (m_highlights.isActive()) {
+            dimFrom(m_canvas.drawing, first);
         }
         name(sights);
         // All tails are drawn before all heads, so that no tail crosses a label.
@@ -154,7 +154,7 @@ public:
         }
         // And all dots before all labels.
         const auto places = labelRectsFor(sights);
-        std::vector<std::pair<const Sight*, Rect>> labels;
+        std::vector<std::pair<const VisibleMessage*, Rect>> labels;
         for (std::size_t i = 0; i < sights.size(); ++i) {
             const auto& sight = sights[i];
             if (const auto room = i < places.size() ? freeRectFor(sight, places[i]) : std::nullopt) {
@@ -170,11 +170,11 @@ public:
 
 private:
     /// A message under way: its way, its position and its appearance.
-    struct Sight
+    struct VisibleMessage
     {
         const trace::Flight* flight;
-        Wire wire;
-        Label label;
+        LinkPath wire;
+        MessageLabel label;
         double share = 0; ///< of its way
         Point at{};
         TextItem textItem{}; ///< empty for a dot
@@ -185,28 +185,28 @@ private:
     };
 
     /// Puts the messages of busy links into streams, and returns the others.
-    std::vector<Sight> sightsOutsideStreams()
+    std::vector<VisibleMessage> messagesOutsideStreams()
     {
-        const auto& flights = m_wiring.context.state.flights;
-        std::map<Pair, std::size_t> onLink;
+        const auto& flights = m_canvas.context.state.flights;
+        std::map<NodePair, std::size_t> onLink;
         for (const auto& flight : flights) {
             ++onLink[linkOf(flight)];
         }
         const bool load = m_requestStatuses.isUnderLoad();
-        std::vector<Sight> sights;
-        const bool isLog = trace::capabilitiesOf(m_wiring.context.about).readsLines;
+        std::vector<VisibleMessage> sights;
+        const bool isLog = trace::capabilitiesOf(m_canvas.context.about).readsLines;
         for (const auto& flight : flights) {
             // A log that lacks an arrival does not say that the message is still on its way.
             if (isLog && flight.due == Instant::max()
-                && flight.message != m_wiring.context.state.event) {
+                && flight.message != m_canvas.context.state.event) {
                 continue;
             }
             const bool busy = !flight.held && !isEmphasised(flight)
                 && (onLink[linkOf(flight)] > maxNamedOnLink
-                    || (load && m_requestStatuses.of(flight).has_value()));
+                    || (load && m_requestStatuses.statusOf(flight).has_value()));
             if (busy) {
                 stream(flight);
-            } else if (auto wire = m_wiring.wire(flight.from, flight.to)) {
+            } else if (auto wire = m_canvas.pathBetween(flight.from, flight.to)) {
                 sights.push_back(
                     {&flight, std::move(*wire), labelFor(flight), shareOf(flight, m_moment.now)});
             }
@@ -215,10 +215,10 @@ private:
     }
 
     /// A message that a text is about stays: at its receiver's door, or where it was lost.
-    void addEnded(std::vector<Sight>& sights)
+    void addEnded(std::vector<VisibleMessage>& sights)
     {
-        const auto* trace = m_wiring.trace;
-        const auto& state = m_wiring.context.state;
+        const auto* trace = m_canvas.trace;
+        const auto& state = m_canvas.context.state;
         const auto last = trace != nullptr ? std::min(state.event.value, trace->size()) : 0;
         for (const auto id : m_options.highlight.messages) {
             if (!id || id.value > last || (*trace)[id].kind != trace::Kind::Send
@@ -229,7 +229,7 @@ private:
             }
             const auto& sent = (*trace)[id];
             const auto end = endOfMessage(*trace, id, last);
-            auto wire = m_wiring.wire(sent.node, sent.peer);
+            auto wire = m_canvas.pathBetween(sent.node, sent.peer);
             if (!end || !wire) {
                 continue;
             }
@@ -238,34 +238,34 @@ private:
             flight.held = lost; // it looks the same: dashed, and without a tail
             auto label = labelOf(*trace, id, m_options.vocabulary);
             sights.push_back({&flight, std::move(*wire),
-                              lost ? Label{"× " + label.text, ColorRole::Bad} : label, lost ? 0.5 : 1.0});
+                              lost ? MessageLabel{"× " + label.text, ColorRole::Bad} : label, lost ? 0.5 : 1.0});
             sights.back().hasEnded = true;
         }
     }
 
     /// Heartbeats pile up on a link that holds them, so only one on each is named. None is, if so
     /// many links hold some that their names would hide the other messages.
-    static std::set<Pair> stalledLinks(const std::vector<Sight>& sights)
+    static std::set<NodePair> stalledLinks(const std::vector<VisibleMessage>& sights)
     {
         constexpr std::size_t maxStalled = 3;
-        std::set<Pair> links;
+        std::set<NodePair> links;
         for (const auto& sight : sights) {
             if (sight.isRoutine() && sight.flight->held) {
                 links.insert({sight.flight->from, sight.flight->to});
             }
         }
-        return links.size() <= maxStalled ? links : std::set<Pair>();
+        return links.size() <= maxStalled ? links : std::set<NodePair>();
     }
 
     /// Gives words to the messages that get some, and puts them first: emphasised ones before
     /// others.
-    void name(std::vector<Sight>& sights) const
+    void name(std::vector<VisibleMessage>& sights) const
     {
-        const auto telling = std::ranges::count(sights, false, &Sight::isRoutine);
+        const auto telling = std::ranges::count(sights, false, &VisibleMessage::isRoutine);
         const bool few = static_cast<std::size_t>(telling) <= maxNamed
-            && m_wiring.context.state.flights.size() <= maxRead
-            && m_wiring.layout.size != CardSize::Small;
-        const auto& measure = m_wiring.context.measure;
+            && m_canvas.context.state.flights.size() <= maxRead
+            && m_canvas.layout.size != CardSize::Small;
+        const auto& measure = m_canvas.context.measure;
         std::set<std::string> text;
         auto stalled = stalledLinks(sights);
         for (auto& sight : sights) {
@@ -277,7 +277,7 @@ private:
                 // Equal messages say their details once.
                 const bool whole = emphasised && text.insert(sight.label.text).second;
                 sight.textItem = pillText(measure, sight.label, whole);
-                sight.width = boxOf(measure, sight.textItem).width + 16;
+                sight.width = textBounds(measure, sight.textItem).width + 16;
             }
             // It begins and ends beside the cards, not on them.
             const auto ahead = sight.wire.direction();
@@ -288,30 +288,30 @@ private:
             sight.share = lost / 2 + sight.share * (1 - lost);
             sight.at = sight.wire.at(sight.share);
         }
-        std::ranges::stable_sort(sights, {}, [this](const Sight& sight) {
+        std::ranges::stable_sort(sights, {}, [this](const VisibleMessage& sight) {
             return sight.textItem.text.empty() ? 2 : isEmphasised(*sight.flight) ? 0 : 1;
         });
     }
 
-    [[nodiscard]] Pair linkOf(const trace::Flight& flight) const
+    [[nodiscard]] NodePair linkOf(const trace::Flight& flight) const
     {
-        return pairOf(m_wiring.standIn(flight.from), m_wiring.standIn(flight.to));
+        return pairOf(m_canvas.representativeOf(flight.from), m_canvas.representativeOf(flight.to));
     }
 
     [[nodiscard]] bool isHovered(const trace::Flight& flight) const
     {
-        return m_options.hovered.kind == Subject::Kind::Flight
+        return m_options.hovered.kind == HitTarget::Kind::Flight
             && m_options.hovered.event == flight.message;
     }
 
     [[nodiscard]] bool isEmphasised(const trace::Flight& flight) const
     {
-        return isHovered(flight) || m_light.message(flight.message);
+        return isHovered(flight) || m_highlights.hasMessage(flight.message);
     }
 
-    [[nodiscard]] Label read(const trace::Flight& flight) const
+    [[nodiscard]] MessageLabel read(const trace::Flight& flight) const
     {
-        const auto* trace = m_wiring.trace;
+        const auto* trace = m_canvas.trace;
         if (!flight.payload) {
             return {"?", ColorRole::Muted};
         }
@@ -321,12 +321,12 @@ private:
                 || (*trace)[flight.message].kind == trace::Kind::Duplicate);
         return recorded
             ? labelOf(*trace, flight.message, m_options.vocabulary)
-            : labelOf(m_wiring.context.about, *flight.payload, flight.channel, m_options.vocabulary);
+            : labelOf(m_canvas.context.about, *flight.payload, flight.channel, m_options.vocabulary);
     }
 
-    Label labelFor(const trace::Flight& flight)
+    MessageLabel labelFor(const trace::Flight& flight)
     {
-        if (m_wiring.context.state.flights.size() <= maxRead || !flight.payload
+        if (m_canvas.context.state.flights.size() <= maxRead || !flight.payload
             || isEmphasised(flight)) {
             return read(flight);
         }
@@ -342,40 +342,40 @@ private:
 
     void stream(const trace::Flight& flight)
     {
-        const std::pair ends(m_wiring.standIn(flight.from), m_wiring.standIn(flight.to));
+        const std::pair ends(m_canvas.representativeOf(flight.from), m_canvas.representativeOf(flight.to));
         auto known = m_streams.find(ends);
         if (known == m_streams.end()) {
-            auto wire = m_wiring.wire(ends.first, ends.second);
+            auto wire = m_canvas.pathBetween(ends.first, ends.second);
             if (!wire) {
                 return;
             }
-            known = m_streams.emplace(ends, Stream(std::move(*wire))).first;
+            known = m_streams.emplace(ends, MessageStream(std::move(*wire))).first;
         }
-        const auto status = m_requestStatuses.of(flight);
+        const auto status = m_requestStatuses.statusOf(flight);
         known->second.add(flight, shareOf(flight, m_moment.now),
                           status ? *status
                                  : RequestStatus{RequestStatus::Kind::Waits, labelFor(flight).color});
     }
 
-    [[nodiscard]] static Subject subjectOf(const Sight& sight)
+    [[nodiscard]] static HitTarget hitTargetOf(const VisibleMessage& sight)
     {
         const auto& flight = *sight.flight;
-        return {sight.hasEnded ? Subject::Kind::Message : Subject::Kind::Flight, flight.message,
+        return {sight.hasEnded ? HitTarget::Kind::Message : HitTarget::Kind::Flight, flight.message,
                 flight.from, flight.to};
     }
 
-    void add(const Sight& sight, Shape shape, FlightPart part)
+    void add(const VisibleMessage& sight, Shape shape, FlightPart part)
     {
-        addFlightPart(m_wiring.drawing, std::move(shape), subjectOf(sight), part);
+        addFlightPart(m_canvas.drawing, std::move(shape), hitTargetOf(sight), part);
     }
 
-    void drawTail(const Sight& sight)
+    void drawTail(const VisibleMessage& sight)
     {
         if (sight.flight->held || (sight.isRoutine() && sight.textItem.text.empty())) {
             return;
         }
         const double behind = (sight.width / 2 + 26) / sight.wire.length();
-        const bool quiet = m_light.isOn() && !isEmphasised(*sight.flight);
+        const bool quiet = m_highlights.isActive() && !isEmphasised(*sight.flight);
         add(sight,
             LineItem{sight.wire.at(sight.share - behind),
                      sight.at,
@@ -384,7 +384,7 @@ private:
     }
 
     /// Positions for the labelled messages. These precede the dots in `sights`.
-    [[nodiscard]] std::vector<Rect> labelRectsFor(const std::vector<Sight>& sights) const
+    [[nodiscard]] std::vector<Rect> labelRectsFor(const std::vector<VisibleMessage>& sights) const
     {
         std::vector<MovingLabel> labels;
         for (const auto& sight : sights) {
@@ -392,27 +392,27 @@ private:
                 labels.push_back({sight.at, sight.wire.points.back(), sight.width, pillHeight});
             }
         }
-        return pushedApart(labels, m_wiring.occupied, m_options.width, m_options.height);
+        return resolveLabelOverlaps(labels, m_canvas.occupied, m_options.width, m_options.height);
     }
 
     /// Finds a free place for a label: the wanted one if possible. Nothing if there is no room.
-    std::optional<Rect> freeRectFor(const Sight& sight, const Rect& place)
+    std::optional<Rect> freeRectFor(const VisibleMessage& sight, const Rect& place)
     {
         const double away =
             std::hypot(place.centre().x - sight.at.x, place.centre().y - sight.at.y);
-        if (away < farthest && m_wiring.take(place)) {
+        if (away < farthest && m_canvas.tryReserve(place)) {
             return place;
         }
-        return m_wiring.takeNear(sight.at, sight.width, pillHeight,
+        return m_canvas.reserveNear(sight.at, sight.width, pillHeight,
                                  isEmphasised(*sight.flight) ? 3 * farthest : farthest);
     }
 
-    void drawDot(const Sight& sight)
+    void drawDot(const VisibleMessage& sight)
     {
         const bool held = sight.flight->held;
         const auto color = sight.label.color;
         const double radius = sight.isRoutine() ? 3 : 5;
-        const bool faint = sight.isRoutine() || (m_light.isOn() && !isEmphasised(*sight.flight));
+        const bool faint = sight.isRoutine() || (m_highlights.isActive() && !isEmphasised(*sight.flight));
         add(sight,
             EllipseItem{sight.at,
                         radius,
@@ -424,20 +424,20 @@ private:
             FlightPart::Dot);
     }
 
-    void drawLabel(const Sight& sight, const Rect& rect)
+    void drawLabel(const VisibleMessage& sight, const Rect& rect)
     {
         const auto& flight = *sight.flight;
         const bool emphasised = isEmphasised(flight);
         const auto color = sight.label.color;
         const double radius = pillHeight / 2;
         if (emphasised) {
-            const Stroke glow{ColorRole::Cursor, m_light.message(flight.message) ? 3 : 1.6, Dash::Solid,
+            const Stroke glow{ColorRole::Cursor, m_highlights.hasMessage(flight.message) ? 3 : 1.6, Dash::Solid,
                               0.6};
             add(sight, RectItem{rect.grown(1.5), radius + 1.5, {}, false, glow, true},
                 FlightPart::Glow);
         }
         // While other elements are highlighted, a message is only an outline.
-        const bool outlined = flight.held || (m_light.isOn() && !emphasised);
+        const bool outlined = flight.held || (m_highlights.isActive() && !emphasised);
         add(sight,
             RectItem{rect,
                      radius,
@@ -452,21 +452,21 @@ private:
         add(sight, std::move(words), FlightPart::Text);
     }
 
-    Wiring& m_wiring;
+    LinkCanvas& m_canvas;
     const TopologyOptions& m_options;
-    const Light& m_light;
-    Replay m_moment;
-    RequestStatuses m_requestStatuses;
+    const HighlightSet& m_highlights;
+    ReplayMoment m_moment;
+    RequestStatusFinder m_requestStatuses;
     std::list<trace::Flight> m_ended{};
     std::map<std::pair<const describe::Shape*, std::uint16_t>, ColorRole> m_colors{};
-    std::map<std::pair<NodeId, NodeId>, Stream> m_streams{};
+    std::map<std::pair<NodeId, NodeId>, MessageStream> m_streams{};
 };
 
 } // namespace
 
-void drawFlights(Wiring& wiring)
+void drawMessagesInFlight(LinkCanvas& wiring)
 {
-    Flights(wiring).draw();
+    InFlightPainter(wiring).draw();
 }
 
 } // namespace lightcone::render

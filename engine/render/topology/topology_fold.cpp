@@ -24,7 +24,7 @@ std::optional<std::uint64_t> shownEpochOf(const trace::About& about, const trace
         return std::nullopt;
     }
     const auto* card =
-        Scope(about, node)
+        ValueFormatter(about, node)
             .choose(about.card.pictures.fields, node.state.shape()->fields[*field].name);
     return card != nullptr && card->words.empty()
         ? std::nullopt
@@ -33,7 +33,7 @@ std::optional<std::uint64_t> shownEpochOf(const trace::About& about, const trace
 
 } // namespace
 
-std::map<NodeId, std::string> likenessOf(const trace::About& about,
+std::map<NodeId, std::string> appearanceKeysOf(const trace::About& about,
                                          const trace::ClusterState& state,
                                          const TopologyOptions& options)
 {
@@ -79,13 +79,13 @@ ShownCluster::ShownCluster(const trace::About& about, const trace::ClusterState&
                            const TopologyOptions& options, const trace::Trace* trace)
     : m_about(about)
     , m_state(state)
-    , m_ownAbout(withShownNames(about, options.vocabulary))
+    , m_ownAbout(withDisplayNames(about, options.vocabulary))
 {
     if (options.replay && trace != nullptr) {
         m_ownState.emplace(state).flights = flightsAt(*options.replay, state, *trace);
     }
     if (options.vocabulary.staging) {
-        leaveOut(*options.vocabulary.staging, trace);
+        removeHidden(*options.vocabulary.staging, trace);
     }
     const auto count = this->about().members.size();
     if (!options.foldsEqual || options.zoom.factor > 1 || count <= maxUnfoldedCards
@@ -93,7 +93,7 @@ ShownCluster::ShownCluster(const trace::About& about, const trace::ClusterState&
         return;
     }
     std::map<std::string, std::vector<NodeId>> groups;
-    for (const auto& [id, likeness] : likenessOf(this->about(), state, options)) {
+    for (const auto& [id, likeness] : appearanceKeysOf(this->about(), state, options)) {
         const auto* node = state.node(id);
         if (node == nullptr || !isAlwaysDrawn(about, *node, options)) {
             groups[likeness].push_back(id);
@@ -109,7 +109,7 @@ ShownCluster::ShownCluster(const trace::About& about, const trace::ClusterState&
     }
 }
 
-void ShownCluster::leaveOut(const Staging& staging, const trace::Trace* trace)
+void ShownCluster::removeHidden(const Staging& staging, const trace::Trace* trace)
 {
     const auto isHidden = [&staging](NodeId node) { return !staging.shows(node); };
     if (!staging.hiddenNodes.empty()) {
@@ -142,7 +142,7 @@ void ShownCluster::foldMembers(const std::vector<NodeId>& group, const Vocabular
         return member.id != group.front() && std::ranges::binary_search(group, member.id);
     });
     std::ranges::find(members, group.front(), &node::Member::id)->name +=
-        " " + fill(vocabulary.more, {grouped(group.size() - 1)});
+        " " + fillPlaceholders(vocabulary.more, {withThousandsSeparators(group.size() - 1)});
 }
 
 void ShownCluster::foldState()

@@ -9,7 +9,7 @@ namespace lightcone::render {
 
 /// For each node, what a picture says of it: its tier, life, role, epoch and faults. Nodes with the
 /// same text look the same.
-std::map<NodeId, std::string> likenessOf(const trace::About&, const trace::ClusterState&,
+std::map<NodeId, std::string> appearanceKeysOf(const trace::About&, const trace::ClusterState&,
                                          const TopologyOptions&);
 
 /// Whether the node is selected, lit, or leads, and so is drawn however many there are.
@@ -33,7 +33,7 @@ public:
     [[nodiscard]] const std::map<NodeId, NodeId>& folded() const { return m_folded; }
 
 private:
-    void leaveOut(const Staging&, const trace::Trace*);
+    void removeHidden(const Staging&, const trace::Trace*);
     void foldMembers(const std::vector<NodeId>& group, const Vocabulary&);
     void foldState();
 

@@ -37,7 +37,7 @@ void move(Rect& rect, Point by, double share)
 
 } // namespace
 
-std::vector<Rect> pushedApart(const std::vector<MovingLabel>& labels,
+std::vector<Rect> resolveLabelOverlaps(const std::vector<MovingLabel>& labels,
                               const std::vector<Rect>& rootCauses, double width, double height)
 {
     std::vector<Rect> rects;

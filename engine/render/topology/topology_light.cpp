@@ -19,7 +19,7 @@ bool isCommand(const Value& value)
     return value.findFacet(Facet::Key) != nullptr || value.findFacet(Facet::Content) != nullptr;
 }
 
-struct Dim
+struct DimVisitor
 {
     /// Backgrounds stay, because they hide the links behind the cards.
     static void fill(Fill& fill)
@@ -51,17 +51,17 @@ struct Dim
     }
     void operator()(ArcItem& arc) const { stroke(arc.stroke); }
     void operator()(TextItem& text) const { text.opacity *= text.color == ColorRole::Text ? 0.8 : 1; }
-    void operator()(MarkItem&) const { }
+    void operator()(IconItem&) const { }
 };
 
 } // namespace
 
-Pair pairOf(NodeId a, NodeId b)
+NodePair pairOf(NodeId a, NodeId b)
 {
-    return a < b ? Pair{a, b} : Pair{b, a};
+    return a < b ? NodePair{a, b} : NodePair{b, a};
 }
 
-Light::Light(const Highlight& highlight, const trace::ClusterState& state, const trace::Trace* trace,
+HighlightSet::HighlightSet(const Highlight& highlight, const trace::ClusterState& state, const trace::Trace* trace,
              const describe::NodeNames& names)
     : m_on(!highlight.empty())
     , m_nodes(highlight.nodes.begin(), highlight.nodes.end())
@@ -73,7 +73,7 @@ Light::Light(const Highlight& highlight, const trace::ClusterState& state, const
     const auto shine = [&](NodeId from, NodeId to, const node::PayloadPtr& payload) {
         m_links.insert(pairOf(from, to));
         if (payload) {
-            carry(payload->describe(), names, 4);
+            collectEntries(payload->describe(), names, 4);
         }
     };
     for (const auto id : highlight.messages) {
@@ -87,7 +87,7 @@ Light::Light(const Highlight& highlight, const trace::ClusterState& state, const
     }
 }
 
-void Light::carry(const Value& value, const describe::NodeNames& names, int depth)
+void HighlightSet::collectEntries(const Value& value, const describe::NodeNames& names, int depth)
 {
     const auto& held = value.held();
     if (!held.exists() || depth == 0 || m_entries.size() >= maxCarried) {
@@ -109,12 +109,12 @@ void Light::carry(const Value& value, const describe::NodeNames& names, int dept
         if (entry) {
             m_entries.emplace_back(entryText(part, names), entryEpoch(part));
         } else {
-            carry(child, names, depth - 1);
+            collectEntries(child, names, depth - 1);
         }
     }
 }
 
-bool Light::entry(const std::string& text, std::uint64_t epoch) const
+bool HighlightSet::hasEntry(const std::string& text, std::uint64_t epoch) const
 {
     return std::ranges::any_of(m_entries, [&](const auto& each) {
         return each.first == text && (each.second == 0 || each.second == epoch);
@@ -124,7 +124,7 @@ bool Light::entry(const std::string& text, std::uint64_t epoch) const
 void dimFrom(Drawing& drawing, std::size_t first)
 {
     for (auto i = first; i < drawing.items.size(); ++i) {
-        std::visit(Dim{}, drawing.items[i].shape);
+        std::visit(DimVisitor{}, drawing.items[i].shape);
     }
 }
 

@@ -14,31 +14,31 @@
 namespace lightcone::render {
 
 /// A link without its direction.
-using Pair = std::pair<NodeId, NodeId>;
-Pair pairOf(NodeId a, NodeId b);
+using NodePair = std::pair<NodeId, NodeId>;
+NodePair pairOf(NodeId a, NodeId b);
 
 /// The highlighted elements of a picture: those that the options name, and related ones. A message
 /// also highlights its link and the log entries that it carries.
-class Light
+class HighlightSet
 {
 public:
-    Light() = default;
-    Light(const Highlight&, const trace::ClusterState&, const trace::Trace*, const describe::NodeNames&);
+    HighlightSet() = default;
+    HighlightSet(const Highlight&, const trace::ClusterState&, const trace::Trace*, const describe::NodeNames&);
 
     /// Whether anything lights up, so that the rest dims.
-    [[nodiscard]] bool isOn() const { return m_on; }
-    [[nodiscard]] bool node(NodeId node) const { return m_nodes.contains(node); }
-    [[nodiscard]] bool link(NodeId a, NodeId b) const { return m_links.contains(pairOf(a, b)); }
-    [[nodiscard]] const std::set<Pair>& links() const { return m_links; }
-    [[nodiscard]] bool message(EventId send) const { return m_messages.contains(send); }
-    [[nodiscard]] bool entry(const std::string& text, std::uint64_t epoch) const;
+    [[nodiscard]] bool isActive() const { return m_on; }
+    [[nodiscard]] bool hasNode(NodeId node) const { return m_nodes.contains(node); }
+    [[nodiscard]] bool hasLink(NodeId a, NodeId b) const { return m_links.contains(pairOf(a, b)); }
+    [[nodiscard]] const std::set<NodePair>& links() const { return m_links; }
+    [[nodiscard]] bool hasMessage(EventId send) const { return m_messages.contains(send); }
+    [[nodiscard]] bool hasEntry(const std::string& text, std::uint64_t epoch) const;
 
 private:
-    void carry(const describe::Value&, const describe::NodeNames&, int depth);
+    void collectEntries(const describe::Value&, const describe::NodeNames&, int depth);
 
     bool m_on = false;
     std::set<NodeId> m_nodes;
-    std::set<Pair> m_links;
+    std::set<NodePair> m_links;
     std::set<EventId> m_messages;
     /// The text and epoch of each carried entry; epoch 0: any.
     std::vector<std::pair<std::string, std::uint64_t>> m_entries;

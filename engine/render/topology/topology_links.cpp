@@ -16,7 +16,7 @@ constexpr std::size_t maxLabelledLinks = 5; ///< of more, only the one under the
 
 /// What is known of the link between two nodes. Index 0 is the direction from the first of its
 /// Pair.
-struct LinkFacts
+struct LinkStatus
 {
     std::array<const trace::LinkState*, 2> states{};
     std::array<bool, 2> carries{}; ///< data takes this way
@@ -36,15 +36,15 @@ struct LinkFacts
 class LinkFinder
 {
 public:
-    explicit LinkFinder(const Wiring& wiring)
-        : m_wiring(wiring)
+    explicit LinkFinder(const LinkCanvas& wiring)
+        : m_canvas(wiring)
         , m_context(wiring.context)
         , m_members(wiring.context.about.members)
         , m_inTiers(layoutOf(wiring.context.about) == node::Layout::Tiers)
     {
     }
 
-    std::map<Pair, LinkFacts> find(const Exchanges& exchanges)
+    std::map<NodePair, LinkStatus> find(const ClientOperations& exchanges)
     {
         const bool showsLinks = stagingOf(m_context.options.vocabulary).shows("links");
         if (showsLinks && m_members.size() <= maxLinedNodes && !byCard() && m_inTiers
@@ -57,12 +57,12 @@ public:
         ofClients(exchanges);
         for (const auto& link : m_context.state.links) {
             const auto pair = pairOf(link.from, link.to);
-            if (!isClient(pair.first) && m_wiring.standIn(pair.second) == pair.second) {
+            if (!isClient(pair.first) && m_canvas.representativeOf(pair.second) == pair.second) {
                 m_links[pair].states[link.from == pair.first ? 0 : 1] = &link;
             }
         }
-        for (const auto& [a, b] : m_context.light.links()) {
-            m_links[pairOf(m_wiring.standIn(a), m_wiring.standIn(b))];
+        for (const auto& [a, b] : m_context.highlights.links()) {
+            m_links[pairOf(m_canvas.representativeOf(a), m_canvas.representativeOf(b))];
         }
         return std::move(m_links);
     }
@@ -90,7 +90,7 @@ private:
         std::vector<NodeId> nodes;
         for (const auto& member : m_members) {
             const auto* node = m_context.state.node(member.id);
-            if (Scope(m_context.about, node != nullptr ? &node->state : nullptr, member.id)
+            if (ValueFormatter(m_context.about, node != nullptr ? &node->state : nullptr, member.id)
                     .holdsAbout(condition, other)) {
                 nodes.push_back(member.id);
             }
@@ -101,14 +101,14 @@ private:
     /// Adds the ways that the card names. Returns whether it names any for these parameters.
     bool byCard()
     {
-        const Scope parameters(m_context.about, &m_context.about.parameters);
+        const ValueFormatter parameters(m_context.about, &m_context.about.parameters);
         bool named = false;
         for (const auto& line : m_context.about.card.pictures.lines) {
             if (!parameters.holds(line.when)) {
                 continue;
             }
             named = true;
-            if (m_context.covers(line.from) || m_context.covers(line.to)) {
+            if (m_context.isHiddenByQuestion(line.from) || m_context.isHiddenByQuestion(line.to)) {
                 continue;
             }
             for (const auto from : membersWhere(line.from)) {
@@ -136,8 +136,8 @@ private:
                 newestEpoch = epoch;
             }
         }
-        if (newest == nullptr || m_context.covers(*newest, Facet::Order)
-            || m_context.covers(*newest, Facet::Role)) {
+        if (newest == nullptr || m_context.isHiddenByQuestion(*newest, Facet::Order)
+            || m_context.isHiddenByQuestion(*newest, Facet::Role)) {
             return newest != nullptr;
         }
         NodeId before{};
@@ -179,7 +179,7 @@ private:
         }
     }
 
-    void ofClients(const Exchanges& exchanges)
+    void ofClients(const ClientOperations& exchanges)
     {
         for (const auto& [client, exchange] : exchanges) {
             if (exchange.asked) {
@@ -189,7 +189,7 @@ private:
                 addDataPath(exchange.answered, client);
             }
         }
-        if (m_wiring.layout.crowdCount == 0 || m_members.size() > maxLinedNodes) {
+        if (m_canvas.layout.sharedClientCount == 0 || m_members.size() > maxLinedNodes) {
             return;
         }
         std::set<NodeId> asked;
@@ -201,36 +201,36 @@ private:
         for (const auto& member : m_members) {
             if (asked.contains(member.id)
                 || (m_inTiers && member.tier == 0 && member.takesRequests)) {
-                addDataPath(m_wiring.layout.clients.begin()->first, member.id);
+                addDataPath(m_canvas.layout.clients.begin()->first, member.id);
             }
         }
     }
 
-    const Wiring& m_wiring;
+    const LinkCanvas& m_canvas;
     const CardContext& m_context;
     const std::vector<node::Member>& m_members;
     bool m_inTiers;
-    std::map<Pair, LinkFacts> m_links{};
+    std::map<NodePair, LinkStatus> m_links{};
 };
 
 /// Draws the link between two nodes.
-class DrawnLink
+class LinkPainter
 {
 public:
-    DrawnLink(Wiring& wiring, const Pair& pair, const LinkFacts& facts, Wire wire)
-        : m_wiring(wiring)
+    LinkPainter(LinkCanvas& wiring, const NodePair& pair, const LinkStatus& facts, LinkPath wire)
+        : m_canvas(wiring)
         , m_facts(facts)
         , m_wire(std::move(wire))
-        , m_subject{Subject::Kind::Link, {}, pair.first, pair.second}
+        , m_hitTarget{HitTarget::Kind::Link, {}, pair.first, pair.second}
         , m_isDead(isDown(pair.first) || isDown(pair.second))
     {
     }
 
     void draw(bool amongMany)
     {
-        const auto& hovered = m_wiring.context.options.hovered;
-        const bool highlighted = m_wiring.context.light.link(m_subject.node, m_subject.peer);
-        if (highlighted || hovered == m_subject) {
+        const auto& hovered = m_canvas.context.options.hovered;
+        const bool highlighted = m_canvas.context.highlights.hasLink(m_hitTarget.node, m_hitTarget.peer);
+        if (highlighted || hovered == m_hitTarget) {
             line(m_wire, {ColorRole::Cursor, 5, Dash::Solid, 0.3});
         }
         const Stroke cut{ColorRole::Bad, 1.5, Dash::Dashed, m_isDead ? 0.5 : 1.0};
@@ -257,14 +257,14 @@ public:
     /// Labels a changed link if there is room; otherwise only marks it.
     void label(bool amongMany)
     {
-        const auto& options = m_wiring.context.options;
-        if ((amongMany && options.hovered != m_subject)
+        const auto& options = m_canvas.context.options;
+        if ((amongMany && options.hovered != m_hitTarget)
             || !stagingOf(options.vocabulary).shows("faults")) {
             return;
         }
         std::string text;
         for (const auto* state : m_facts.states) {
-            const auto model = state != nullptr ? m_wiring.context.options.vocabulary.translate(state->model)
+            const auto model = state != nullptr ? m_canvas.context.options.vocabulary.translate(state->model)
                                                 : std::string();
             if (!model.empty() && model != text) {
                 text += (text.empty() ? "" : " / ") + model;
@@ -273,7 +273,7 @@ public:
         if (text.empty()) {
             return;
         }
-        const double width = m_wiring.context.measure.width(text, Typeface::Ui, 10);
+        const double width = m_canvas.context.measure.width(text, Typeface::Ui, 10);
         if (m_facts.isCut(0) && m_facts.isCut(1)) { // the scissors are its mark
             if (const auto plate = reserveRect(width + 14, 16)) {
                 add(RectItem{*plate, 8, {ColorRole::Panel}, true, {ColorRole::Bad, 1}, true});
@@ -281,18 +281,18 @@ public:
             }
         } else if (const auto plate = reserveRect(width + 27, 16)) {
             add(RectItem{*plate, 8, {ColorRole::Panel}, true, {ColorRole::Strong, 1}, true});
-            add(MarkItem{Mark::Link, {plate->x + 10, plate->y + 8}, 12, ColorRole::Strong});
+            add(IconItem{IconKind::Link, {plate->x + 10, plate->y + 8}, 12, ColorRole::Strong});
             add(TextItem{{plate->x + 20, plate->y + 11.5}, text, ColorRole::Strong, 10});
         } else if (const auto spot = reserveRect(14, 14)) {
-            add(MarkItem{Mark::Link, spot->centre(), 13, ColorRole::Strong});
+            add(IconItem{IconKind::Link, spot->centre(), 13, ColorRole::Strong});
         }
     }
 
 private:
-    void add(Shape shape) { m_wiring.drawing.add(std::move(shape), m_subject); }
+    void add(Shape shape) { m_canvas.drawing.add(std::move(shape), m_hitTarget); }
 
     /// `arrows`: at its end, and at its start.
-    void line(const Wire& wire, const Stroke& stroke, std::array<bool, 2> arrows = {})
+    void line(const LinkPath& wire, const Stroke& stroke, std::array<bool, 2> arrows = {})
     {
         auto points = wire.points;
         if (points.size() == 2 && !(arrows[0] && arrows[1])) {
@@ -314,7 +314,7 @@ private:
         add(PathItem{std::move(points), stroke});
     }
 
-    [[nodiscard]] Wire shifted(double aside) const
+    [[nodiscard]] LinkPath shifted(double aside) const
     {
         auto wire = m_wire;
         const auto ahead = wire.direction();
@@ -326,7 +326,7 @@ private:
 
     [[nodiscard]] bool isDown(NodeId id) const
     {
-        const auto* node = m_wiring.context.state.node(id);
+        const auto* node = m_canvas.context.state.node(id);
         return node != nullptr && node->life == trace::Life::Crashed;
     }
 
@@ -336,7 +336,7 @@ private:
         for (const double share : {0.5, 0.38, 0.62, 0.26, 0.74}) {
             const auto at = m_wire.at(share);
             const Rect rect{at.x - width / 2, at.y - height / 2, width, height};
-            if (m_wiring.take(rect)) {
+            if (m_canvas.tryReserve(rect)) {
                 return rect;
             }
         }
@@ -346,22 +346,22 @@ private:
     void scissors()
     {
         const auto place = reserveRect(18, 18);
-        add(MarkItem{Mark::Cut, place ? place->centre() : m_wire.at(0.5), 18, ColorRole::Bad});
+        add(IconItem{IconKind::Cut, place ? place->centre() : m_wire.at(0.5), 18, ColorRole::Bad});
     }
 
-    Wiring& m_wiring;
-    LinkFacts m_facts;
-    Wire m_wire;
-    Subject m_subject;
+    LinkCanvas& m_canvas;
+    LinkStatus m_facts;
+    LinkPath m_wire;
+    HitTarget m_hitTarget;
     bool m_isDead;
 };
 
 } // namespace
 
-void drawLinks(Wiring& wiring, const Exchanges& exchanges)
+void drawLinks(LinkCanvas& wiring, const ClientOperations& exchanges)
 {
     const auto& sides = wiring.sides;
-    std::vector<DrawnLink> links;
+    std::vector<LinkPainter> links;
     std::size_t changed = 0;
     for (const auto& [pair, facts] : LinkFinder(wiring).find(exchanges)) {
         changed += facts.isChanged() ? 1 : 0;
@@ -370,7 +370,7 @@ void drawLinks(Wiring& wiring, const Exchanges& exchanges)
         const auto other = sides.find(pair.second);
         const bool walled = !sides.empty() && facts.isCut(0) && facts.isCut(1)
             && (one == sides.end() || other == sides.end() || one->second != other->second);
-        if (auto wire = walled ? std::nullopt : wiring.wire(pair.first, pair.second)) {
+        if (auto wire = walled ? std::nullopt : wiring.pathBetween(pair.first, pair.second)) {
             links.emplace_back(wiring, pair, facts, std::move(*wire));
         }
     }

@@ -39,7 +39,7 @@ ColorRole waitColor(Duration waited, Duration timeout)
     return waited * 4 < timeout ? ColorRole::Calm : waited * 3 < timeout * 2 ? ColorRole::Cursor : ColorRole::Bad;
 }
 
-RequestStatuses::RequestStatuses(const trace::About& about, const trace::Trace* trace,
+RequestStatusFinder::RequestStatusFinder(const trace::About& about, const trace::Trace* trace,
                                  EventId event, Instant now)
     : m_trace(trace)
     , m_event(event)
@@ -48,7 +48,7 @@ RequestStatuses::RequestStatuses(const trace::About& about, const trace::Trace* 
 {
 }
 
-const RequestStatuses::Fields& RequestStatuses::fieldsOf(const node::Payload& payload)
+const RequestStatusFinder::FieldIndices& RequestStatusFinder::fieldsOf(const node::Payload& payload)
 {
     const auto& shape = payload.shape();
     const auto [place, isNew] = m_fields.try_emplace({shape.get(), payload.tag()});
@@ -74,7 +74,7 @@ const RequestStatuses::Fields& RequestStatuses::fieldsOf(const node::Payload& pa
     return place->second;
 }
 
-std::optional<RequestStatus> RequestStatuses::of(const trace::Flight& flight)
+std::optional<RequestStatus> RequestStatusFinder::statusOf(const trace::Flight& flight)
 {
     const RequestStatus served{RequestStatus::Kind::Served, ColorRole::Good};
     const RequestStatus refused{RequestStatus::Kind::Refused, ColorRole::Bad};
@@ -92,11 +92,11 @@ std::optional<RequestStatus> RequestStatuses::of(const trace::Flight& flight)
                                                                                          : refused;
     }
     auto request = flight.request ? flight.request : requestIn(flight.payload);
-    request = request ? request : requestBehind(flight.message);
+    request = request ? request : requestOfMessage(flight.message);
     if (!request || m_trace == nullptr) {
         return std::nullopt;
     }
-    findBeginnings();
+    findStartTimes();
     const auto begun = m_begun.find(request);
     // A request that began before the searched events has waited for long.
     return RequestStatus{RequestStatus::Kind::Waits,
@@ -104,21 +104,21 @@ std::optional<RequestStatus> RequestStatuses::of(const trace::Flight& flight)
                                                 : waitColor(m_now - begun->second, m_timeout)};
 }
 
-bool RequestStatuses::isUnderLoad() const
+bool RequestStatusFinder::isUnderLoad() const
 {
     return m_trace != nullptr
         && analysis::requests::RequestModel(*m_trace, m_event).begunSince(m_now - lately).size()
         >= manyRequests;
 }
 
-RequestId RequestStatuses::requestIn(const node::PayloadPtr& payload)
+RequestId RequestStatusFinder::requestIn(const node::PayloadPtr& payload)
 {
     const auto field = payload ? fieldsOf(*payload).request : std::nullopt;
     return field ? payload->describe().held().children()[*field].asRequest() : RequestId{};
 }
 
 /// A message may name only a ticket. Then an earlier message that caused it names the request.
-RequestId RequestStatuses::requestBehind(EventId message)
+RequestId RequestStatusFinder::requestOfMessage(EventId message)
 {
     const auto known = [this](EventId id) {
         return m_trace != nullptr && id && id.value <= m_trace->size();
@@ -140,7 +140,7 @@ RequestId RequestStatuses::requestBehind(EventId message)
     return {};
 }
 
-void RequestStatuses::findBeginnings()
+void RequestStatusFinder::findStartTimes()
 {
     if (std::exchange(m_searched, true) || m_trace == nullptr) {
         return;

@@ -29,30 +29,30 @@ struct RequestStatus
 };
 
 /// Finds the status of the request of each message in flight.
-class RequestStatuses
+class RequestStatusFinder
 {
 public:
     /// trace: finds out when requests began; may be nullptr.
-    RequestStatuses(const trace::About&, const trace::Trace*, EventId event, Instant now);
+    RequestStatusFinder(const trace::About&, const trace::Trace*, EventId event, Instant now);
 
     /// Nothing for messages that belong to no request.
-    [[nodiscard]] std::optional<RequestStatus> of(const trace::Flight&);
+    [[nodiscard]] std::optional<RequestStatus> statusOf(const trace::Flight&);
 
     /// Whether clients have sent so many requests lately that nobody can read their names.
     [[nodiscard]] bool isUnderLoad() const;
 
 private:
     /// The fields of a kind of message that name its outcome and its request.
-    struct Fields
+    struct FieldIndices
     {
         std::optional<std::size_t> outcome{};
         std::optional<std::size_t> request{};
     };
-    const Fields& fieldsOf(const node::Payload&);
+    const FieldIndices& fieldsOf(const node::Payload&);
 
     [[nodiscard]] RequestId requestIn(const node::PayloadPtr&);
-    [[nodiscard]] RequestId requestBehind(EventId message);
-    void findBeginnings();
+    [[nodiscard]] RequestId requestOfMessage(EventId message);
+    void findStartTimes();
 
     const trace::Trace* m_trace;
     EventId m_event;
@@ -60,7 +60,7 @@ private:
     Duration m_timeout;
     bool m_searched = false;
     std::map<RequestId, Instant> m_begun{};
-    std::map<std::pair<const describe::Shape*, std::uint16_t>, Fields> m_fields{};
+    std::map<std::pair<const describe::Shape*, std::uint16_t>, FieldIndices> m_fields{};
 };
 
 } // namespace lightcone::render

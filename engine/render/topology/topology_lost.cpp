@@ -11,101 +11,101 @@ namespace lightcone::render {
 namespace {
 
 /// Draws one lost message after the other.
-class Losses
+class LostMessagePainter
 {
 public:
-    explicit Losses(Wiring& wiring)
-        : m_wiring(wiring)
+    explicit LostMessagePainter(LinkCanvas& wiring)
+        : m_canvas(wiring)
     {
     }
 
     void fall(EventId id, const trace::Event& drop)
     {
-        const auto wire = m_wiring.wire(drop.node, drop.peer);
+        const auto wire = m_canvas.pathBetween(drop.node, drop.peer);
         if (!wire) {
             return;
         }
-        const auto& options = m_wiring.context.options;
-        const auto now = options.momentOfMessages(m_wiring.context.state).now;
+        const auto& options = m_canvas.context.options;
+        const auto now = options.momentOfMessages(m_canvas.context.state).now;
         const auto age = static_cast<double>((now - drop.at).count())
-            / static_cast<double>(options.falling.count());
+            / static_cast<double>(options.lostMessageLifetime.count());
         const double share = std::clamp(age, 0.0, 1.0);
-        const Subject subject{Subject::Kind::Message, drop.cause, drop.node, drop.peer, 0, id};
+        const HitTarget target{HitTarget::Kind::Message, drop.cause, drop.node, drop.peer, 0, id};
         const double opacity = 1 - share;
         const double fallen = depth * share * share;
         const bool atDoor = static_cast<trace::DropReason>(drop.detail) == trace::DropReason::Down;
-        const auto text = labelOf(*m_wiring.trace, id, options.vocabulary);
+        const auto text = labelOf(*m_canvas.trace, id, options.vocabulary);
         const bool routine = text.voice == node::Voice::Routine;
         // Overlapping texts are unreadable, so only the newest lost message on a link has a label,
         // and only if nothing is in its way until it is gone.
-        if (!routine && !text.text.empty() && m_wiring.layout.size != CardSize::Small
+        if (!routine && !text.text.empty() && m_canvas.layout.size != CardSize::Small
             && m_fallen.insert({drop.node, drop.peer}).second) {
-            const auto words = pillText(m_wiring.context.measure, text, false);
-            const double width = boxOf(m_wiring.context.measure, words).width + 30;
+            const auto words = pillText(m_canvas.context.measure, text, false);
+            const double width = textBounds(m_canvas.context.measure, words).width + 30;
             for (const double place : atDoor ? std::array{0.86, 0.76, 0.66, 0.56, 0.46}
                                              : std::array{0.5, 0.4, 0.6, 0.3, 0.7}) {
                 const auto at = wire->at(place);
                 const Rect way{at.x - width / 2, at.y - pillHeight / 2, width, pillHeight + depth};
-                if (m_wiring.take(way)) {
-                    label({way.x, way.y + fallen, width, pillHeight}, words, opacity, subject);
+                if (m_canvas.tryReserve(way)) {
+                    label({way.x, way.y + fallen, width, pillHeight}, words, opacity, target);
                     return;
                 }
             }
         }
         const auto at = wire->at(atDoor ? 0.94 : 0.5);
-        cross({at.x, at.y + fallen}, routine ? 3 : 4.5, routine ? opacity / 2 : opacity, subject);
+        cross({at.x, at.y + fallen}, routine ? 3 : 4.5, routine ? opacity / 2 : opacity, target);
     }
 
 private:
     static constexpr double depth = 22; ///< how far a message falls
 
-    void label(const Rect& rect, TextItem words, double opacity, const Subject& subject)
+    void label(const Rect& rect, TextItem words, double opacity, const HitTarget& target)
     {
-        addFlightPart(m_wiring.drawing,
+        addFlightPart(m_canvas.drawing,
                       RectItem{rect,
                                pillHeight / 2,
                                {ColorRole::Panel, opacity},
                                true,
                                {ColorRole::Bad, 1.3, Dash::Dashed, opacity},
                                true},
-                      subject, FlightPart::Pill);
+                      target, FlightPart::Pill);
         words.at = {rect.centre().x + 7, rect.centre().y + 0.35 * words.size};
         words.color = ColorRole::Bad;
         words.opacity = opacity;
-        addFlightPart(m_wiring.drawing, std::move(words), subject, FlightPart::Text);
-        cross({rect.x + 12, rect.centre().y}, 3.5, opacity, subject);
+        addFlightPart(m_canvas.drawing, std::move(words), target, FlightPart::Text);
+        cross({rect.x + 12, rect.centre().y}, 3.5, opacity, target);
     }
 
-    void cross(Point at, double reach, double opacity, const Subject& subject)
+    void cross(Point at, double reach, double opacity, const HitTarget& target)
     {
         for (const double turn : {1.0, -1.0}) {
-            addFlightPart(m_wiring.drawing,
+            addFlightPart(m_canvas.drawing,
                           LineItem{{at.x - reach, at.y - reach * turn},
                                    {at.x + reach, at.y + reach * turn},
                                    {ColorRole::Bad, 1.7, Dash::Solid, opacity}},
-                          subject, turn > 0 ? FlightPart::Cross : FlightPart::OtherCross);
+                          target, turn > 0 ? FlightPart::Cross : FlightPart::OtherCross);
         }
     }
 
-    Wiring& m_wiring;
+    LinkCanvas& m_canvas;
     std::set<std::pair<NodeId, NodeId>> m_fallen{}; ///< links on which a lost message was drawn
 };
 
 } // namespace
 
-void drawLost(Wiring& wiring)
+void drawLostMessages(LinkCanvas& wiring)
 {
     const auto& options = wiring.context.options;
-    if (wiring.trace == nullptr || options.falling <= Duration{}) {
+    if (wiring.trace == nullptr || options.lostMessageLifetime <= Duration{}) {
         return;
     }
-    Losses losses(wiring);
+    LostMessagePainter losses(wiring);
     const auto moment = options.momentOfMessages(wiring.context.state);
     auto id = std::min(moment.event.value, wiring.trace->size());
     int deaths = 0;
     for (int looked = 0; id > 0 && looked < 4000 && deaths < 64; --id, ++looked) {
         const auto& event = (*wiring.trace)[EventId(id)];
-        if (event.at + options.falling < moment.now) {
+        if (event.at + options.lostMessageLifetime < moment.now) {
             break;
         }
         if (trace::isLostMessage(event)

@@ -14,7 +14,7 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr Extent usualStage{460, 340}; ///< type has its normal size in this room
+constexpr CardExtent usualStage{460, 340}; ///< type has its normal size in this room
 constexpr double maxScale = 2.5;
 constexpr double clientHeight = 40;
 constexpr double narrowestClient = 116;
@@ -34,12 +34,12 @@ struct MemberRows
 /// Whether data goes past that tier, from an earlier one to a later one.
 bool isBypassed(const trace::About& about, std::uint32_t tier)
 {
-    const Scope parameters(about, &about.parameters);
+    const ValueFormatter parameters(about, &about.parameters);
     return std::ranges::any_of(about.card.pictures.lines, [&](const node::LineCard& line) {
         const auto has = [&](const std::string& condition, bool later) {
             return std::ranges::any_of(about.members, [&](const node::Member& member) {
                 return (later ? member.tier > tier : member.tier < tier)
-                    && Scope(about, nullptr, member.id).holds(condition);
+                    && ValueFormatter(about, nullptr, member.id).holds(condition);
             });
         };
         return parameters.holds(line.when) && has(line.from, false) && has(line.to, true);
@@ -142,7 +142,7 @@ StageAreas stageAreasOf(const MemberRows& cast, const TopologyOptions& options)
                 true};
     }
     // Alone on the stage, there is room for an answer on its way.
-    const double apart = stagingOf(options.vocabulary).isAlone() && all.height > 320 ? 40 : 16;
+    const double apart = stagingOf(options.vocabulary).hasSinglePicture() && all.height > 320 ? 40 : 16;
     const double rest = std::max(40.0, all.height - clientHeight - (isRing ? apart : 0));
     return {{all.x, isRing ? all.y : all.y + clientHeight, all.width, rest},
             {all.x + stageCorner, isRing ? all.y + all.height - clientHeight : all.y,
@@ -169,15 +169,15 @@ void layOutClients(TopologyLayout& layout, const StageAreas& ground,
         away += crowded ? 0 : pitch;
     }
     if (crowded) {
-        layout.crowd = layout.clients.begin()->second;
-        layout.crowdCount = clients.size();
+        layout.sharedClientCard = layout.clients.begin()->second;
+        layout.sharedClientCount = clients.size();
     }
 }
 
 struct CardChoice
 {
     CardSize size;
-    Extent extent;
+    CardExtent extent;
     double narrowest; ///< in a row
     double between; ///< rows
 };
@@ -188,7 +188,7 @@ constexpr std::array cardChoices{
     CardChoice{CardSize::Large, {112, 54}, 62, 20},  CardChoice{CardSize::Large, {100, 54}, 62, 16},
     CardChoice{CardSize::Medium, {100, 40}, 62, 14}, CardChoice{CardSize::Small, {60, 24}, 36, 7}};
 
-struct Arrangement
+struct CardArrangement
 {
     CardSize size = CardSize::Small;
     CardRects rects{};
@@ -251,7 +251,7 @@ std::optional<CardRects> layOutInRegions(const MemberRows& cast, const Rect& are
     return places;
 }
 
-Arrangement seat(const MemberRows& cast, const StageAreas& ground, const TopologyOptions& options)
+CardArrangement seat(const MemberRows& cast, const StageAreas& ground, const TopologyOptions& options)
 {
     // On a ring, wide cards would leave no room for the messages between them.
     const std::size_t onRing = cast.members.size() > 5 && ground.members.width < 500 ? 3 : 2;
@@ -314,7 +314,7 @@ void movePerson(TopologyLayout& layout, const TopologyOptions& options)
             move(member->second, share);
         }
         const auto client = layout.clients.find(node);
-        if (client != layout.clients.end() && layout.crowdCount == 0) {
+        if (client != layout.clients.end() && layout.sharedClientCount == 0) {
             move(client->second, share);
         }
     }
@@ -345,22 +345,22 @@ const Rect* TopologyLayout::find(NodeId node) const
     return found != all.end() ? &found->second : nullptr;
 }
 
-Point Zoom::seen(Point whole, double width, double height) const
+Point Zoom::toViewport(Point whole, double width, double height) const
 {
     return {(whole.x - centre.x * width) * factor + width / 2,
             (whole.y - centre.y * height) * factor + height / 2};
 }
 
-Point Zoom::whole(Point seen, double width, double height) const
+Point Zoom::toPicture(Point seen, double width, double height) const
 {
     return {(seen.x - width / 2) / factor + centre.x * width,
             (seen.y - height / 2) / factor + centre.y * height};
 }
 
-Zoom Zoom::around(Point seen, double newFactor, double width, double height) const
+Zoom Zoom::zoomedAround(Point seen, double newFactor, double width, double height) const
 {
     const double kept = std::clamp(newFactor, 1.0, maxFactor);
-    const auto still = whole(seen, width, height);
+    const auto still = toPicture(seen, width, height);
     return within(kept,
                   {(still.x - (seen.x - width / 2) / kept) / std::max(1.0, width),
                    (still.y - (seen.y - height / 2) / kept) / std::max(1.0, height)});
@@ -379,14 +379,14 @@ UnitLayout layOutInUnits(const trace::About& about, const trace::ClusterState& s
     UnitLayout placed;
     const auto cast = castOf(about);
     StageAreas ground;
-    Arrangement arrangement;
+    CardArrangement arrangement;
     double scale = 1;
     for (const double tried : scalesFor(options, cast.members.size())) {
         scale = tried;
         placed.options = inUnits(options, scale);
         ground = stageAreasOf(cast, placed.options);
         arrangement =
-            cast.members.empty() ? Arrangement{CardSize::Large} : seat(cast, ground, options);
+            cast.members.empty() ? CardArrangement{CardSize::Large} : seat(cast, ground, options);
         if (arrangement.size == CardSize::Large) {
             break;
         }
@@ -405,7 +405,7 @@ UnitLayout layOutInUnits(const trace::About& about, const trace::ClusterState& s
     movePerson(placed.layout, placed.options);
     const auto zoom = within(options.zoom.factor, options.zoom.centre);
     placed.factor = scale * zoom.factor;
-    placed.offset = zoom.seen({}, options.width, options.height);
+    placed.offset = zoom.toViewport({}, options.width, options.height);
     return placed;
 }
 
@@ -425,7 +425,7 @@ TopologyLayout layOutNodes(const trace::About& about, const trace::ClusterState&
             enlarge(rect);
         }
     }
-    enlarge(layout.crowd);
+    enlarge(layout.sharedClientCard);
     layout.scale = placed.factor;
     return layout;
 }

@@ -17,10 +17,10 @@ constexpr double wallWidth = 4;
 constexpr std::size_t maxTiedCards = 6;
 
 /// The links that are cut in both directions.
-std::set<Pair> severedLinks(const trace::ClusterState& state)
+std::set<NodePair> severedLinks(const trace::ClusterState& state)
 {
-    std::set<Pair> once;
-    std::set<Pair> twice;
+    std::set<NodePair> once;
+    std::set<NodePair> twice;
     for (const auto& link : state.links) {
         if (link.cut && !once.insert(pairOf(link.from, link.to)).second) {
             twice.insert(pairOf(link.from, link.to));
@@ -31,7 +31,7 @@ std::set<Pair> severedLinks(const trace::ClusterState& state)
 
 /// The groups of nodes that reach each other, also through others.
 std::vector<std::vector<NodeId>> groupsAmong(std::vector<NodeId> left,
-                                             const std::set<Pair>& severed)
+                                             const std::set<NodePair>& severed)
 {
     std::vector<std::vector<NodeId>> groups;
     while (!left.empty()) {
@@ -66,7 +66,7 @@ struct SideShape
             const Point way{to.x - from.x, to.y - from.y};
             const double share = ((point.x - from.x) * way.x + (point.y - from.y) * way.y)
                 / std::max(1.0, way.x * way.x + way.y * way.y);
-            const auto foot = along(from, to, std::clamp(share, 0.0, 1.0));
+            const auto foot = interpolate(from, to, std::clamp(share, 0.0, 1.0));
             const Point away{point.x - foot.x, point.y - foot.y};
             minimum = std::min(minimum, away.x * away.x + away.y * away.y);
         }
@@ -105,7 +105,7 @@ std::optional<std::pair<Point, Point>> polesOfSides(const SideShape& one, const 
     return poles;
 }
 
-std::vector<SideShape> shapesOfSides(const Sides& sides, const TopologyLayout& layout)
+std::vector<SideShape> shapesOfSides(const SideByNode& sides, const TopologyLayout& layout)
 {
     std::vector<SideShape> shapes;
     for (const auto& [node, side] : sides) {
@@ -233,7 +233,7 @@ private:
             m_shapes[m_nearest[out].side].distanceTo(pointOf(in)) - m_nearest[in].distance;
         const double lag =
             m_shapes[m_nearest[in].side].distanceTo(pointOf(out)) - m_nearest[out].distance;
-        return {along(pointOf(in), pointOf(out), lead / std::max(0.001, lead + lag)), false};
+        return {interpolate(pointOf(in), pointOf(out), lead / std::max(0.001, lead + lag)), false};
     }
 
     Rect m_area;
@@ -244,7 +244,7 @@ private:
 };
 
 /// The picture, without the strip of the clients.
-Rect walledArea(const Wiring& wiring, const Sides& sides)
+Rect walledArea(const LinkCanvas& wiring, const SideByNode& sides)
 {
     const auto& options = wiring.context.options;
     double left = 10;
@@ -295,7 +295,7 @@ SideOutline outlineAround(const Rect& frame)
     SideOutline outline;
     for (std::size_t i = 0; i < corners.size(); ++i) {
         for (int step = 0; step < steps; ++step) {
-            outline.push_back({along(corners[i], corners[(i + 1) % 4], 1.0 * step / steps), false});
+            outline.push_back({interpolate(corners[i], corners[(i + 1) % 4], 1.0 * step / steps), false});
         }
     }
     return outline;
@@ -317,9 +317,9 @@ void tintSide(Drawing& drawing, const SideOutline& outline, std::size_t side)
 }
 
 /// Names the wall near an end, where few messages pass.
-void labelWall(Wiring& wiring, const std::vector<Point>& wall, bool hovered)
+void labelWall(LinkCanvas& wiring, const std::vector<Point>& wall, bool hovered)
 {
-    const Subject subject{Subject::Kind::Wall};
+    const HitTarget target{HitTarget::Kind::Wall};
     const auto& words = wiring.context.options.vocabulary;
     const auto name = words.translate("partition");
     const auto offer = words.translate("click to heal");
@@ -332,15 +332,15 @@ void labelWall(Wiring& wiring, const std::vector<Point>& wall, bool hovered)
         const auto& at = wall[i % 2 == 0 ? i / 2 : wall.size() - 1 - i / 2];
         const Rect plate{at.x - width / 2, at.y - 9, width, 18};
         if (plate.x >= 10 && plate.y >= 10 && plate.x + width <= wiring.context.options.width - 10
-            && !plate.overlaps(windowButtons) && wiring.take(plate)) {
-            wiring.drawing.add(RectItem{plate, 3, {ColorRole::Bad}}, subject);
+            && !plate.overlaps(windowButtons) && wiring.tryReserve(plate)) {
+            wiring.drawing.add(RectItem{plate, 3, {ColorRole::Bad}}, target);
             wiring.drawing.add(TextItem{{at.x, at.y + 3.7},
                                         hovered ? offer : name,
                                         ColorRole::Panel,
                                         10.5,
                                         Typeface::UiBold,
                                         Align::Centre},
-                               subject);
+                               target);
             return;
         }
     }
@@ -348,7 +348,7 @@ void labelWall(Wiring& wiring, const std::vector<Point>& wall, bool hovered)
 
 } // namespace
 
-Sides sidesOf(const trace::ClusterState& state, const TopologyLayout& layout)
+SideByNode sidesOf(const trace::ClusterState& state, const TopologyLayout& layout)
 {
     const auto severed = severedLinks(state);
     if (severed.empty()) {
@@ -361,7 +361,7 @@ Sides sidesOf(const trace::ClusterState& state, const TopologyLayout& layout)
         (node != nullptr && node->life != trace::Life::NotStarted ? running : others).push_back(id);
     }
     for (const auto& [id, card] : layout.clients) {
-        if (layout.crowdCount == 0) {
+        if (layout.sharedClientCount == 0) {
             others.push_back(id);
         }
     }
@@ -372,7 +372,7 @@ Sides sidesOf(const trace::ClusterState& state, const TopologyLayout& layout)
                    return each.first != each.second && std::ranges::count(cards, each.second) > 0;
                });
     });
-    Sides sides;
+    SideByNode sides;
     if (groups.size() < 2) {
         return sides;
     }
@@ -401,7 +401,7 @@ Fill tintOfSide(std::size_t side)
     return {colors[side % colors.size()], 0.11};
 }
 
-void drawWall(Wiring& wiring, const std::vector<Rect>& regions)
+void drawPartitionWall(LinkCanvas& wiring, const std::vector<Rect>& regions)
 {
     auto sides = wiring.sides;
     std::erase_if(sides, [](const auto& each) { return isClient(each.first); });
@@ -426,10 +426,10 @@ void drawWall(Wiring& wiring, const std::vector<Rect>& regions)
             walls.insert(walls.end(), parts.begin(), parts.end());
         }
     }
-    const bool hovered = wiring.context.options.hovered.kind == Subject::Kind::Wall;
+    const bool hovered = wiring.context.options.hovered.kind == HitTarget::Kind::Wall;
     for (const auto& wall : walls) {
         wiring.drawing.add(PathItem{wall, {ColorRole::Bad, hovered ? wallWidth + 2 : wallWidth}},
-                           {Subject::Kind::Wall});
+                           {HitTarget::Kind::Wall});
     }
     if (!walls.empty()) {
         labelWall(wiring, *std::ranges::max_element(walls, {}, &std::vector<Point>::size), hovered);

@@ -22,31 +22,31 @@ double leavesAt(const Rect& rect, Point from, Point to)
 }
 
 /// The curve between the cards whose middle lies that far beside the straight line.
-std::optional<Wire> wireBetween(const Rect& a, const Rect& b, double aside)
+std::optional<LinkPath> wireBetween(const Rect& a, const Rect& b, double aside)
 {
     const auto from = a.centre();
     const auto to = b.centre();
     if (aside == 0) {
         const double begin = leavesAt(a, from, to);
         const double end = 1 - leavesAt(b, to, from);
-        return begin < end ? std::optional(Wire{{along(from, to, begin), along(from, to, end)}})
+        return begin < end ? std::optional(LinkPath{{interpolate(from, to, begin), interpolate(from, to, end)}})
                            : std::nullopt;
     }
-    const auto ahead = Wire{{from, to}}.direction();
-    const auto middle = along(from, to, 0.5);
+    const auto ahead = LinkPath{{from, to}}.direction();
+    const auto middle = interpolate(from, to, 0.5);
     const Point pull{middle.x - ahead.y * 2 * aside, middle.y + ahead.x * 2 * aside};
-    const auto begin = along(from, pull, std::min(1.0, leavesAt(a, from, pull)));
-    const auto end = along(to, pull, std::min(1.0, leavesAt(b, to, pull)));
-    Wire wire;
+    const auto begin = interpolate(from, pull, std::min(1.0, leavesAt(a, from, pull)));
+    const auto end = interpolate(to, pull, std::min(1.0, leavesAt(b, to, pull)));
+    LinkPath wire;
     for (int step = 0; step <= wireSteps; ++step) {
         const double share = static_cast<double>(step) / wireSteps;
-        wire.points.push_back(along(along(begin, pull, share), along(pull, end, share), share));
+        wire.points.push_back(interpolate(interpolate(begin, pull, share), interpolate(pull, end, share), share));
     }
     return wire;
 }
 
 /// From the side of one card that faces another tier to the facing side of the other card.
-std::optional<Wire> wireAcrossTiers(const Rect& a, const Rect& b, bool sideways)
+std::optional<LinkPath> wireAcrossTiers(const Rect& a, const Rect& b, bool sideways)
 {
     const auto portOf = [sideways](const Rect& card, const Rect& other) {
         const auto at = card.centre();
@@ -59,12 +59,12 @@ std::optional<Wire> wireAcrossTiers(const Rect& a, const Rect& b, bool sideways)
     };
     const double gap = sideways ? std::abs(a.centre().x - b.centre().x) - (a.width + b.width) / 2
                                 : std::abs(a.centre().y - b.centre().y) - (a.height + b.height) / 2;
-    return gap > 10 ? std::optional(Wire{{portOf(a, b), portOf(b, a)}}) : std::nullopt;
+    return gap > 10 ? std::optional(LinkPath{{portOf(a, b), portOf(b, a)}}) : std::nullopt;
 }
 
 } // namespace
 
-Point along(Point from, Point to, double share)
+Point interpolate(Point from, Point to, double share)
 {
     return {from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share};
 }
@@ -87,14 +87,14 @@ bool passesThrough(Point from, Point to, const Rect& rect)
         && clip(from.y, to.y - from.y, rect.y, rect.height);
 }
 
-Point Wire::at(double share) const
+Point LinkPath::at(double share) const
 {
     const double place = std::clamp(share, 0.0, 1.0) * static_cast<double>(points.size() - 1);
     const auto before = std::min(static_cast<std::size_t>(place), points.size() - 2);
-    return along(points[before], points[before + 1], place - static_cast<double>(before));
+    return interpolate(points[before], points[before + 1], place - static_cast<double>(before));
 }
 
-double Wire::length() const
+double LinkPath::length() const
 {
     double sum = 0;
     for (std::size_t i = 1; i < points.size(); ++i) {
@@ -103,14 +103,14 @@ double Wire::length() const
     return std::max(1.0, sum);
 }
 
-Point Wire::direction() const
+Point LinkPath::direction() const
 {
     const Point way{points.back().x - points.front().x, points.back().y - points.front().y};
     const double size = std::max(0.001, std::hypot(way.x, way.y));
     return {way.x / size, way.y / size};
 }
 
-Wiring::Wiring(Drawing& theDrawing, const CardContext& theContext, const TopologyLayout& theLayout,
+LinkCanvas::LinkCanvas(Drawing& theDrawing, const CardContext& theContext, const TopologyLayout& theLayout,
                const trace::Trace* theTrace)
     : drawing(theDrawing)
     , context(theContext)
@@ -122,29 +122,29 @@ Wiring::Wiring(Drawing& theDrawing, const CardContext& theContext, const Topolog
     for (const auto& [id, rect] : layout.nodes) {
         const auto* node = context.state.node(id);
         occupied.push_back(rect.grown(-2));
-        occupied.back().height += node != nullptr ? faultsBelowCard(*node) : 0;
+        occupied.back().height += node != nullptr ? faultIconOverhang(*node) : 0;
     }
     for (const auto& [id, rect] : layout.clients) {
         occupied.push_back(rect.grown(-2));
         occupied.back().height += sides.contains(id) ? 15 : 0;
-        if (layout.crowdCount > 0) {
+        if (layout.sharedClientCount > 0) {
             break;
         }
     }
 }
 
-NodeId Wiring::standIn(NodeId node) const
+NodeId LinkCanvas::representativeOf(NodeId node) const
 {
     if (const auto shared = layout.folded.find(node); shared != layout.folded.end()) {
         return shared->second;
     }
-    return isClient(node) && layout.crowdCount > 0 ? layout.clients.begin()->first : node;
+    return isClient(node) && layout.sharedClientCount > 0 ? layout.clients.begin()->first : node;
 }
 
-std::optional<Wire> Wiring::wire(NodeId from, NodeId to) const
+std::optional<LinkPath> LinkCanvas::pathBetween(NodeId from, NodeId to) const
 {
     if (to < from) {
-        auto back = wire(to, from);
+        auto back = pathBetween(to, from);
         if (back) {
             std::ranges::reverse(back->points);
         }
@@ -157,14 +157,14 @@ std::optional<Wire> Wiring::wire(NodeId from, NodeId to) const
         return straight;
     }
     const auto picture = Rect{0, 0, context.options.width, context.options.height}.grown(-10);
-    const auto isFree = [&](const Wire& tried) {
+    const auto isFree = [&](const LinkPath& tried) {
         for (std::size_t i = 1; i < tried.points.size(); ++i) {
             const auto blocks = [&](const auto& card) {
                 return card.first != from && card.first != to
                     && passesThrough(tried.points[i - 1], tried.points[i], card.second.grown(1));
             };
             if (!picture.contains(tried.points[i]) || std::ranges::any_of(layout.nodes, blocks)
-                || (layout.crowdCount == 0 && std::ranges::any_of(layout.clients, blocks))) {
+                || (layout.sharedClientCount == 0 && std::ranges::any_of(layout.clients, blocks))) {
                 return false;
             }
         }
@@ -187,7 +187,7 @@ std::optional<Wire> Wiring::wire(NodeId from, NodeId to) const
     return straight;
 }
 
-bool Wiring::take(const Rect& rect)
+bool LinkCanvas::tryReserve(const Rect& rect)
 {
     const auto& options = context.options;
     const bool isFree = rect.x >= 0 && rect.y >= 0 && rect.x + rect.width <= options.width
@@ -201,7 +201,7 @@ bool Wiring::take(const Rect& rect)
     return isFree;
 }
 
-std::optional<Rect> Wiring::takeNear(Point at, double width, double height, double farthest)
+std::optional<Rect> LinkCanvas::reserveNear(Point at, double width, double height, double farthest)
 {
     constexpr double step = 10;
     for (int ring = 0; ring * step <= farthest; ++ring) {
@@ -209,7 +209,7 @@ std::optional<Rect> Wiring::takeNear(Point at, double width, double height, doub
                                 Point{-1, -0.6}, Point{1, -0.6}, Point{-1, 0.6}, Point{1, 0.6}}) {
             const Rect rect{at.x + way.x * ring * step - width / 2,
                             at.y + way.y * ring * step - height / 2, width, height};
-            if (take(rect)) {
+            if (tryReserve(rect)) {
                 return rect;
             }
         }

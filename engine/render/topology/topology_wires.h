@@ -9,7 +9,7 @@
 namespace lightcone::render {
 
 /// The way from the border of one card to that of another.
-struct Wire
+struct LinkPath
 {
     std::vector<Point> points; ///< two if it is straight
 
@@ -20,52 +20,52 @@ struct Wire
 };
 
 /// The point at that share of the way, from 0 to 1.
-Point along(Point from, Point to, double share);
+Point interpolate(Point from, Point to, double share);
 
 /// Whether the line between two points touches the rectangle.
 bool passesThrough(Point from, Point to, const Rect&);
 
 /// The context for drawing links and messages between the cards.
-struct Wiring
+struct LinkCanvas
 {
     Drawing& drawing;
     const CardContext& context;
     const TopologyLayout& layout;
     const trace::Trace* trace; ///< may be nullptr
-    Sides sides;
+    SideByNode sides;
     std::vector<Rect> occupied{}; ///< cards, and the labels that have a place
 
-    Wiring(Drawing&, const CardContext&, const TopologyLayout&, const trace::Trace*);
+    LinkCanvas(Drawing&, const CardContext&, const TopologyLayout&, const trace::Trace*);
 
     /// Nodes that share a card also share their links: the first one stands for all.
-    [[nodiscard]] NodeId standIn(NodeId) const;
+    [[nodiscard]] NodeId representativeOf(NodeId) const;
 
     /// It bends around cards that are in its way. Nothing if the cards touch, or one is missing.
-    [[nodiscard]] std::optional<Wire> wire(NodeId from, NodeId to) const;
+    [[nodiscard]] std::optional<LinkPath> pathBetween(NodeId from, NodeId to) const;
 
     /// Reserves the rectangle if it is inside the picture and overlaps no card or label. Returns
     /// whether it did.
-    bool take(const Rect&);
+    bool tryReserve(const Rect&);
 
     /// Reserves a free place of that size, as near to the point as it finds one.
-    std::optional<Rect> takeNear(Point, double width, double height, double farthest);
+    std::optional<Rect> reserveNear(Point, double width, double height, double farthest);
 };
 
 /// Draws the wall between the sides, and tints all sides but the largest. It runs along the frames
 /// of regions, if those are the smaller sides.
-void drawWall(Wiring&, const std::vector<Rect>& regions);
+void drawPartitionWall(LinkCanvas&, const std::vector<Rect>& regions);
 
 /// Draws the links, the ways of data, and how they are cut or changed.
-void drawLinks(Wiring&, const Exchanges&);
+void drawLinks(LinkCanvas&, const ClientOperations&);
 
 /// Thickens the links that are busy. Returns a badge for each node that is busy or slowed, to be
 /// drawn over the messages.
-Drawing drawLimits(Wiring&);
+Drawing drawUtilisation(LinkCanvas&);
 
 /// Draws the messages that were lost a moment ago: they fall out of the picture.
-void drawLost(Wiring&);
+void drawLostMessages(LinkCanvas&);
 
 /// Draws the messages under way: with their words if there are few, otherwise as dots.
-void drawFlights(Wiring&);
+void drawMessagesInFlight(LinkCanvas&);
 
 } // namespace lightcone::render

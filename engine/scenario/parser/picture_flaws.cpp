@@ -310,8 +310,8 @@ private:
 
     void checkBoard(const node::BoardCard& board)
     {
-        const auto all = render::meaningsOfBoards();
-        auto kind = std::ranges::find(all, board.kind, &render::BoardMeanings::kind);
+        const auto all = render::boardSchemas();
+        auto kind = std::ranges::find(all, board.kind, &render::BoardSchema::kind);
         m_where = "the boards";
         if (kind == all.end()) {
             std::vector<std::string> known;

@@ -155,7 +155,7 @@ std::vector<render::Gauge> StageDirector::gaugesAt(const trace::ClusterState& st
     if (step.gauges.empty()) {
         return {};
     }
-    const auto renamed = render::withShownNames(trace->about(), {.staging = step.staging});
+    const auto renamed = render::withDisplayNames(trace->about(), {.staging = step.staging});
     const auto& about = renamed ? *renamed : trace->about();
     const ClusterAtInstant cluster(state, std::max(now, state.now));
     std::vector<render::Gauge> gauges;

@@ -242,7 +242,7 @@ std::optional<std::string> BoundGauge::textOf(const Datum& datum, const GaugeMom
         return isStored ? word : m_translate(word);
     }
     case Datum::Kind::Compound:
-        return render::shownText(datum.stored, moment.shown, {});
+        return render::valueDisplayText(datum.stored, moment.shown, {});
     default:
         return analysis::query::displayText(datum, moment.shown.names());
     }
@@ -265,8 +265,8 @@ std::optional<Gauge> BoundGauge::readOne(const GaugeMoment& moment,
             return std::nullopt;
         }
         gauge.value = value.number = std::max(0.0, *gaugeNumber(value));
-        gauge.whole = *gaugeNumber(whole);
-        gauge.needs = gaugeNumber(needs);
+        gauge.maxValue = *gaugeNumber(whole);
+        gauge.threshold = gaugeNumber(needs);
     }
     std::vector<std::string> values;
     for (std::size_t i = 0; i < m_textValues.size(); ++i) {
@@ -280,7 +280,7 @@ std::optional<Gauge> BoundGauge::readOne(const GaugeMoment& moment,
     }
     gauge.text = withValues(m_translation, values);
     const bool reached =
-        gauge.kind == GaugeKind::Tally && gauge.needs && gauge.value >= *gauge.needs;
+        gauge.kind == GaugeKind::Tally && gauge.threshold && gauge.value >= *gauge.threshold;
     gauge.color = get(m_bad).truth       ? ColorRole::Bad
         : get(m_good).truth || reached ? ColorRole::Good
         : isMark()                     ? ColorRole::Bad

@@ -192,7 +192,7 @@ private:
         }
     }
 
-    static void switchName(render::ShownNames& shown, const std::string& name, bool isException)
+    static void switchName(render::VisibilityFilter& shown, const std::string& name, bool isException)
     {
         if (isException) {
             shown.except.insert(name);
@@ -201,7 +201,7 @@ private:
         }
     }
 
-    static void switchNames(render::ShownNames& shown, std::span<const SourceText> words, bool on,
+    static void switchNames(render::VisibilityFilter& shown, std::span<const SourceText> words, bool on,
                             const KnownNames& known, const std::string& what)
     {
         if (words.empty()) {
@@ -213,7 +213,7 @@ private:
     }
 
     /// What clients send and get is listed only if it is hidden.
-    void switchMessages(render::ShownNames& shown, std::span<const SourceText> words, bool on) const
+    void switchMessages(render::VisibilityFilter& shown, std::span<const SourceText> words, bool on) const
     {
         const auto isBetweenNodes = [&shape = m_about.card.message](const std::string& name) {
             return shape
@@ -315,9 +315,9 @@ private:
     [[nodiscard]] KnownNames boardNames() const
     {
         auto cards = m_about.card.pictures.boards;
-        std::ranges::copy(render::tabsOf(m_about, {}), std::back_inserter(cards));
+        std::ranges::copy(render::boardTabsOf(m_about, {}), std::back_inserter(cards));
         KnownNames names;
-        for (const auto& board : render::meaningsOfBoards()) {
+        for (const auto& board : render::boardSchemas()) {
             if (std::ranges::count(cards, board.kind, &node::BoardCard::kind) > 0) {
                 names.emplace_back(board.kind);
                 addWordsOf(board.views, names);
@@ -332,7 +332,7 @@ private:
         for (const auto& part : render::stageParts()) {
             names.emplace_back(part.name);
         }
-        for (const auto& board : render::meaningsOfBoards()) {
+        for (const auto& board : render::boardSchemas()) {
             addWordsOf(board.parts, names);
         }
         return names;

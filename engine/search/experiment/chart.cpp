@@ -203,7 +203,7 @@ std::vector<render::TextItem> legendOf(const Chart& chart, double width,
     std::vector<render::TextItem> items;
     Point next{left, labelRow};
     const auto add = [&](const std::string& whole, ColorRole color) {
-        const auto text = render::fitted(measure, whole, Typeface::UiBold, labelSize, width - left);
+        const auto text = render::elideText(measure, whole, Typeface::UiBold, labelSize, width - left);
         const auto needed = measure.width(text, Typeface::UiBold, labelSize);
         next = next.x + needed > width ? Point{left, next.y + labelRow} : next;
         items.push_back({next, text, color, labelSize, Typeface::UiBold});
@@ -278,7 +278,7 @@ render::Drawing dotsAndLabels(const Chart& chart, const render::Rect& plot,
     for (std::size_t i = 0; i < chart.across.size(); i += stride) {
         const auto& tick = chart.across[i];
         const auto at = toPlotPixels(plot, {tick.at, 0});
-        const auto text = render::fitted(measure, tick.text, Typeface::Ui, labelSize,
+        const auto text = render::elideText(measure, tick.text, Typeface::Ui, labelSize,
                                          plot.width * shareOf(stride, chart.across.size()) - 4);
         drawing.add(render::TextItem{
             {at.x, at.y + labelRow + 2}, text, ColorRole::Muted, labelSize, Typeface::Ui, Align::Centre});
@@ -331,7 +331,7 @@ render::Drawing drawingOf(const Chart& chart, const std::vector<std::string>& ca
     }
     drawing.addDrawing(dotsAndLabels(chart, plot, measure), {});
     for (std::size_t i = 0; i <= captions.size(); ++i) {
-        for (const auto& line : render::wrapped(measure, i == 0 ? chart.key : captions[i - 1],
+        for (const auto& line : render::wrapText(measure, i == 0 ? chart.key : captions[i - 1],
                                                 Typeface::Ui, labelSize, drawing.width - 24)) {
             drawing.height += labelRow;
             drawing.add(render::TextItem{{12, drawing.height - 8}, line, ColorRole::Muted, labelSize});

@@ -9,7 +9,7 @@
 namespace lightcone::search::experiment {
 namespace {
 
-using render::grouped;
+using render::withThousandsSeparators;
 
 class Remarker
 {
@@ -51,7 +51,7 @@ private:
         std::vector<std::string> parts;
         for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
             if (const auto count = m_outcome.cases[i].*member; count > 0) {
-                parts.push_back(m_say("{a} with {b}", {grouped(count), name(i)}));
+                parts.push_back(m_say("{a} with {b}", {withThousandsSeparators(count), name(i)}));
             }
         }
         return listText(parts, m_say);
@@ -77,7 +77,7 @@ private:
     {
         if (m_outcome.hasVerdict && m_outcome.done < m_outcome.requested) {
             remarks.push_back(m_say("Stopped after {a} of {b} runs.",
-                                    {grouped(m_outcome.done), grouped(m_outcome.requested)}));
+                                    {withThousandsSeparators(m_outcome.done), withThousandsSeparators(m_outcome.requested)}));
         }
         if (const auto list = counts(&CaseOutcome::nevers); !list.empty()) {
             remarks.push_back(
@@ -126,7 +126,7 @@ private:
         for (const auto& [line, seen] : byLine) {
             remarks.push_back(
                 m_say("In {a} of {b} runs, first with {c} and seed {d}: {e}.",
-                      {grouped(seen.count), grouped(m_outcome.done),
+                      {withThousandsSeparators(seen.count), withThousandsSeparators(m_outcome.done),
                        name(seen.run % m_outcome.cases.size()),
                        std::to_string(m_experiment.seedOf(seen.run)), m_say(seen.text)}));
         }
@@ -138,7 +138,7 @@ private:
             remarks.push_back(
                 m_say("The cluster has {a} clients here, so that requests need not wait "
                       "for a free one. The setting “clients” changes that.",
-                      {grouped(m_experiment.cluster->settings.clients)}));
+                      {withThousandsSeparators(m_experiment.cluster->settings.clients)}));
         }
         for (const auto& each : m_experiment.design.variations) {
             if (const auto share =

@@ -13,7 +13,7 @@
 namespace lightcone::search::experiment {
 namespace {
 
-using render::grouped;
+using render::withThousandsSeparators;
 
 std::string threeDigits(double number)
 {
@@ -88,8 +88,8 @@ public:
     {
         const auto& about = m_experiment.cluster->about;
         Telling reported{.cluster = m_say("{a} · nodes: {b} · clients: {c}",
-                                      {m_say(about.card.title), grouped(about.members.size()),
-                                       grouped(about.clients.size())}),
+                                      {m_say(about.card.title), withThousandsSeparators(about.members.size()),
+                                       withThousandsSeparators(about.clients.size())}),
                      .checks = checks(),
                      .assumptions = assumptions(),
                      .table = table()};
@@ -151,12 +151,12 @@ private:
             return m_outcome.done == 0 || m_experiment.cluster->about.card.invariants.empty() ? ""
                 : m_outcome.done == 1
                 ? m_say("No invariant is violated in this run.")
-                : m_say("No invariant is violated in {a} runs.", {grouped(m_outcome.done)});
+                : m_say("No invariant is violated in {a} runs.", {withThousandsSeparators(m_outcome.done)});
         }
         const auto run = *m_outcome.firstBroken;
         return m_say(
             "An invariant is violated in {a} of {b} runs, first “{c}” with {d} and seed {e}.",
-            {grouped(m_outcome.broken), grouped(m_outcome.done),
+            {withThousandsSeparators(m_outcome.broken), withThousandsSeparators(m_outcome.done),
              m_say(m_results.samples[run].trouble->broken), name(run % m_outcome.cases.size()),
              std::to_string(m_experiment.seedOf(run))});
     }
@@ -175,14 +175,14 @@ private:
         return m_say("With “{a}”, {b}; without it, {c}.",
                      {scenario::parser::toText(act->line.statement),
                       counts
-                          ? m_say(incidence, {grouped(with.aboveZero), grouped(with.ranked.size())})
+                          ? m_say(incidence, {withThousandsSeparators(with.aboveZero), withThousandsSeparators(with.ranked.size())})
                           : m_say("{a} for {b}",
                                   {centre(figure(with.centre)), measureName(m_experiment, m_say)}),
                       !counts ? figure(without.centre)
                           : without.aboveZero == 0
                           ? m_say("none")
                           : m_say("{a} of {b}",
-                                  {grouped(without.aboveZero), grouped(without.ranked.size())})});
+                                  {withThousandsSeparators(without.aboveZero), withThousandsSeparators(without.ranked.size())})});
     }
 
     [[nodiscard]] std::string yours(std::size_t place, const std::string& text) const
@@ -282,8 +282,8 @@ private:
         const auto evidence = m_say(
             "It is ahead of {a} in {b} of {c} seeds, but has {d} against {e}, and at worst {f} "
             "against {g}.",
-            {yours(steady, name(steady)), grouped(std::max(test.wins, test.losses)),
-             grouped(test.pairs), centre(figure(cases[usual].centre)), figure(cases[steady].centre),
+            {yours(steady, name(steady)), withThousandsSeparators(std::max(test.wins, test.losses)),
+             withThousandsSeparators(test.pairs), centre(figure(cases[usual].centre)), figure(cases[steady].centre),
              figure(worst(usual)), figure(worst(steady))});
         const std::vector parts{
             measureName(m_experiment, m_say),
@@ -345,11 +345,11 @@ private:
         }
         const auto what = measureName(m_experiment, m_say);
         const auto figures = centre(range(centres));
-        const auto seeds = grouped(cases[best].ranked.size());
+        const auto seeds = withThousandsSeparators(cases[best].ranked.size());
         if (const auto needed = fewestSeeds(m_outcome.pairs);
             rival && cases[best].ranked.size() < needed) {
             reported.result = m_say("For {a}, a verdict needs at least {b} seeds, not {c}: so far {d}.",
-                                {what, grouped(needed), seeds, figures});
+                                {what, withThousandsSeparators(needed), seeds, figures});
             return;
         }
         reported.result = withAndWithout();
@@ -390,14 +390,14 @@ private:
     {
         const auto& test = m_outcome.cases[other].againstBest;
         auto text = m_say("Sign test on {a} paired seeds: {b} is ahead in {c}, and {d} in {e}.",
-                          {grouped(test.pairs), name(best), grouped(test.wins), name(other),
-                           grouped(test.losses)});
+                          {withThousandsSeparators(test.pairs), name(best), withThousandsSeparators(test.wins), name(other),
+                           withThousandsSeparators(test.losses)});
         if (!test.gain) {
             return text;
         }
         const auto level = m_outcome.pairs == 1
             ? m_say("95 % interval")
-            : m_say("95 % for all {a} pairs together", {grouped(m_outcome.pairs)});
+            : m_say("95 % for all {a} pairs together", {withThousandsSeparators(m_outcome.pairs)});
         if (!m_experiment.takesMean()) {
             return m_say("{a} Where they differ, the median lead is {b} ({c}).",
                          {text, gain(test), level});
@@ -483,12 +483,12 @@ private:
              m_experiment.takesMean() ? m_say("mean") : m_say("median"), m_say("95 % interval"),
              m_say("published"), m_say("9 of 10 runs"), m_say("worst"), m_say("never"),
              m_say("excluded"), m_say("verdict")}};
-        const auto some = [](std::size_t count) { return count > 0 ? grouped(count) : ""; };
+        const auto some = [](std::size_t count) { return count > 0 ? withThousandsSeparators(count) : ""; };
         for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
             const auto& own = m_outcome.cases[i];
             const auto& published = m_experiment.cases[i].published;
             const bool any = !own.ranked.empty();
-            rows.push_back({name(i), grouped(own.ranked.size()), some(own.broken),
+            rows.push_back({name(i), withThousandsSeparators(own.ranked.size()), some(own.broken),
                             any ? figure(own.centre) : "", own.interval ? range(*own.interval) : "",
                             published ? figure(*published) : "", any ? range(own.band) : "",
                             any ? figure(m_results.samples[own.worst].figure) : "", some(own.nevers),
@@ -517,7 +517,7 @@ std::string listText(std::vector<std::string> items, const Language& say)
 {
     if (const auto count = items.size(); count > 4) {
         items.resize(3);
-        items.push_back(say("{a} more", {grouped(count - 3)}));
+        items.push_back(say("{a} more", {withThousandsSeparators(count - 3)}));
     }
     std::string text;
     for (std::size_t i = 0; i < items.size(); ++i) {

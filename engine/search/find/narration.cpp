@@ -95,7 +95,7 @@ public:
             if (m_reported.emplace(epoch, leader).second) {
                 const auto field = state->fieldWith(describe::Facet::Epoch);
                 const auto epochName =
-                    render::Vocabulary().named(field ? state->fields[*field].name : "term");
+                    render::Vocabulary().displayName(field ? state->fields[*field].name : "term");
                 text += scenario::pacing::leaderAnnouncement(
                     about.nameOf(leader), state->fieldWith(describe::Facet::Votes).has_value(),
                     epochName, epoch);

@@ -34,7 +34,7 @@ linearizationPointsOf(const analysis::history::History& history, const analysis:
         }
     }
     std::ranges::sort(places->points, {}, &render::Linearization::Point::request);
-    std::ranges::sort(places->impossible, {}, &render::Linearization::Impossible::request);
+    std::ranges::sort(places->impossible, {}, &render::Linearization::ImpossibleOperation::request);
     return places;
 }
 

@@ -15,7 +15,7 @@ namespace lightcone::web {
 
 namespace {
 
-using render::Subject;
+using render::HitTarget;
 
 constexpr std::size_t maxListedEpisodes = 30;
 
@@ -53,12 +53,12 @@ public:
     Blocks menu()
     {
         const auto& selected = m_page.selected;
-        if (selected.kind == Subject::Kind::Node) {
+        if (selected.kind == HitTarget::Kind::Node) {
             addNodeMenu(selected.node);
-        } else if (selected.kind == Subject::Kind::Wall) {
+        } else if (selected.kind == HitTarget::Kind::Wall) {
             m_blocks.push_back({"name", m_page.own("Partition")});
             offer(m_page.own("Heal all links"), "heal");
-        } else if (selected.kind == Subject::Kind::Link || selected.kind == Subject::Kind::Flight) {
+        } else if (selected.kind == HitTarget::Kind::Link || selected.kind == HitTarget::Kind::Flight) {
             addLinkMenu(selected);
         }
         if (!m_blocks.empty()) {
@@ -215,7 +215,7 @@ private:
         if (text.lines.size() > maxListedEpisodes) {
             m_blocks.push_back(
                 {"note",
-                 render::fill(words.more,
+                 render::fillPlaceholders(words.more,
                               {std::to_string(text.lines.size() - maxListedEpisodes)})});
         }
         m_blocks.push_back({"note", text.typical});
@@ -275,7 +275,7 @@ private:
         m_blocks.push_back(std::move(more));
         const auto& own = *m_state->node(node);
         if (tells() && own.life == trace::Life::Up && own.lastStep) {
-            const auto account = accountOfStep(accountSource(), own.lastStep);
+            const auto account = explainStep(accountSource(), own.lastStep);
             m_blocks.push_back({"note", account.title});
             addAccount(account);
         }
@@ -288,24 +288,24 @@ private:
             && !m_about.card.pictures.algorithm.empty();
     }
 
-    [[nodiscard]] render::AccountSource accountSource() const
+    [[nodiscard]] render::ExplanationContext accountSource() const
     {
         const auto& branch = m_session.branch();
         return {*branch.trace, branch.states.get(), m_session.end().event, m_page.stage.vocabulary()};
     }
 
     /// A menu has room for one line of each of the main parts.
-    void addAccount(const render::Account& account)
+    void addAccount(const render::ExplanationText& account)
     {
-        for (const auto part : {render::Account::Part::Lead, render::Account::Part::DeliveryOutcome}) {
-            const auto line = std::ranges::find(account.lines, part, &render::Account::Line::part);
+        for (const auto part : {render::ExplanationText::Section::Summary, render::ExplanationText::Section::DeliveryOutcome}) {
+            const auto line = std::ranges::find(account.lines, part, &render::ExplanationText::Line::part);
             if (line != account.lines.end()) {
                 m_blocks.push_back({"note", line->head + line->text});
             }
         }
     }
 
-    void addLinkMenu(const Subject& link)
+    void addLinkMenu(const HitTarget& link)
     {
         if (!link.node || !link.peer) {
             return;
@@ -316,15 +316,15 @@ private:
         lessons::isCut(*m_state, link.node, link.peer)
             ? offer(m_page.own("Heal"), "heal " + from + " " + to)
             : offer(m_page.own("Cut"), "cut " + from + " " + to);
-        if (link.kind == Subject::Kind::Flight) {
+        if (link.kind == HitTarget::Kind::Flight) {
             offer(faults::actions::MenuSection::Message, {fmt::format("#{}", link.event.value)});
         }
         Block more{.kind = "list", .text = m_page.own("More…"), .input = "act"};
         offer(faults::actions::MenuSection::Link, {from + " " + to}, &more);
         m_blocks.push_back(std::move(more));
         if (tells() && link.event <= m_session.end().event) {
-            if (const auto message = render::messageBehind(*m_session.branch().trace, link.event)) {
-                addAccount(accountOfMessage(accountSource(), message));
+            if (const auto message = render::sendEventOf(*m_session.branch().trace, link.event)) {
+                addAccount(explainMessage(accountSource(), message));
             }
         }
     }

@@ -55,7 +55,7 @@ bool LiveStage::follow(const PageSession& session, const Choices& choices)
     if (!isNewTrace && staging == m_vocabulary.staging) {
         return false;
     }
-    m_vocabulary = m_translations.pictures.staged(std::move(staging));
+    m_vocabulary = m_translations.pictures.withStaging(std::move(staging));
     return true;
 }
 
@@ -85,7 +85,7 @@ std::array<Rect, 4> LiveStage::layOutPictures(const trace::About& about, const C
     const double room = choices.height - (m_tabs.empty() ? 0 : tabsHeight);
 
     // A narrow timeline drops the earlier messages, of which a lesson's text may speak.
-    const bool tellsByTimeline = staged.isAlone() && staged.timelinePicture;
+    const bool tellsByTimeline = staged.hasSinglePicture() && staged.timelinePicture;
     m_scale =
         std::clamp(std::min(room / needed, tellsByTimeline ? choices.width / 560 : 1), 0.5, 1.0);
     const double width = std::floor(choices.width / m_scale);
@@ -136,7 +136,7 @@ void LiveStage::redraw(Picture which, const Scene& scene, const Choices& choices
         m_cards = scene.cards(each.rect);
     } else if (which == Picture::Board) {
         auto board = scene.board(each.rect, choices.board, &m_algorithm);
-        if (glides && !m_boardBefore && render::changes(each.drawing, board.drawing)) {
+        if (glides && !m_boardBefore && render::needsAnimation(each.drawing, board.drawing)) {
             m_boardBefore = std::move(each.drawing);
             m_glided = {};
         }
@@ -244,7 +244,7 @@ render::Point LiveStage::within(Picture which, render::Point point) const
     return {point.x / m_scale - place.x, point.y / m_scale - place.y};
 }
 
-render::Subject LiveStage::subjectAt(render::Point point) const
+render::HitTarget LiveStage::subjectAt(render::Point point) const
 {
     for (const auto which : allPictures) {
         const auto& each = shown(which);
@@ -256,10 +256,10 @@ render::Subject LiveStage::subjectAt(render::Point point) const
         // A finger that is on a card means the card, also where a message passes.
         for (const auto& [node, card] : m_cards.nodes) {
             if (which == Picture::Nodes && card.contains(inside)) {
-                return {.kind = render::Subject::Kind::Node, .node = node};
+                return {.kind = render::HitTarget::Kind::Node, .node = node};
             }
         }
-        return each.drawing.hit(inside, touchSlack);
+        return each.drawing.hitTest(inside, touchSlack);
     }
     return {};
 }
@@ -270,7 +270,7 @@ EventId LiveStage::tapRule(render::Point point)
     if (!control || shown(Picture::Board).rect.height <= 0) {
         return {};
     }
-    m_algorithm.use(*control);
+    m_algorithm.activate(*control);
     return control->event;
 }
 
@@ -285,7 +285,7 @@ std::optional<Rect> LiveStage::cardOf(NodeId node) const
                 card->height * m_scale};
 }
 
-std::optional<render::Split> LiveStage::splitAlong(render::Point from, render::Point to) const
+std::optional<render::PartitionSides> LiveStage::splitAlong(render::Point from, render::Point to) const
 {
     return shown(Picture::Nodes).rect.height > 0
         ? render::splitAlong(m_cards, within(Picture::Nodes, from), within(Picture::Nodes, to))

@@ -46,12 +46,12 @@ public:
     [[nodiscard]] bool hasStageLines() const { return m_director && !m_director->empty(); }
     /// The pictures among which a small stage lets people choose.
     [[nodiscard]] const std::vector<Picture>& tabs() const { return m_tabs; }
-    [[nodiscard]] render::Subject subjectAt(render::Point) const;
+    [[nodiscard]] render::HitTarget subjectAt(render::Point) const;
     /// A tap on the algorithm. Returns the step to which it leads, if any.
     EventId tapRule(render::Point);
     [[nodiscard]] std::optional<render::Rect> cardOf(NodeId) const;
     /// The members on each side of a line; nothing unless it passes between two of them.
-    [[nodiscard]] std::optional<render::Split> splitAlong(render::Point from,
+    [[nodiscard]] std::optional<render::PartitionSides> splitAlong(render::Point from,
                                                           render::Point to) const;
 
 private:
@@ -87,7 +87,7 @@ private:
     std::array<Shown, 4> m_shown;
     std::vector<Picture> m_tabs;
 
-    render::AlgorithmView m_algorithm;
+    render::AlgorithmViewState m_algorithm;
     double m_scale = 1;
     render::TopologyLayout m_cards;
     std::optional<render::Drawing> m_boardBefore; ///< while the board glides away from it

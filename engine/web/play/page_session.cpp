@@ -59,7 +59,7 @@ Result<void> checkBranchOfPage(const session::SavedBranch& branch, std::string_v
     // A run stops at the end of the slice in which it reaches the limit.
     if (last.value > maxPageEvents + maxPageEvents / 10) {
         return fail(fmt::format("expected a run of at most {} events, found {}",
-                                render::grouped(maxPageEvents), render::grouped(last.value)));
+                                render::withThousandsSeparators(maxPageEvents), render::withThousandsSeparators(last.value)));
     }
     return {};
 }
@@ -289,7 +289,7 @@ bool PageSession::isFull()
     }
     m_problem = fmt::format("This run has reached {} events, which is the limit for a web page. "
                             "Save it, and continue in Lightcone.",
-                            render::grouped(maxPageEvents));
+                            render::withThousandsSeparators(maxPageEvents));
     return true;
 }
 

@@ -18,7 +18,7 @@ struct PageState
     std::unique_ptr<PageSession> session{};
     LiveStage stage{translations};
     LiveStage::Choices choices{};
-    render::Subject selected{};
+    render::HitTarget selected{};
     std::optional<std::size_t> mistake{}; ///< that the current branch shows, of the card's
     bool hasTraffic = false;
     explain::episodes::EpisodeLog episodeLog{}; ///< only while showsStory()
@@ -39,7 +39,7 @@ struct PageState
     [[nodiscard]] std::string own(std::string_view pattern,
                                   std::initializer_list<std::string_view> values = {}) const
     {
-        return render::fill(translations.own(pattern), values);
+        return render::fillPlaceholders(translations.own(pattern), values);
     }
     [[nodiscard]] std::string nameOf(NodeId) const;
 

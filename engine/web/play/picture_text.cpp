@@ -15,7 +15,7 @@ namespace lightcone::web {
 
 namespace {
 
-using render::Subject;
+using render::HitTarget;
 
 constexpr std::size_t maxDescribedParts = 40;
 constexpr std::size_t maxDescribedMessages = 8;
@@ -63,10 +63,10 @@ std::vector<std::string> textsByPart(const render::Drawing& drawing)
     std::vector<std::pair<std::int64_t, std::string>> parts;
     for (const auto& item : drawing.items) {
         const auto* text = std::get_if<render::TextItem>(&item.shape);
-        if (text == nullptr || text->text.empty() || item.subject.kind == Subject::Kind::Flight) {
+        if (text == nullptr || text->text.empty() || item.hitTarget.kind == HitTarget::Kind::Flight) {
             continue;
         }
-        const auto key = item.subject.node ? -static_cast<std::int64_t>(item.subject.node.value)
+        const auto key = item.hitTarget.node ? -static_cast<std::int64_t>(item.hitTarget.node.value)
                                            : scaled(text->at.y, 0.1);
         const auto part =
             std::ranges::find(parts, key, [](const auto& each) { return each.first; });
@@ -119,16 +119,16 @@ std::string descriptionOf(const render::Drawing& drawing, bool isTimeline,
     std::set<EventId> messages;
     bool hasLinks = false;
     for (const auto& item : drawing.items) {
-        const auto kind = item.subject.kind;
-        hasLinks = hasLinks || kind == Subject::Kind::Link || kind == Subject::Kind::Wall;
-        if ((kind == Subject::Kind::Flight || kind == Subject::Kind::Message)
-            && item.subject.event) {
-            messages.insert(item.subject.event);
+        const auto kind = item.hitTarget.kind;
+        hasLinks = hasLinks || kind == HitTarget::Kind::Link || kind == HitTarget::Kind::Wall;
+        if ((kind == HitTarget::Kind::Flight || kind == HitTarget::Kind::Message)
+            && item.hitTarget.event) {
+            messages.insert(item.hitTarget.event);
         }
     }
     for (const auto& link : state.links) {
         if (hasLinks && link.cut) {
-            parts.push_back(render::fill(vocabulary.cut,
+            parts.push_back(render::fillPlaceholders(vocabulary.cut,
                                          {lessons::nodeDisplayName(trace.about(), link.from, vocabulary),
                                           lessons::nodeDisplayName(trace.about(), link.to, vocabulary)}));
         }

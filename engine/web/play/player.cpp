@@ -20,7 +20,7 @@ namespace lightcone::web {
 namespace {
 
 using lessons::LessonMachine;
-using render::Subject;
+using render::HitTarget;
 using std::chrono::milliseconds;
 
 /// While a run moves, the texts and buttons follow it this often.
@@ -55,7 +55,7 @@ Result<PageTranslations> readTranslations(const boost::json::object& opening)
         return own.error();
     }
     translations.narration = std::move(*narration);
-    translations.pictures = phrases->empty() ? render::Vocabulary() : render::Vocabulary::in(std::move(phrases));
+    translations.pictures = phrases->empty() ? render::Vocabulary() : render::Vocabulary::forLanguage(std::move(phrases));
     return translations;
 }
 
@@ -98,7 +98,7 @@ private:
     void showMistake(std::size_t number);
     void act(std::string_view line);
     void switchTraffic();
-    void select(const Subject&);
+    void select(const HitTarget&);
     void openRun(std::string_view text, bool isLink);
     void openWithSettings(std::string_view settings);
     void share();
@@ -338,11 +338,11 @@ bool Player::Page::takeForRun(std::string_view verb, const Arguments& arguments)
 }
 
 /// An open question hides what decides it, and a menu would tell that.
-void Player::Page::select(const Subject& subject)
+void Player::Page::select(const HitTarget& subject)
 {
-    const bool isNode = subject.kind == Subject::Kind::Node || subject.kind == Subject::Kind::Lane;
-    selected = machine().isAwaitingAnswer() ? Subject{} : subject;
-    selected.kind = isNode && selected.node ? Subject::Kind::Node : selected.kind;
+    const bool isNode = subject.kind == HitTarget::Kind::Node || subject.kind == HitTarget::Kind::Lane;
+    selected = machine().isAwaitingAnswer() ? HitTarget{} : subject;
+    selected.kind = isNode && selected.node ? HitTarget::Kind::Node : selected.kind;
     choices.selected = isNode ? selected.node : NodeId{};
 }
 
@@ -362,14 +362,14 @@ bool Player::Page::takeForStage(std::string_view verb, const Arguments& argument
     } else if (verb == "select") {
         const NodeId node(static_cast<std::uint32_t>(arguments.number(0).value_or(0)));
         m_tapped = {choices.width / 2, choices.height};
-        select(node && node != choices.selected ? Subject{.kind = Subject::Kind::Node, .node = node}
-                                                : Subject{});
+        select(node && node != choices.selected ? HitTarget{.kind = HitTarget::Kind::Node, .node = node}
+                                                : HitTarget{});
     } else if (verb == "tap") {
         m_tapped = arguments.point(0);
         const auto subject = stage.subjectAt(m_tapped);
-        choices.board = subject.kind == Subject::Kind::Tab ? static_cast<std::size_t>(subject.count)
+        choices.board = subject.kind == HitTarget::Kind::Tab ? static_cast<std::size_t>(subject.count)
                                                            : choices.board;
-        select(subject == selected ? Subject{} : subject);
+        select(subject == selected ? HitTarget{} : subject);
         if (const auto step = stage.tapRule(m_tapped); step && step <= session->end().event) {
             session->seek(step);
         }

@@ -79,7 +79,7 @@ struct PrimitiveList
             {"text", {text.at.x, text.at.y}, render::Fill{text.color, text.opacity}, {}, text});
     }
 
-    void operator()(const render::MarkItem& mark)
+    void operator()(const render::IconItem& mark)
     {
         for (const auto& shape : shapesOf(mark)) {
             std::visit(*this, shape);

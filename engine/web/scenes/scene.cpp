@@ -35,11 +35,11 @@ render::TopologyOptions Scene::optionsFor(const render::Rect& place) const
     options.width = place.width;
     options.height = place.height;
     options.now = m_moment.now;
-    options.falling = m_moment.falling;
+    options.lostMessageLifetime = m_moment.falling;
     options.replay = m_moment.replay;
     options.selected = m_moment.selected;
     options.highlight = m_moment.highlight;
-    options.covered = m_moment.covered;
+    options.coveredFields = m_moment.covered;
     for (const auto& [node, changes] : m_index.lanes()) {
         const auto next =
             std::ranges::upper_bound(changes, m_state.event, {}, &trace::LaneChange::event);
@@ -57,7 +57,7 @@ render::TopologyOptions Scene::optionsFor(const render::Rect& place) const
 render::Drawing Scene::nodes(const render::Rect& place) const
 {
     const auto& trace = *m_trace;
-    return render::topology(trace.about(), m_state, &trace, optionsFor(place), m_measure);
+    return render::drawTopology(trace.about(), m_state, &trace, optionsFor(place), m_measure);
 }
 
 render::TopologyLayout Scene::cards(const render::Rect& place) const
@@ -66,26 +66,26 @@ render::TopologyLayout Scene::cards(const render::Rect& place) const
 }
 
 render::Board Scene::board(const render::Rect& place, std::size_t which,
-                           render::AlgorithmView* view) const
+                           render::AlgorithmViewState* view) const
 {
     const auto& trace = *m_trace;
-    return render::board(trace.about(), m_state, &trace, optionsFor(place), m_measure, which, view);
+    return render::drawBoard(trace.about(), m_state, &trace, optionsFor(place), m_measure, which, view);
 }
 
 render::Drawing Scene::gauges(const render::Rect& place) const
 {
-    return render::gaugeBand(m_gauges, stagingOf(m_vocabulary), place.width, m_measure);
+    return render::drawGaugeBand(m_gauges, stagingOf(m_vocabulary), place.width, m_measure);
 }
 
 render::Drawing Scene::stage(const render::Rect& place) const
 {
     const auto& trace = *m_trace;
-    return render::stage(trace.about(), m_state, &trace, optionsFor(place), m_measure);
+    return render::drawStage(trace.about(), m_state, &trace, optionsFor(place), m_measure);
 }
 
 render::Drawing Scene::timeline(const render::Rect& place) const
 {
-    render::RecentOptions options;
+    render::RecentStepsOptions options;
     options.width = place.width;
     options.height = place.height;
     options.last = m_moment.event;
@@ -95,7 +95,7 @@ render::Drawing Scene::timeline(const render::Rect& place) const
     if (render::stagingOf(m_vocabulary).shows("order")) {
         options.linearization = session::linearizabilityOf(m_trace, m_moment.event).linearization;
     }
-    return render::recentSteps(m_index, options, m_measure);
+    return render::drawRecentSteps(m_index, options, m_measure);
 }
 
 Result<void> forEachScene(const Storyboard& storyboard, std::span<const Moment> moments,
@@ -122,7 +122,7 @@ Result<void> forEachScene(const Storyboard& storyboard, std::span<const Moment> 
             if (isStaged) {
                 director.setFinished(moment.isClosing);
                 if (auto staging = director.stagingAt(event); staging != words.staging) {
-                    words = storyboard.translations.pictures.staged(std::move(staging));
+                    words = storyboard.translations.pictures.withStaging(std::move(staging));
                 }
                 gauges = director.gaugesAt(state, moment.now);
             }

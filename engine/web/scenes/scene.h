@@ -19,7 +19,7 @@ struct Moment
     std::vector<std::string> covered{};
     bool isClosing = false; ///< the lesson's last text has been read
     NodeId selected{};
-    std::optional<render::Replay> replay{};
+    std::optional<render::ReplayMoment> replay{};
 
     static Moment at(const Storyboard&, const Step&);
 };
@@ -38,7 +38,7 @@ public:
     [[nodiscard]] render::Drawing nodes(const render::Rect& place) const;
     [[nodiscard]] render::TopologyLayout cards(const render::Rect& place) const;
     [[nodiscard]] render::Board board(const render::Rect& place, std::size_t which,
-                                      render::AlgorithmView* = nullptr) const;
+                                      render::AlgorithmViewState* = nullptr) const;
     [[nodiscard]] render::Drawing gauges(const render::Rect& place) const;
     [[nodiscard]] render::Drawing stage(const render::Rect& place) const;
 

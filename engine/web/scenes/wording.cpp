@@ -40,7 +40,7 @@ Result<PageTranslations> PageTranslations::of(const Source& source, std::string_
     translations.language = name;
     translations.narration = std::move(*narration);
     std::vector<Error> skipped;
-    translations.pictures = render::Vocabulary::in(std::make_shared<const language::Phrases>(
+    translations.pictures = render::Vocabulary::forLanguage(std::make_shared<const language::Phrases>(
         language::phrasesOf(source.resources / "scenarios", isPlainName(protocol) ? protocol : "",
                             name, skipped, modules::lessonFolderOf(protocol))));
     return translations;

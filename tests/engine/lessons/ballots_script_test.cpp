@@ -16,8 +16,8 @@ std::vector<std::string> ballotRow(const Board& board, std::uint32_t node)
     std::vector<std::string> texts;
     for (const auto& item : board.drawing.items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
-        if (text != nullptr && item.subject.kind == Subject::Kind::Cell
-            && item.subject.node == NodeId(node)) {
+        if (text != nullptr && item.hitTarget.kind == HitTarget::Kind::Cell
+            && item.hitTarget.node == NodeId(node)) {
             texts.push_back((text->struck ? "struck " : "") + text->text);
         }
     }
@@ -33,8 +33,8 @@ std::vector<std::string> ballotTexts(const Stops& stops, std::string_view saying
 Board ballotsAfter(const Stops& stops, std::uint64_t event, std::size_t which = 0)
 {
     auto options = stops.options(0, stops.places().board);
-    options.covered.clear();
-    return board(stops.trace().about(), stops.recording().states->at(EventId(event)),
+    options.coveredFields.clear();
+    return drawBoard(stops.trace().about(), stops.recording().states->at(EventId(event)),
                  &stops.trace(), options, SvgMeasure(), which);
 }
 
@@ -143,7 +143,7 @@ TEST(BallotsBoard, CellsLeadToTheEventsThatWroteThem)
     std::map<std::string, int> writers;
     for (const auto& cell : stops.board(stop).cells) {
         const auto& event =
-            stops.trace()[writerOf(cell, *stops.recording().states, stops.text(stop).at)];
+            stops.trace()[findWritingEvent(cell, *stops.recording().states, stops.text(stop).at)];
         EXPECT_EQ(event.node, cell.node);
         ++writers[event.kind == Kind::Write ? std::string(event.payload->name()) : "step"];
     }
@@ -154,7 +154,7 @@ TEST(BallotsBoard, WithoutATraceShowsTheStatesAndMarksTheRestAsUnknown)
 {
     const Stops stops("paxos/a_value_outlives_its_proposer");
     const auto stop = stops.saying("n2 and n3 promise");
-    const auto drawn = board(stops.trace().about(), stops.state(stop), nullptr,
+    const auto drawn = drawBoard(stops.trace().about(), stops.state(stop), nullptr,
                              stops.options(stop, stops.places().board), SvgMeasure());
     EXPECT_THAT(ballotRow(drawn, 2), ElementsAre("green", "promised"));
     EXPECT_THAT(allTexts(drawn.drawing), Contains("?").Times(2));
@@ -172,7 +172,7 @@ TEST(BallotsBoard, SurvivesACardWhosePathsLeadToOtherKinds)
         }
         about.card.pictures.boards[0].fields.push_back({"accepts", "Vote|Pledge"});
         const auto last = stops.size() - 1;
-        EXPECT_THAT(allTexts(board(about, stops.state(last), &stops.trace(),
+        EXPECT_THAT(allTexts(drawBoard(about, stops.state(last), &stops.trace(),
                                    stops.options(last, stops.places().board), SvgMeasure())
                                  .drawing),
                     Contains("n5"))

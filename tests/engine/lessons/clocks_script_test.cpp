@@ -33,7 +33,7 @@ std::vector<EventId> stampedEvents(const LogicalClocks& clocks, const TimelineIn
 {
     std::vector<EventId> events;
     for (EventId id(1); id.value <= index.size(); ++id.value) {
-        if (clocks.of(id).event == id) {
+        if (clocks.timestampOf(id).event == id) {
             events.push_back(id);
         }
     }
@@ -56,8 +56,8 @@ TEST(LogicalClocksOfARun, AgreeWithHappensBeforeAlsoIfMessagesAreHidden)
         for (std::size_t i = 0; i < events.size(); ++i) {
             EXPECT_FALSE(index.hides((*trace)[events[i]]));
             for (auto j = i + 1; j < std::min(events.size(), i + 12); ++j) {
-                const auto one = clocks.of(events[i]);
-                const auto other = clocks.of(events[j]);
+                const auto one = clocks.timestampOf(events[i]);
+                const auto other = clocks.timestampOf(events[j]);
                 const bool before = causality.order(events[i], events[j]) == trace::Order::Before;
                 ASSERT_EQ(std::ranges::equal(one.vector, other.vector, std::less_equal()), before)
                     << events[i].value << " and " << events[j].value;
@@ -77,16 +77,16 @@ TEST(LogicalClocksOfARun, StayReadableOnWideAndOnNarrowLanes)
     options.steps = true;
     options.lanes = allLanes(index, options);
     for (const double height : {180.0, 240.0, 400.0}) {
-        const auto draw = [&](Clocks clocks) {
+        const auto draw = [&](ClockKind clocks) {
             options.clocks = clocks;
-            return timelineSteps(index, {.width = 900, .height = height}, {}, options, SvgMeasure())
+            return drawStepTimeline(index, {.width = 900, .height = height}, {}, options, SvgMeasure())
                 .drawing;
         };
         const auto vector = testing::MatchesRegex("([0-9]+,){4}[0-9]+");
-        EXPECT_THAT(allTexts(draw(Clocks::None)), Not(Contains(vector)));
-        EXPECT_THAT(allTexts(draw(Clocks::Vector)), Contains(vector));
-        EXPECT_THAT(diagnosticsOf(draw(Clocks::Vector), SvgMeasure()), IsEmpty()) << height;
-        EXPECT_THAT(diagnosticsOf(draw(Clocks::Lamport), SvgMeasure()), IsEmpty()) << height;
+        EXPECT_THAT(allTexts(draw(ClockKind::None)), Not(Contains(vector)));
+        EXPECT_THAT(allTexts(draw(ClockKind::Vector)), Contains(vector));
+        EXPECT_THAT(diagnosticsOf(draw(ClockKind::Vector), SvgMeasure()), IsEmpty()) << height;
+        EXPECT_THAT(diagnosticsOf(draw(ClockKind::Lamport), SvgMeasure()), IsEmpty()) << height;
     }
 }
 
@@ -106,7 +106,7 @@ std::vector<std::string> stampsOn(const Drawing& drawing, std::uint32_t node)
     std::vector<std::string> stamps;
     for (const auto& item : drawing.items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
-        if (text != nullptr && text->face == Typeface::Data && item.subject.node == NodeId(node)) {
+        if (text != nullptr && text->face == Typeface::Data && item.hitTarget.node == NodeId(node)) {
             stamps.push_back(text->text);
         }
     }
@@ -186,7 +186,7 @@ TEST(TimeAndOrder, PinsStandInTheOrderThatExplainsTheReads)
         std::map<double, std::uint32_t> clients; // by the pin's place
         for (const auto& item : timelineWhere("linearizable_or_not", text).items) {
             if (const auto* pin = std::get_if<PathItem>(&item.shape)) {
-                clients[pin->points.front().x] = item.subject.node.value - firstClient;
+                clients[pin->points.front().x] = item.hitTarget.node.value - firstClient;
             }
         }
         std::vector<std::uint32_t> order;
@@ -200,9 +200,9 @@ TEST(TimeAndOrder, PinsStandInTheOrderThatExplainsTheReads)
     const auto broken = timelineWhere("linearizable_or_not", "But Carol got 2");
     EXPECT_THAT(allTexts(broken), IsSupersetOf({"Alice", "Bob", "Carol"}));
     EXPECT_EQ(std::ranges::count_if(broken.items,
-                                    [](const Item& item) {
-                                        return std::holds_alternative<MarkItem>(item.shape)
-                                            && item.subject.node == clientId(3);
+                                    [](const DrawingItem& item) {
+                                        return std::holds_alternative<IconItem>(item.shape)
+                                            && item.hitTarget.node == clientId(3);
                                     }),
               1);
 }

@@ -27,7 +27,7 @@ struct DrawnRun
         options.width = width;
         options.height = height;
         options.now = state.now;
-        return render::board(about, state, recording.trace.get(), options, SvgMeasure());
+        return render::drawBoard(about, state, recording.trace.get(), options, SvgMeasure());
     }
 
     [[nodiscard]] std::vector<std::string> texts() const { return allTexts(board().drawing); }
@@ -51,7 +51,7 @@ struct DrawnRun
 };
 
 /// The first item with this text.
-inline const Item& itemSaying(const Drawing& drawing, std::string_view message)
+inline const DrawingItem& itemSaying(const Drawing& drawing, std::string_view message)
 {
     for (const auto& item : drawing.items) {
         const auto* text = std::get_if<TextItem>(&item.shape);

@@ -37,7 +37,7 @@ std::vector<node::BoardCard> everyBoardCard()
 
 bool isFinite(const Drawing& drawing)
 {
-    return std::ranges::all_of(drawing.items, [](const Item& item) {
+    return std::ranges::all_of(drawing.items, [](const DrawingItem& item) {
         const auto* text = std::get_if<TextItem>(&item.shape);
         const auto* box = std::get_if<RectItem>(&item.shape);
         return (text == nullptr || std::isfinite(text->at.x + text->at.y))
@@ -81,7 +81,7 @@ TEST_P(ForeignCards, AreDrawnInAnySize)
             const Rect place{0, 0, static_cast<double>(1 + dice.below(900)),
                              static_cast<double>(1 + dice.below(600))};
             const auto drawn =
-                board(about, stops.state(stop), round % 5 != 0 ? &stops.trace() : nullptr,
+                drawBoard(about, stops.state(stop), round % 5 != 0 ? &stops.trace() : nullptr,
                       stops.options(stop, place), SvgMeasure());
             ASSERT_TRUE(isFinite(drawn.drawing)) << card.kind << " in round " << round;
             for (const auto& cell : drawn.cells) {

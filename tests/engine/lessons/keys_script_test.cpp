@@ -48,7 +48,7 @@ TEST(KeysBoard, PutsEachKeyOnAnArcOfTheNodeThatStoresIt)
     std::size_t points = 0;
     for (const auto& item : drawing.items) {
         if (const auto* point = std::get_if<EllipseItem>(&item.shape)) {
-            EXPECT_EQ(arcColorAt(drawing, point->centre), ownerColor(run.about, item.subject.node));
+            EXPECT_EQ(arcColorAt(drawing, point->centre), ownerColor(run.about, item.hitTarget.node));
             ++points;
         }
     }
@@ -62,8 +62,8 @@ TEST(KeysBoard, NamesAKeyOnTheRingAndLeadsToItsWrite)
     const auto board = stops.board(last);
     EXPECT_THAT(allTexts(board.drawing),
                 IsSupersetOf({"cherry", "plum", "pear", "peach", "cherry=3"}));
-    const auto& cell = board.cells.at(itemSaying(board.drawing, "cherry=3").subject.count);
-    const auto writer = writerOf(cell, *stops.recording().states, stops.text(last).at);
+    const auto& cell = board.cells.at(itemSaying(board.drawing, "cherry=3").hitTarget.count);
+    const auto writer = findWritingEvent(cell, *stops.recording().states, stops.text(last).at);
     EXPECT_EQ(labelOf(stops.trace(), writer, {}).text, "put cherry=3");
     EXPECT_EQ(stops.trace().about().nameOf(stops.trace()[writer].node), "s1");
 }
@@ -116,7 +116,7 @@ TEST(KeysBoard, DrawsColumnsAsATableByOwner)
     EXPECT_THAT(textsLevelWith(drawing, "lamp"),
                 ElementsAre("lamp", "Lamp", "20", "Bright and warm", "3"));
     EXPECT_THAT(textsLevelWith(drawing, "s1"), ElementsAre("s1", "s3", "s2"));
-    EXPECT_EQ(stops.trace().about().nameOf(itemSaying(drawing, "Bright and warm").subject.node),
+    EXPECT_EQ(stops.trace().about().nameOf(itemSaying(drawing, "Bright and warm").hitTarget.node),
               "s3");
 }
 

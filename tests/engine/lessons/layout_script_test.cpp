@@ -21,7 +21,7 @@ protected:
         const auto& protocol = stops.trace().about().card.id;
         const auto chinese = std::make_shared<const language::Phrases>(session::chinese(protocol));
         for (const bool inChinese : {false, true}) {
-            stops.words = Vocabulary::in(inChinese ? chinese : nullptr);
+            stops.words = Vocabulary::forLanguage(inChinese ? chinese : nullptr);
             for (const auto& screen : {laptop, desk}) {
                 stops.screen = screen;
                 for (std::size_t stop = 0; stop < stops.size(); ++stop) {
@@ -42,7 +42,7 @@ protected:
         }
         if (const char* folder = std::getenv("LIGHTCONE_FILM")) {
             const auto tokens = readFile(LIGHTCONE_SOURCE_DIR "/resources/theme/tokens.json");
-            const auto shade = stops.words.phrases ? Shade::Dark : Shade::Light;
+            const auto shade = stops.words.phrases ? ColorScheme::Dark : ColorScheme::Light;
             std::ofstream(
                 fmt::format("{}/{}-{}-{}.svg", folder, session::testName(GetParam()), where, part))
                 << toSvg(drawing, Palette::read(tokens, shade).value());
@@ -55,9 +55,9 @@ protected:
 
 bool shows(const Drawing& drawing, NodeId node)
 {
-    return std::ranges::any_of(drawing.items, [node](const Item& item) {
-        return item.subject.node == node
-            || (isClient(node) && item.subject.kind == Subject::Kind::Bundle);
+    return std::ranges::any_of(drawing.items, [node](const DrawingItem& item) {
+        return item.hitTarget.node == node
+            || (isClient(node) && item.hitTarget.kind == HitTarget::Kind::Bundle);
     });
 }
 
@@ -106,13 +106,13 @@ TEST_P(LessonPictures, HaveReadableTimelines)
         for (const auto message : stops.text(stop).focus.messages) {
             EXPECT_TRUE(std::ranges::any_of(
                 drawing.items,
-                [message](const Item& item) { return item.subject.event == message; }))
+                [message](const DrawingItem& item) { return item.hitTarget.event == message; }))
                 << where << " lacks the message " << message.value;
         }
         std::map<NodeId, std::map<EventId, double>> labels;
         for (const auto& [shape, subject, dimmed, key] : drawing.items) {
             const auto* text = std::get_if<TextItem>(&shape);
-            if (text != nullptr && subject.kind == Subject::Kind::Message) {
+            if (text != nullptr && subject.kind == HitTarget::Kind::Message) {
                 labels[subject.node][subject.event] = text->at.x;
             }
         }

@@ -20,8 +20,8 @@ std::string logRowOf(const Board& board, std::uint32_t node)
     std::string row;
     for (const auto& item : board.drawing.items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
-        if (text != nullptr && item.subject.kind == Subject::Kind::Cell
-            && item.subject.node == NodeId(node)) {
+        if (text != nullptr && item.hitTarget.kind == HitTarget::Kind::Cell
+            && item.hitTarget.node == NodeId(node)) {
             row += (row.empty() ? "" : " ") + text->text;
         }
     }
@@ -39,7 +39,7 @@ Board logsAtTheEnd(const session::Recording& run, const trace::About& about)
     TopologyOptions options;
     options.width = 470;
     options.height = 324;
-    return board(about, run.states->at(EventId(run.trace->size())), run.trace.get(), options,
+    return drawBoard(about, run.states->at(EventId(run.trace->size())), run.trace.get(), options,
                  SvgMeasure());
 }
 
@@ -72,11 +72,11 @@ TEST(LogsBoard, ACellLeadsToTheStepThatWroteIt)
     const Stops stops("raft/the_leader_crashes");
     const auto last = stops.size() - 1;
     const auto board = stops.board(last);
-    const auto cell = std::ranges::find_if(board.cells, [](const Cell& each) {
+    const auto cell = std::ranges::find_if(board.cells, [](const CellSource& each) {
         return each.node == NodeId(4) && each.tip == "entry 4: x=5";
     });
     ASSERT_NE(cell, board.cells.end());
-    const auto id = writerOf(*cell, *stops.recording().states, stops.text(last).at);
+    const auto id = findWritingEvent(*cell, *stops.recording().states, stops.text(last).at);
     EXPECT_EQ(stops.trace()[id].node, NodeId(4));
     EXPECT_EQ(stops.trace()[id].peer, NodeId(3));
     EXPECT_THAT(labelOf(stops.trace(), id, {}).text, testing::StartsWith("append x=5"));
@@ -87,8 +87,8 @@ TEST(LogsBoard, ANewCellFadesInAndGlows)
     const Stops stops("raft/the_leader_crashes");
     const auto before = stops.board(0).drawing;
     const auto after = stops.board(1).drawing;
-    EXPECT_FALSE(changes(before, before));
-    EXPECT_TRUE(changes(before, after));
+    EXPECT_FALSE(needsAnimation(before, before));
+    EXPECT_TRUE(needsAnimation(before, after));
     const auto opacityOf = [](const Drawing& drawing, const std::string& message) {
         for (const auto& item : drawing.items) {
             if (const auto* text = std::get_if<TextItem>(&item.shape);

@@ -10,8 +10,8 @@ using testing::Not;
 std::vector<std::string> cardOf(const Stops& stops, std::size_t stop, NodeId node)
 {
     auto drawing = stops.nodes(stop);
-    std::erase_if(drawing.items, [node](const Item& item) {
-        return item.subject.kind != Subject::Kind::Node || item.subject.node != node;
+    std::erase_if(drawing.items, [node](const DrawingItem& item) {
+        return item.hitTarget.kind != HitTarget::Kind::Node || item.hitTarget.node != node;
     });
     return allTexts(drawing);
 }

@@ -33,7 +33,7 @@ public:
 
     [[nodiscard]] Board board() const
     {
-        auto drawn = render::board(about, state, withTrace ? m_recording.trace.get() : nullptr,
+        auto drawn = render::drawBoard(about, state, withTrace ? m_recording.trace.get() : nullptr,
                                    options, SvgMeasure());
         EXPECT_THAT(diagnosticsOf(drawn.drawing, SvgMeasure()), testing::IsEmpty());
         return drawn;
@@ -48,8 +48,8 @@ public:
         std::vector<std::string> cells;
         bool dashed = false;
         for (const auto& item : board().drawing.items) {
-            if (item.subject.kind != Subject::Kind::Cell
-                || about.nameOf(item.subject.node) != node) {
+            if (item.hitTarget.kind != HitTarget::Kind::Cell
+                || about.nameOf(item.hitTarget.node) != node) {
                 continue;
             }
             if (const auto* rect = std::get_if<RectItem>(&item.shape)) {
@@ -62,12 +62,12 @@ public:
         return cells;
     }
 
-    [[nodiscard]] std::size_t count(Mark mark) const
+    [[nodiscard]] std::size_t count(IconKind mark) const
     {
         const auto items = board().drawing.items;
-        return static_cast<std::size_t>(std::ranges::count_if(items, [mark](const Item& item) {
-            const auto* own = std::get_if<MarkItem>(&item.shape);
-            return own != nullptr && own->mark == mark;
+        return static_cast<std::size_t>(std::ranges::count_if(items, [mark](const DrawingItem& item) {
+            const auto* own = std::get_if<IconItem>(&item.shape);
+            return own != nullptr && own->icon == mark;
         }));
     }
 
@@ -79,9 +79,9 @@ public:
         const auto& trace = *m_recording.trace;
         for (const auto& item : drawn.drawing.items) {
             const auto* text = std::get_if<TextItem>(&item.shape);
-            if (text != nullptr && text->text == cell && item.subject.kind == Subject::Kind::Cell
-                && about.nameOf(item.subject.node) == node) {
-                const auto& event = trace[render::writerOf(drawn.cells.at(item.subject.count),
+            if (text != nullptr && text->text == cell && item.hitTarget.kind == HitTarget::Kind::Cell
+                && about.nameOf(item.hitTarget.node) == node) {
+                const auto& event = trace[render::findWritingEvent(drawn.cells.at(item.hitTarget.count),
                                                            *m_recording.states, state.event)];
                 const auto& payload = event.payload ? event.payload : trace[event.cause].payload;
                 return fmt::format("{} {}", describe::nameOf(event.kind), payload->name());
@@ -100,7 +100,7 @@ public:
             for (std::size_t i = 0; i < proper.size(); i += 3) {
                 field.path = proper[(i + own.size()) % proper.size()].path;
                 const auto drawn =
-                    render::board(about, state, m_recording.trace.get(), options, SvgMeasure());
+                    render::drawBoard(about, state, m_recording.trace.get(), options, SvgMeasure());
                 EXPECT_GT(allTexts(drawn.drawing).size(), 2U);
             }
             field.path = own;

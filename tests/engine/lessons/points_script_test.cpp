@@ -71,7 +71,7 @@ TEST(CoreLessons, DrawTheirPointsInOnePicture)
             return each.text.find(part) != std::string::npos;
         });
         ASSERT_NE(text, lesson.texts.end()) << name;
-        EXPECT_TRUE(lesson.director.stagingAt(text->at)->isAlone()) << name;
+        EXPECT_TRUE(lesson.director.stagingAt(text->at)->hasSinglePicture()) << name;
         EXPECT_THAT(allTexts(lesson.picturesAt(text->at, laptop, &*text).front()),
                     testing::Contains(drawn))
             << name;

@@ -11,11 +11,11 @@ using testing::IsSupersetOf;
 using testing::Not;
 
 /// The dots of a drawing, the oldest of each queue first.
-std::vector<Item> requestDots(const Drawing& drawing)
+std::vector<DrawingItem> requestDots(const Drawing& drawing)
 {
     auto dots = drawing.items;
     std::erase_if(
-        dots, [](const Item& item) { return !std::holds_alternative<EllipseItem>(item.shape); });
+        dots, [](const DrawingItem& item) { return !std::holds_alternative<EllipseItem>(item.shape); });
     return dots;
 }
 
@@ -40,7 +40,7 @@ TEST(QueuesBoard, ColoursRequestsByAgeAndLeadsToTheirArrival)
                             std::pair(ColorRole::Calm, false)));
     EXPECT_TRUE(board.showsAges);
     const auto arrival =
-        writerOf(board.cells.at(dots.at(1).subject.count), *run.recording.states, run.state.event);
+        findWritingEvent(board.cells.at(dots.at(1).hitTarget.count), *run.recording.states, run.state.event);
     EXPECT_EQ(labelOf(*run.recording.trace, arrival, {}).text, "fetch k2");
 }
 

@@ -16,8 +16,8 @@ std::vector<std::string> replicaBox(const Board& board, std::uint32_t node)
     std::vector<std::string> texts;
     for (const auto& item : board.drawing.items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
-        if (text != nullptr && item.subject.kind == Subject::Kind::Cell
-            && item.subject.node == NodeId(node)) {
+        if (text != nullptr && item.hitTarget.kind == HitTarget::Kind::Cell
+            && item.hitTarget.node == NodeId(node)) {
             texts.push_back(text->text);
         }
     }
@@ -29,7 +29,7 @@ std::vector<std::string> replicaOrder(const Board& board)
     std::vector<std::string> names;
     for (const auto& item : board.drawing.items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
-        if (text != nullptr && item.subject.kind == Subject::Kind::Node
+        if (text != nullptr && item.hitTarget.kind == HitTarget::Kind::Node
             && text->face == Typeface::UiBold) {
             names.push_back(text->text);
         }
@@ -39,7 +39,7 @@ std::vector<std::string> replicaOrder(const Board& board)
 
 auto replicaArrows(const Board& board)
 {
-    return std::ranges::count_if(board.drawing.items, [](const Item& item) {
+    return std::ranges::count_if(board.drawing.items, [](const DrawingItem& item) {
         const auto* line = std::get_if<LineItem>(&item.shape);
         return line != nullptr && line->arrow;
     });
@@ -57,7 +57,7 @@ Board replicasOfCard(const Stops& stops, std::vector<node::FieldCard> fields,
 {
     auto about = stops.trace().about();
     about.card.pictures.boards = {{"replicas", "", std::move(fields)}};
-    return board(about, state, &stops.trace(), stops.options(0, stops.places().board),
+    return drawBoard(about, state, &stops.trace(), stops.options(0, stops.places().board),
                  SvgMeasure());
 }
 
@@ -126,7 +126,7 @@ TEST(ReplicasBoard, CellsLeadToTheStepsThatWroteThem)
     const auto stop = stops.saying("Three nodes have a=2");
     std::map<std::uint32_t, EventId> writers;
     for (const auto& cell : stops.board(stop).cells) {
-        const auto writer = writerOf(cell, *stops.recording().states, stops.text(stop).at);
+        const auto writer = findWritingEvent(cell, *stops.recording().states, stops.text(stop).at);
         EXPECT_EQ(stops.trace()[writer].node, cell.node);
         writers[cell.node.value] = writer;
     }

@@ -30,7 +30,7 @@ protected:
             const auto tokens = readFile(LIGHTCONE_SOURCE_DIR "/resources/theme/tokens.json");
             std::ofstream(fmt::format("{}/{}-{}.svg", folder, session::testName(GetParam()), where))
                 << toSvg(drawing,
-                         Palette::read(tokens, inChinese ? Shade::Dark : Shade::Light).value());
+                         Palette::read(tokens, inChinese ? ColorScheme::Dark : ColorScheme::Light).value());
         }
     }
 };

@@ -40,9 +40,9 @@ struct WholeBoard
         options.width = 930;
         options.height = 650;
         options.now = run.state.now + later;
-        options.covered = covered;
+        options.coveredFields = covered;
         options.vocabulary.staging = std::make_shared<const Staging>(staging);
-        auto drawn = board(run.about, run.state, run.recording.trace.get(), options, SvgMeasure());
+        auto drawn = drawBoard(run.about, run.state, run.recording.trace.get(), options, SvgMeasure());
         EXPECT_THAT(diagnosticsOf(drawn.drawing, SvgMeasure()), IsEmpty());
         return std::move(drawn.drawing);
     }
@@ -157,7 +157,7 @@ TEST(StagedBoards, PutASecondConclusionRightBesideTheFirst)
                            "request propose blue from c2 to n5\nrun 20ms\n");
     const auto drawn = whole.drawing();
     const auto boxSaying = [&](std::string_view text) {
-        return boxOf(SvgMeasure(), std::get<TextItem>(itemSaying(drawn, text).shape));
+        return textBounds(SvgMeasure(), std::get<TextItem>(itemSaying(drawn, text).shape));
     };
     const auto first = boxSaying("4 of 5: green is chosen");
     EXPECT_NEAR(boxSaying("promised by 1, needs 3").x - first.x - first.width, 25, 15);
@@ -170,7 +170,7 @@ TEST(StagedBoards, ShowRenamedNamesFromTheData)
     saga.staging.phrases = {{"book", "订票"}, {"seat", "座位"}, {"seats", "空座"}};
     EXPECT_THAT(saga.texts(), IsSupersetOf({"saga 1 · 订票", "座位", "undo 座位", "空座 5→4"}));
     const Vocabulary vocabulary{.staging = std::make_shared<const Staging>(saga.staging)};
-    EXPECT_EQ(shownText(describe::Value::text(describe::shapeOf<std::string>(), "seat"),
+    EXPECT_EQ(valueDisplayText(describe::Value::text(describe::shapeOf<std::string>(), "seat"),
                         saga.run.about, vocabulary),
               "座位");
 
@@ -190,11 +190,11 @@ TEST(StagedNodes, AMarkLeavesTheSignsOfACrashVisible)
     options.gauges[0].node = NodeId(1);
     std::optional<Point> cross;
     std::vector<RectItem> green;
-    for (const auto& item : topology(run.about, run.state, nullptr, options, SvgMeasure()).items) {
+    for (const auto& item : drawTopology(run.about, run.state, nullptr, options, SvgMeasure()).items) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
-        if (const auto* mark = std::get_if<MarkItem>(&item.shape)) {
-            cross = mark->mark == Mark::Crash ? mark->centre : cross;
-        } else if (rect != nullptr && item.subject.node == NodeId(1)
+        if (const auto* mark = std::get_if<IconItem>(&item.shape)) {
+            cross = mark->icon == IconKind::Crash ? mark->centre : cross;
+        } else if (rect != nullptr && item.hitTarget.node == NodeId(1)
                    && (rect->fill.color == ColorRole::Good || rect->stroke.color == ColorRole::Good)) {
             green.push_back(*rect);
         }

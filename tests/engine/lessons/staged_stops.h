@@ -17,7 +17,7 @@ public:
                                     .value()
                               : scenario::parser::Narration())
         , texts(lessons::scheduleOf(recording, narration).texts)
-        , words(Vocabulary::in(inChinese ? phrasesFor(recording.trace->about().card.id) : nullptr))
+        , words(Vocabulary::forLanguage(inChinese ? phrasesFor(recording.trace->about().card.id) : nullptr))
         , director(recording.trace,
                    [this](const std::string& text) {
                        return narration.knows(text) ? narration(text) : words.translate(text);
@@ -26,7 +26,7 @@ public:
     {
     }
 
-    [[nodiscard]] Vocabulary wordsAt(EventId event) { return words.staged(director.stagingAt(event)); }
+    [[nodiscard]] Vocabulary wordsAt(EventId event) { return words.withStaging(director.stagingAt(event)); }
 
     /// The nodes, the board and the gauges; then the timeline, if it is shown. Events must not
     /// decrease.
@@ -39,7 +39,7 @@ public:
         options.gauges = director.gaugesAt(state, state.now);
         if (text != nullptr) {
             options.highlight = {text->focus.nodes, text->focus.links, text->focus.messages};
-            options.covered = text->coveredFields;
+            options.coveredFields = text->coveredFields;
         }
         const auto& staging = stagingOf(options.vocabulary);
         const double whole = screen.stage + screen.timeline + 50;
@@ -47,12 +47,12 @@ public:
             : staging.nodesPicture || staging.boardPicture ? screen.stage
                                                            : 120;
         std::vector pictures{
-            stage(recording.trace->about(), state, recording.trace.get(), options, SvgMeasure())};
+            drawStage(recording.trace->about(), state, recording.trace.get(), options, SvgMeasure())};
         if (staging.timelinePicture) {
             m_index.grow(event);
-            pictures.push_back(recentSteps(
+            pictures.push_back(drawRecentSteps(
                 m_index,
-                {screen.width, staging.isAlone() ? whole - 50 : screen.timeline, event, state.now,
+                {screen.width, staging.hasSinglePicture() ? whole - 50 : screen.timeline, event, state.now,
                  options.highlight, options.vocabulary,
                  staging.shows("order") ? session::linearizabilityOf(recording.trace, event).linearization
                                         : nullptr},

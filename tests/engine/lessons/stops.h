@@ -71,7 +71,7 @@ public:
         options.height = place.height;
         options.now = state(stop).now;
         options.highlight = {focus.nodes, focus.links, focus.messages};
-        options.covered = text(stop).coveredFields;
+        options.coveredFields = text(stop).coveredFields;
         options.scale = 0;
         options.vocabulary = words;
         return options;
@@ -79,13 +79,13 @@ public:
 
     [[nodiscard]] Drawing nodes(std::size_t stop) const
     {
-        return topology(trace().about(), state(stop), &trace(), options(stop, places().nodes),
+        return drawTopology(trace().about(), state(stop), &trace(), options(stop, places().nodes),
                         SvgMeasure());
     }
 
     [[nodiscard]] Board board(std::size_t stop, std::size_t which = 0) const
     {
-        return render::board(trace().about(), state(stop), &trace(), options(stop, places().board),
+        return render::drawBoard(trace().about(), state(stop), &trace(), options(stop, places().board),
                              SvgMeasure(), which);
     }
 
@@ -93,7 +93,7 @@ public:
     {
         TimelineIndex index(m_recording.trace);
         index.grow(text(stop).at);
-        return recentSteps(index,
+        return drawRecentSteps(index,
                            {screen.width, screen.timeline, text(stop).at, state(stop).now,
                             options(stop, {}).highlight, words},
                            SvgMeasure());

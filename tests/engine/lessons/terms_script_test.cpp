@@ -36,7 +36,7 @@ Terms termsOf(const trace::About& about, const Vocabulary& vocabulary)
     auto terms = paperTerms;
     const auto add = [&](const std::string& name) {
         if (!name.empty() && !plainRoles.contains(name)) {
-            terms.emplace(spoken(name), vocabulary.named(name));
+            terms.emplace(hyphenatedName(name), vocabulary.displayName(name));
         }
     };
     for (const auto& member : about.members) {
@@ -132,7 +132,7 @@ private:
         // The window translates the legend's sentences.
         if (text != nullptr && !m_inChinese && stagingOf(words).nodesPicture) {
             for (const auto& entry :
-                 legend(lesson.recording.trace->about(), {.terms = words}, SvgMeasure())) {
+                 legendEntries(lesson.recording.trace->about(), {.terms = words}, SvgMeasure())) {
                 drawn.insert(entry.text + " (legend)");
             }
         }

@@ -30,7 +30,7 @@ TEST(BoardOfTransactions, ShowsVotesDecisionLocksAndValues)
     EXPECT_THAT(played.cellsOf("p3"), ElementsAre("c 7"));
     EXPECT_THAT(played.texts(), Contains("p2 has been in doubt for 1.4 s"));
     EXPECT_TRUE(played.board().showsAges);
-    EXPECT_EQ(played.count(Mark::Disk), 4U + 1); // and one in the key
+    EXPECT_EQ(played.count(IconKind::Disk), 4U + 1); // and one in the key
 }
 
 TEST(BoardOfTransactions, LeadsToTheEventsThatWroteItsCells)
@@ -84,7 +84,7 @@ TEST(BoardOfTransactions, ShowsWhoWaitsForWhom)
     EXPECT_THAT(played.cellsOf("p1"), ElementsAre("a", "(a 100→101)", "(wants a)"));
     EXPECT_THAT(played.cellsOf("p2"), ElementsAre("(wants b)", "b", "(b 50→51)"));
     EXPECT_THAT(played.texts(), Contains("deadlock: T1 and T2 wait for each other"));
-    played.options.covered = {"phase"};
+    played.options.coveredFields = {"phase"};
     EXPECT_THAT(played.texts(), Not(Contains(HasSubstr("deadlock"))));
     played.drawWithMixedUpCards();
     const auto one = transferWith("deadlocks=timeout lockTimeout=5s",

@@ -29,7 +29,7 @@ struct RuledRun : FreeRun
         return trace->marks().rules().use(rule, index);
     }
 
-    [[nodiscard]] AccountSource source() const
+    [[nodiscard]] ExplanationContext source() const
     {
         return {*trace, recording.states.get(), EventId(trace->size()), options.vocabulary,
                 [this](EventId step) {
@@ -43,8 +43,8 @@ struct RuledRun : FreeRun
     {
         state = at ? recording.states->at(at) : state;
         view.last = EventId(trace->size());
-        return render::board(trace->about(), state, trace.get(), options, SvgMeasure(),
-                             tabsOf(trace->about(), options.vocabulary).size() - 1, &view)
+        return render::drawBoard(trace->about(), state, trace.get(), options, SvgMeasure(),
+                             boardTabsOf(trace->about(), options.vocabulary).size() - 1, &view)
             .drawing;
     }
 
@@ -54,16 +54,16 @@ struct RuledRun : FreeRun
         return found != view.controls.end() ? *found : RuleControl();
     }
 
-    AlgorithmView view{.isInWindow = true};
+    AlgorithmViewState view{.isInWindow = true};
 };
 
 /// Two transfers commit. The third one's second participant crashes before it is asked to vote.
 class ThreeTransfers : public testing::Test
 {
 protected:
-    using Part = Account::Part;
+    using Part = ExplanationText::Section;
 
-    static std::string shownText(const Account& account, Part part)
+    static std::string shownText(const ExplanationText& account, Part part)
     {
         std::string all;
         for (const auto& line : account.lines) {
@@ -104,7 +104,7 @@ run 2s
 TEST_F(ThreeTransfers, AStepTellsItsRuleTriggerChangesAndEffects)
 {
     const auto account =
-        accountOfStep(run.source(), found("applies == votesYes and node == p1")->at(0));
+        explainStep(run.source(), found("applies == votesYes and node == p1")->at(0));
     EXPECT_EQ(account.title, "p1 votes yes on transaction 1");
     EXPECT_THAT(shownText(account, Part::Rule), HasSubstr("vote yes"));
     EXPECT_THAT(shownText(account, Part::Trigger), HasSubstr("tm1 asks whether p1"));
@@ -116,33 +116,33 @@ TEST_F(ThreeTransfers, ANodeLeadsToItsUnusualStepAndThatToTheCrash)
 {
     const auto step = run.use("abortsOnSilence");
     const auto* own = run.state.node((*run.trace)[step].node);
-    const auto account = accountOfNode(run.source(), own->id, own->lastStep, run.state.event);
-    const auto line = std::ranges::find(account.lines, step, &Account::Line::event);
+    const auto account = explainNode(run.source(), own->id, own->lastStep, run.state.event);
+    const auto line = std::ranges::find(account.lines, step, &ExplanationText::Line::event);
     ASSERT_NE(line, account.lines.end());
     EXPECT_EQ(line->head, "tm1 aborts transaction 3");
     EXPECT_THAT(line->text, HasSubstr("p2"));
-    EXPECT_THAT(shownText(accountOfStep(run.source(), step), Part::Trigger), HasSubstr("p2 crashed"));
+    EXPECT_THAT(shownText(explainStep(run.source(), step), Part::Trigger), HasSubstr("p2 crashed"));
 }
 
 TEST_F(ThreeTransfers, AParticipantHasAlwaysBeenOne)
 {
     const auto step = found("applies == followsCommit and node == p1")->back();
-    EXPECT_EQ(shownText(accountOfNode(run.source(), (*run.trace)[step].node, step, step), Part::Role),
+    EXPECT_EQ(shownText(explainNode(run.source(), (*run.trace)[step].node, step, step), Part::Role),
               "");
 }
 
 TEST_F(ThreeTransfers, AMessageTellsItsFateAsFarAsTheRunIsShown)
 {
     const auto sends = found("kind == send and Prepare and to == p2").value();
-    const auto first = accountOfMessage(run.source(), sends.front());
-    EXPECT_THAT(shownText(first, Part::Lead), HasSubstr("tm1 asks whether p2"));
+    const auto first = explainMessage(run.source(), sends.front());
+    EXPECT_THAT(shownText(first, Part::Summary), HasSubstr("tm1 asks whether p2"));
     EXPECT_THAT(shownText(first, Part::DeliveryOutcome), HasSubstr("ms.\np2 votes yes"));
     EXPECT_THAT(shownText(first, Part::Sent), HasSubstr("tm1 asks for votes"));
-    EXPECT_EQ(shownText(accountOfMessage(run.source(), sends.back()), Part::DeliveryOutcome),
+    EXPECT_EQ(shownText(explainMessage(run.source(), sends.back()), Part::DeliveryOutcome),
               "The message was lost: p2 was down. \n");
     auto early = run.source();
     early.last = sends.front();
-    EXPECT_EQ(shownText(accountOfMessage(early, sends.front()), Part::DeliveryOutcome),
+    EXPECT_EQ(shownText(explainMessage(early, sends.front()), Part::DeliveryOutcome),
               " The message is still in flight.\n");
 }
 
@@ -152,11 +152,11 @@ TEST_F(ThreeTransfers, AFileTellsTheSame)
     ASSERT_TRUE(trace::formats::saveLightcone(out, *run.trace, run.state.event));
     const auto step = run.use("commits");
     const auto drawn = allTexts(run.draw(step));
-    const auto reported = accountOfStep(run.source(), step);
+    const auto reported = explainStep(run.source(), step);
     run.trace = trace::formats::readLightcone(out.str(), "saved.lightcone").value().trace;
     EXPECT_EQ(allTexts(run.draw()), drawn);
-    for (const auto part : {Part::Lead, Part::Rule, Part::Trigger}) {
-        EXPECT_EQ(shownText(accountOfStep(run.source(), step), part), shownText(reported, part));
+    for (const auto part : {Part::Summary, Part::Rule, Part::Trigger}) {
+        EXPECT_EQ(shownText(explainStep(run.source(), step), part), shownText(reported, part));
     }
 }
 
@@ -179,7 +179,7 @@ TEST_F(ThreeTransfers, NextTimeStaysUnderThePointer)
     EXPECT_FALSE(run.control("Previous use").event);
     const auto next = run.control("Next use");
     ASSERT_EQ(next.event, run.use("commits", 1));
-    run.view.use(next);
+    run.view.activate(next);
     run.draw(next.event);
     EXPECT_EQ(run.view.controlAt(next.rect.centre()).value().text, "Next use");
     EXPECT_FALSE(run.control("Next use").event);
@@ -188,7 +188,7 @@ TEST_F(ThreeTransfers, NextTimeStaysUnderThePointer)
 
 TEST_F(ThreeTransfers, AnOpenQuestionIsNotAnswered)
 {
-    run.options.covered = {"phase"};
+    run.options.coveredFields = {"phase"};
     const auto texts = allTexts(run.draw(run.use("commits")));
     EXPECT_THAT(texts, Not(Contains(HasSubstr("lit:"))));
     EXPECT_THAT(texts, Not(Contains("1")));
@@ -201,20 +201,20 @@ TEST_F(AccountOfFaults, ALeaderNamesItsOwnPauseAndNoHarmlessCut)
     const RuledRun paused{"cluster paxos seed=1 preVote=true\nrun 1s\ncut n3 n4\nrun 500ms\n"
                           "pause n3\nrun 2s\nresume n3\nrun 100ms\n"};
     const auto step = paused.use("stepsDown");
-    const auto account = accountOfStep(paused.source(), step);
-    EXPECT_THAT(shownText(account, Part::Lead), HasSubstr("n3 was paused"));
+    const auto account = explainStep(paused.source(), step);
+    EXPECT_THAT(shownText(account, Part::Summary), HasSubstr("n3 was paused"));
     EXPECT_THAT(shownText(account, Part::Trigger), HasSubstr("n3 itself was paused for 2"));
     EXPECT_THAT(shownText(account, Part::Trigger), Not(HasSubstr("cut")));
-    EXPECT_THAT(shownText(accountOfNode(paused.source(), NodeId(3), step, step), Part::Earlier),
+    EXPECT_THAT(shownText(explainNode(paused.source(), NodeId(3), step, step), Part::Earlier),
                 HasSubstr("n3 itself was paused for 2"));
 }
 
 TEST_F(AccountOfFaults, AMonitorNamesWhomItDropsAndTheCut)
 {
     const RuledRun cut{"cluster replication\nrun 1s\ncut n1 n2\nrequest put x 1\nrun 2s\n"};
-    const auto account = accountOfStep(cut.source(), cut.use("removesMember"));
+    const auto account = explainStep(cut.source(), cut.use("removesMember"));
     EXPECT_EQ(account.title, "monitor removes n2 from the view");
-    EXPECT_THAT(shownText(account, Part::Lead), HasSubstr(" cut"));
+    EXPECT_THAT(shownText(account, Part::Summary), HasSubstr(" cut"));
     EXPECT_THAT(shownText(account, Part::Changed), HasSubstr("members [n1, n2, n3] → [n1, n3]"));
 }
 
@@ -227,22 +227,22 @@ TEST_F(AccountOfFaults, ALateMessageNamesThePauseOfItsReceiver)
         --arrival.value;
     }
     EXPECT_THAT(
-        shownText(accountOfMessage(late.source(), messageBehind(*late.trace, arrival)), Part::DeliveryOutcome),
+        shownText(explainMessage(late.source(), sendEventOf(*late.trace, arrival)), Part::DeliveryOutcome),
         HasSubstr("n2 itself was paused for 200"));
 }
 
 TEST_F(AccountOfFaults, ARetryNamesAPauseThatBeganBeforeItsTimer)
 {
     const RuledRun saga{"cluster saga\npause flights\nrun 1s\nrequest start trip\nrun 1s\n"};
-    EXPECT_THAT(shownText(accountOfStep(saga.source(), saga.use("timesOut")), Part::Trigger),
+    EXPECT_THAT(shownText(explainStep(saga.source(), saga.use("timesOut")), Part::Trigger),
                 HasSubstr("Meanwhile flights was paused"));
 }
 
 TEST_F(AccountOfFaults, ANewLeaderNamesTheCrashAndItsRoleAsThePicturesDo)
 {
     const RuledRun paxos{"cluster paxos seed=1 preVote=true\nrun 1s\ncrash leader\nrun 1s\n"};
-    const auto account = accountOfStep(paxos.source(), paxos.use("winsBallot", 1));
-    EXPECT_THAT(shownText(account, Part::Lead), HasSubstr("had gone down"));
+    const auto account = explainStep(paxos.source(), paxos.use("winsBallot", 1));
+    EXPECT_THAT(shownText(account, Part::Summary), HasSubstr("had gone down"));
     EXPECT_THAT(shownText(account, Part::Changed), HasSubstr("role proposer → leader"));
 }
 
@@ -251,7 +251,7 @@ TEST_F(AccountOfFaults, ANodeBehindACutNamesThePauseOfItsLeaderToo)
     const RuledRun both{"cluster paxos seed=1 preVote=true\nrun 1s\ncut n2 n3\nrun 1s\n"
                         "pause n3\nuntil applies == missesLeader and node == n2 within 1s\n"};
     const auto uses = both.trace->marks().rules().count("missesLeader", both.state.event);
-    EXPECT_THAT(shownText(accountOfStep(both.source(), both.use("missesLeader", uses - 1)), Part::Lead),
+    EXPECT_THAT(shownText(explainStep(both.source(), both.use("missesLeader", uses - 1)), Part::Summary),
                 HasSubstr("the link from n3 to n2 was cut; in addition, n3 was paused"));
 }
 
@@ -260,7 +260,7 @@ TEST_F(AccountOfFaults, ABackendThatReturnsHasOnlyItsOwnPast)
     const RuledRun back{
         "cluster load_balancer\ncut lb1 b4\nrun 1s\ncrash b1\nrun 1s\nheal\nrun 1s\n"};
     EXPECT_THAT(
-        shownText(accountOfStep(back.source(), back.use("takesForUp")), Part::Lead),
+        shownText(explainStep(back.source(), back.use("takesForUp")), Part::Summary),
         HasSubstr("earlier, b4 had been marked down, because the link from lb1 to b4 was cut."));
 }
 
@@ -283,7 +283,7 @@ protected:
     void speakChinese()
     {
         run.options.vocabulary =
-            Vocabulary::in(std::make_shared<const language::Phrases>(session::chinese(GetParam())));
+            Vocabulary::forLanguage(std::make_shared<const language::Phrases>(session::chinese(GetParam())));
     }
 
     RuledRun run{scenarioOf(GetParam())};
@@ -313,7 +313,7 @@ TEST_P(AlgorithmOf, ShowsTheRuleOfEachStepReadably)
 
 TEST_P(AlgorithmOf, HasItsCoreOnOnePage)
 {
-    const auto rows = algorithmOf(run.trace->about());
+    const auto rows = algorithmRowsOf(run.trace->about());
     run.view.isPlaying = true;
     for (int language = 0; language < 2; ++language, speakChinese()) {
         // In a window of 1280×800: each group beside the nodes, and each rule when enlarged.
@@ -334,7 +334,7 @@ TEST_P(AlgorithmOf, HasItsCoreOnOnePage)
 
 TEST_P(AlgorithmOf, LetsTheKeyboardOpenEachRule)
 {
-    const auto rows = algorithmOf(run.trace->about());
+    const auto rows = algorithmRowsOf(run.trace->about());
     for (int language = 0; language < 2; ++language, speakChinese()) {
         run.view = {.isInWindow = true, .isPlaying = true};
         run.draw();
@@ -344,7 +344,7 @@ TEST_P(AlgorithmOf, LetsTheKeyboardOpenEachRule)
             }
             ASSERT_EQ(run.view.focus.row, row);
             if (rows[row].rule != nullptr || !run.view.isShown[row + 1]) {
-                run.view.use(run.view.focused().value());
+                run.view.activate(run.view.focused().value());
             }
             EXPECT_THAT(diagnosticsOf(run.draw(), SvgMeasure()), testing::IsEmpty()) << row;
             EXPECT_GT(run.view.focused().value().rect.width, 0) << row;
@@ -355,21 +355,21 @@ TEST_P(AlgorithmOf, LetsTheKeyboardOpenEachRule)
 TEST_P(AlgorithmOf, TellsStepsAndMessagesInChinese)
 {
     speakChinese();
-    const auto expectChinese = [](const Account& account) {
+    const auto expectChinese = [](const ExplanationText& account) {
         EXPECT_FALSE(account.title.empty() || session::hasEnglish(account.title)) << account.title;
         for (const auto& line : account.lines) {
             const bool isData =
-                line.part >= Account::Part::Content || line.part == Account::Part::Changed;
+                line.part >= ExplanationText::Section::Content || line.part == ExplanationText::Section::Changed;
             EXPECT_TRUE(isData || !session::hasEnglish(line.head + "|" + line.text))
                 << line.head << line.text;
         }
     };
     for (const auto name : run.trace->marks().rules().names()) {
-        const auto account = accountOfStep(run.source(), run.use(name));
+        const auto account = explainStep(run.source(), run.use(name));
         expectChinese(account);
         for (const auto& line : account.lines) {
-            if (line.link == Account::Link::Message) {
-                expectChinese(accountOfMessage(run.source(), line.event));
+            if (line.link == ExplanationText::LinkKind::Message) {
+                expectChinese(explainMessage(run.source(), line.event));
             }
         }
     }

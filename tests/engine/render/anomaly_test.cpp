@@ -50,10 +50,10 @@ protected:
         index.grow();
         options.lanes = allLanes(index);
         options.selected = selected;
-        const auto view = anomalyView(*author.trace(), violation).value();
+        const auto view = anomalyTimeRange(*author.trace(), violation).value();
         scale.height = 190;
         scale = scale.fitted(view.first, view.second);
-        drawing = timeline(index, scale, options, sample::FixedMeasure());
+        drawing = drawTimeline(index, scale, options, sample::FixedMeasure());
         std::map<std::string, Point> places;
         for (const auto& item : drawing.items) {
             if (const auto* text = std::get_if<TextItem>(&item.shape)) {
@@ -69,7 +69,7 @@ protected:
     trace::ExplainedOperation second;
     EventId violation;
     TimelineOptions options;
-    Scale scale;
+    TimeScale scale;
     Drawing drawing;
 };
 
@@ -102,7 +102,7 @@ TEST_F(AnomalyPicture, AppearsForItsOperationsAndMovesTheViewOnlyForItsViolation
 {
     EXPECT_TRUE(draw(EventId(first.request)).contains("1. up"));
     EXPECT_FALSE(draw(EventId(other.request)).contains("1. up"));
-    EXPECT_FALSE(anomalyView(*author.trace(), EventId(second.reply)));
+    EXPECT_FALSE(anomalyTimeRange(*author.trace(), EventId(second.reply)));
 }
 
 TEST_F(AnomalyPicture, KeepsALongCycleInsideTheTimeline)
@@ -120,9 +120,9 @@ TEST_F(AnomalyPicture, KeepsALongCycleInsideTheTimeline)
 TEST_F(AnomalyPicture, IsLeftOutIfAFileNamesWhatIsNotThere)
 {
     const auto trace = author.trace();
-    EXPECT_FALSE(anomalyView(*trace, check({"a", "G2", {first}, {{0, 1, "b"}}})));
-    EXPECT_FALSE(anomalyView(*trace, check({"a", "G2", {{"T1", "", 1, 1'000}}, {{0, 0, "b"}}})));
-    EXPECT_FALSE(anomalyView(*trace, check({"a", "G2", {{"T1", "", 0, 1}}, {{0, 0, "b"}}})));
+    EXPECT_FALSE(anomalyTimeRange(*trace, check({"a", "G2", {first}, {{0, 1, "b"}}})));
+    EXPECT_FALSE(anomalyTimeRange(*trace, check({"a", "G2", {{"T1", "", 1, 1'000}}, {{0, 0, "b"}}})));
+    EXPECT_FALSE(anomalyTimeRange(*trace, check({"a", "G2", {{"T1", "", 0, 1}}, {{0, 0, "b"}}})));
 }
 
 } // namespace

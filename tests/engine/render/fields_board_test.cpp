@@ -36,7 +36,7 @@ protected:
         TopologyOptions options;
         options.width = 400;
         options.height = 260;
-        return board(about, state, nullptr, options, sample::FixedMeasure());
+        return drawBoard(about, state, nullptr, options, sample::FixedMeasure());
     }
 
     [[nodiscard]] std::vector<std::string> texts() const

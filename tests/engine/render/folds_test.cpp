@@ -12,7 +12,7 @@ using namespace std::chrono_literals;
 TEST(FoldedScale, MapsPixelsAndInstantsBothWays)
 {
     Dice dice(1);
-    Scale scale;
+    TimeScale scale;
     scale.folds = {{Instant(100ms), Instant(900ms)}, {Instant(950ms), Instant(5s)}};
     for (int i = 0; i < 2000; ++i) {
         scale.first = Instant(1ms * static_cast<int>(dice.below(6000)));
@@ -23,7 +23,7 @@ TEST(FoldedScale, MapsPixelsAndInstantsBothWays)
     }
     const auto whole = scale.fitted({}, Instant(5100ms));
     EXPECT_NEAR(whole.x(Instant(5100ms)), whole.width - 24, 0.5);
-    EXPECT_NEAR(whole.x(Instant(5s)) - whole.x(Instant(950ms)), Fold::width, 0.01);
+    EXPECT_NEAR(whole.x(Instant(5s)) - whole.x(Instant(950ms)), FoldedInterval::width, 0.01);
 }
 
 } // namespace

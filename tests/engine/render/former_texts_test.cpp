@@ -22,7 +22,7 @@ std::string drawnAfterRename(std::string_view text, std::string_view pattern,
 {
     auto staging = std::make_shared<Staging>();
     staging->phrases = renamesForCurrentTexts(pattern, replacement);
-    return Vocabulary().staged(std::move(staging)).translate(text);
+    return Vocabulary().withStaging(std::move(staging)).translate(text);
 }
 
 TEST(TextPattern, CopiesTheMatchedPartsInOrder)

@@ -27,12 +27,12 @@ struct FreeRun
 
     [[nodiscard]] Drawing nodes() const
     {
-        return topology(trace->about(), state, trace.get(), options, SvgMeasure());
+        return drawTopology(trace->about(), state, trace.get(), options, SvgMeasure());
     }
 
     [[nodiscard]] Drawing board(std::size_t which = 0) const
     {
-        return render::board(trace->about(), state, trace.get(), options, SvgMeasure(), which)
+        return render::drawBoard(trace->about(), state, trace.get(), options, SvgMeasure(), which)
             .drawing;
     }
 
@@ -40,7 +40,7 @@ struct FreeRun
 
     [[nodiscard]] Drawing whole(const OverviewOptions& expected = {}) const
     {
-        return overview(trace, room(), expected, SvgMeasure());
+        return drawOverview(trace, room(), expected, SvgMeasure());
     }
 
     /// The running node with a strong role and the highest epoch.

@@ -46,7 +46,7 @@ protected:
                 trace::eventAt(*run.trace, Instant(std::chrono::milliseconds(milliseconds))));
             run.options.now = run.state.now;
             for (const bool inChinese : {false, true}) {
-                run.options.vocabulary = Vocabulary::in(inChinese ? chinese : nullptr);
+                run.options.vocabulary = Vocabulary::forLanguage(inChinese ? chinese : nullptr);
                 const auto where = fmt::format("{}-{}-{}-{}", GetParam().name, part,
                                                inChinese ? "zh" : "en", milliseconds);
                 const Drawing drawing = draw();
@@ -59,7 +59,7 @@ protected:
                         readFile(LIGHTCONE_SOURCE_DIR "/resources/theme/tokens.json");
                     std::ofstream(fmt::format("{}/{}.svg", folder, where)) << toSvg(
                         drawing,
-                        Palette::read(tokens, inChinese ? Shade::Dark : Shade::Light).value());
+                        Palette::read(tokens, inChinese ? ColorScheme::Dark : ColorScheme::Light).value());
                 }
             }
         }
@@ -88,7 +88,7 @@ TEST_P(FreePictures, HaveAReadableOverview)
 {
     using namespace std::chrono_literals;
     expectReadable("overview", [&] {
-        return run.whole({.gaps = {{Instant(2s), Instant(2300ms), "300 ms"},
+        return run.whole({.outages = {{Instant(2s), Instant(2300ms), "300 ms"},
                                    {Instant(2400ms), Instant(2500ms), "100 ms"}},
                           .vocabulary = run.options.vocabulary});
     });
@@ -103,20 +103,20 @@ TEST_P(FreePictures, HaveReadableMessages)
             index.grow(run.state.event);
             OverviewIndex roles(run.trace);
             roles.grow(run.state.event);
-            Scale scale{.width = 900, .height = 270};
+            TimeScale scale{.width = 900, .height = 270};
             TimelineOptions options{.selected = run.state.event,
                                     .cursor = run.state.now,
                                     .vocabulary = run.options.vocabulary,
                                     .steps = steps,
                                     .readableLanes = readableLanes(scale.height)};
-            options.groups = equalMembers(roles, run.state.now - 200ms, run.state.now, {}, 9);
+            options.groups = groupSimilarMembers(roles, run.state.now - 200ms, run.state.now, {}, 9);
             options.lanes = allLanes(index, options);
             EXPECT_GE(layOutLanes(options.lanes.size(), scale.height).spacing, 22);
-            scale.gutter = gutterFor(index, options, SvgMeasure());
-            return steps ? timelineSteps(index, scale, {run.state.event, run.state.now}, options,
+            scale.gutter = gutterWidthFor(index, options, SvgMeasure());
+            return steps ? drawStepTimeline(index, scale, {run.state.event, run.state.now}, options,
                                          SvgMeasure())
                                .drawing
-                         : timeline(index, scale.fitted(run.state.now - 200ms, run.state.now),
+                         : drawTimeline(index, scale.fitted(run.state.now - 200ms, run.state.now),
                                     options, SvgMeasure());
         });
     }
@@ -146,7 +146,7 @@ TEST(FreeOverview, HasSevenLanesWithFullType)
     std::vector<double> lanes;
     for (const auto& item : run.whole().items) {
         if (const auto* text = std::get_if<TextItem>(&item.shape);
-            text != nullptr && item.subject.kind == Subject::Kind::Lane) {
+            text != nullptr && item.hitTarget.kind == HitTarget::Kind::Lane) {
             EXPECT_GE(text->size, 12);
             EXPECT_GE(text->at.y - (lanes.empty() ? 0 : lanes.back()), 19);
             lanes.push_back(text->at.y);
@@ -192,13 +192,13 @@ TEST(FreeMessages, TheCrossOfALostOneIsOnNoOtherLane)
     TimelineOptions options;
     options.lanes = allLanes(index, options);
     const auto lanes = layOutLanes(options.lanes.size(), 330);
-    const auto scale = Scale{.width = 900, .height = 330}.fitted(Instant(1s), Instant(1400ms));
+    const auto scale = TimeScale{.width = 900, .height = 330}.fitted(Instant(1s), Instant(1400ms));
     std::size_t crosses = 0;
-    for (const auto& item : timeline(index, scale, options, SvgMeasure()).items) {
-        const auto* mark = std::get_if<MarkItem>(&item.shape);
+    for (const auto& item : drawTimeline(index, scale, options, SvgMeasure()).items) {
+        const auto* mark = std::get_if<IconItem>(&item.shape);
         for (std::size_t i = 0; i < options.lanes.size(); ++i) {
-            if (mark != nullptr && mark->mark == Mark::Death
-                && options.lanes[i] != item.subject.peer) {
+            if (mark != nullptr && mark->icon == IconKind::MessageLost
+                && options.lanes[i] != item.hitTarget.peer) {
                 EXPECT_GT(std::abs(mark->centre.y - lanes.y(i, 0)), 8);
                 ++crosses;
             }

@@ -73,15 +73,15 @@ protected:
         std::optional<Dash> dash;
         for (const auto& item : drawing.items) {
             const auto* line = std::get_if<LineItem>(&item.shape);
-            dash = line != nullptr && item.subject.event == send ? line->stroke.dash : dash;
+            dash = line != nullptr && item.hitTarget.event == send ? line->stroke.dash : dash;
         }
         return dash;
     }
 
     static bool hasDiamond(const Drawing& drawing, EventId send)
     {
-        return std::ranges::any_of(drawing.items, [&](const Item& item) {
-            return item.subject.event == send && std::holds_alternative<PathItem>(item.shape);
+        return std::ranges::any_of(drawing.items, [&](const DrawingItem& item) {
+            return item.hitTarget.event == send && std::holds_alternative<PathItem>(item.shape);
         });
     }
 
@@ -98,7 +98,7 @@ protected:
     [[nodiscard]] std::vector<std::string> legendTexts() const
     {
         std::vector<std::string> texts;
-        for (const auto& entry : legend(author.trace()->about(), {}, sample::FixedMeasure())) {
+        for (const auto& entry : legendEntries(author.trace()->about(), {}, sample::FixedMeasure())) {
             texts.push_back(entry.text);
         }
         return texts;

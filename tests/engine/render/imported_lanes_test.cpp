@@ -31,7 +31,7 @@ double widthOfUnendedArrow(std::string_view origin)
     double width = 0;
     for (const auto& item : drawing.items) {
         if (const auto* line = std::get_if<LineItem>(&item.shape); line != nullptr
-            && item.subject.kind == Subject::Kind::Message && item.subject.event == send) {
+            && item.hitTarget.kind == HitTarget::Kind::Message && item.hitTarget.event == send) {
             width = std::max(width, line->to.x - line->from.x);
         }
     }

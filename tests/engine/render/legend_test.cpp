@@ -26,11 +26,11 @@ TEST(Legend, ExplainsWhatThisProtocolShowsInItsOwnTerms)
     auto about = sample::about(5);
     about.card.timers = {"election"};
     const LegendTexts words;
-    const auto texts = textsOf(legend(about, words, FixedMeasure()));
+    const auto texts = textsOf(legendEntries(about, words, FixedMeasure()));
     const auto has = [&](const std::string& text) { return std::ranges::count(texts, text) == 1; };
     EXPECT_TRUE(has("A thick border: candidate, leader"));
     EXPECT_TRUE(has("The node's term"));
-    EXPECT_TRUE(has(words.wall));
+    EXPECT_TRUE(has(words.partition));
     EXPECT_TRUE(has(words.timer));
     EXPECT_TRUE(has(words.cut));
     EXPECT_FALSE(has(words.stream)) << "it has no queues";
@@ -41,7 +41,7 @@ TEST(Legend, SamplesStayInTheirBoxes)
 {
     auto about = sample::about(5);
     about.card.timers = {"election"};
-    for (const auto& entry : legend(about, {}, FixedMeasure())) {
+    for (const auto& entry : legendEntries(about, {}, FixedMeasure())) {
         EXPECT_FALSE(entry.sample.items.empty()) << entry.text;
         for (const auto& item : entry.sample.items) {
             if (const auto* rect = std::get_if<RectItem>(&item.shape)) {
@@ -57,7 +57,7 @@ TEST(Legend, SamplesStayInTheirBoxes)
 TEST(Legend, UsesColumnsWhereThereIsRoom)
 {
     const FixedMeasure measure;
-    const auto entries = legend(sample::about(5), {}, measure);
+    const auto entries = legendEntries(sample::about(5), {}, measure);
     const auto narrow = drawLegend(entries, 320, 1, measure);
     const auto wide = drawLegend(entries, 960, 1, measure);
     const auto large = drawLegend(entries, 960, 2, measure);
@@ -79,12 +79,12 @@ TEST(Legend, UsesColumnsWhereThereIsRoom)
 TEST(Legend, TextsBreakAtSpacesAndBetweenChineseCharacters)
 {
     const FixedMeasure measure; // a letter is 6 wide at size 10
-    EXPECT_EQ(wrapped(measure, "a queue fills up", Typeface::Ui, 10, 50),
+    EXPECT_EQ(wrapText(measure, "a queue fills up", Typeface::Ui, 10, 50),
               (std::vector<std::string>{"a queue", "fills up"}));
-    EXPECT_EQ(wrapped(measure, "排队的请求。", Typeface::Ui, 10, 30),
+    EXPECT_EQ(wrapText(measure, "排队的请求。", Typeface::Ui, 10, 30),
               (std::vector<std::string>{"排队的请", "求。"}))
         << "a full stop begins no line";
-    EXPECT_TRUE(wrapped(measure, "", Typeface::Ui, 10, 30).empty());
+    EXPECT_TRUE(wrapText(measure, "", Typeface::Ui, 10, 30).empty());
 }
 
 } // namespace

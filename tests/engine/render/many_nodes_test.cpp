@@ -58,12 +58,12 @@ TEST_F(ManyNodes, TheTimelineFoldsOnlyEqualOnes)
 
     OverviewIndex index(run.trace);
     index.grow();
-    const auto groups = equalMembers(index, run.state.now, run.state.now, {NodeId(19)}, 9);
+    const auto groups = groupSimilarMembers(index, run.state.now, run.state.now, {NodeId(19)}, 9);
     ASSERT_EQ(groups.size(), 1U);
     EXPECT_EQ(groups.front().size(), 21U);
     EXPECT_THAT(groups.front(),
                 Not(Contains(testing::AnyOf(run.leader(), NodeId(19), NodeId(23), NodeId(24)))));
-    EXPECT_THAT(equalMembers(index, run.state.now, run.state.now, {}, 25), testing::IsEmpty());
+    EXPECT_THAT(groupSimilarMembers(index, run.state.now, run.state.now, {}, 25), testing::IsEmpty());
 }
 
 TEST(ShortNames, LeaveOutWhatAllHaveInCommon)
@@ -107,7 +107,7 @@ TEST(ShortNames, AreInAllPictures)
     run.trace = run.trace->fork(run.state.event, about);
     TimelineIndex index(run.trace);
     index.grow();
-    const auto messages = timeline(index, Scale{.gutter = 90}.fitted({}, run.state.now),
+    const auto messages = drawTimeline(index, TimeScale{.gutter = 90}.fitted({}, run.state.now),
                                    {.lanes = allLanes(index)}, SvgMeasure());
     for (const auto& drawing : {run.nodes(), run.board(), run.whole(), messages}) {
         EXPECT_THAT(allTexts(drawing), IsSupersetOf({"raft-n1", "raft-n2", "raft-n3"}));

@@ -55,7 +55,7 @@ struct ProposedRun : FreeRun
         const auto chinese =
             std::make_shared<const language::Phrases>(session::chinese(trace->about().card.id));
         for (const bool inChinese : {true, false}) {
-            options.vocabulary = Vocabulary::in(inChinese ? chinese : nullptr);
+            options.vocabulary = Vocabulary::forLanguage(inChinese ? chinese : nullptr);
             for (const auto& drawing : {nodes(), board(), narration()}) {
                 EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), IsEmpty()) << toText(state.now);
                 for (const auto& each : allTexts(drawing)) {
@@ -68,7 +68,7 @@ struct ProposedRun : FreeRun
     explain::episodes::EpisodeLog story;
 };
 
-bool isRedItem(const Item& item)
+bool isRedItem(const DrawingItem& item)
 {
     return std::visit(
         [](const auto& shape) {
@@ -215,8 +215,8 @@ TEST(NewRun, AMeterCountsWhatTheStateHolds)
     for (auto time = 1ms; time < 1200ms; time += 20ms) {
         run.goTo(time);
         for (const auto& node : run.state.nodes) {
-            if (const auto* meter = index.meters().of(node.id)) {
-                const int level = meter->between(Instant(time + 1ns), Instant(time + 1ns));
+            if (const auto* meter = index.meters().trackOf(node.id)) {
+                const int level = meter->valueBetween(Instant(time + 1ns), Instant(time + 1ns));
                 ASSERT_EQ(level, std::ssize(node.state.find("waiting")->children()))
                     << time.count();
                 longest = std::max(longest, level);
@@ -234,7 +234,7 @@ TEST(NewRun, TheMinimapMarksEachFaultButNotItsEnd)
     TimelineIndex index(run.trace);
     index.grow();
     EXPECT_EQ(
-        std::ranges::count_if(minimap(index, {1000, 30, Instant(8s)}, {}, {}, {}).items, isRedItem),
+        std::ranges::count_if(drawMinimap(index, {1000, 30, Instant(8s)}, {}, {}, {}).items, isRedItem),
         4);
 }
 
@@ -247,7 +247,7 @@ TEST(NewRun, TheOverviewsWordsStandAtTheirTime)
         for (const auto& item : drawing.items) {
             if (const auto* text = std::get_if<TextItem>(&item.shape);
                 text != nullptr && testing::Value(text->text, ContainsRegex(pattern))) {
-                places.push_back(boxOf(SvgMeasure(), *text).centre().x);
+                places.push_back(textBounds(SvgMeasure(), *text).centre().x);
             }
         }
         return places;
@@ -255,7 +255,7 @@ TEST(NewRun, TheOverviewsWordsStandAtTheirTime)
     const double start = placesOf("^2 s$").at(0);
     const double second = (placesOf("^4 s$").at(0) - start) / 2;
     EXPECT_EQ(placesOf("^behind by").size(), 1U);
-    EXPECT_TRUE(std::ranges::any_of(drawing.items, [&](const Item& item) {
+    EXPECT_TRUE(std::ranges::any_of(drawing.items, [&](const DrawingItem& item) {
         const auto* arrow = std::get_if<LineItem>(&item.shape);
         return arrow != nullptr && arrow->stroke.color == ColorRole::Cursor
             && std::abs(arrow->to.x - start - 3.5 * second) < 10;
@@ -281,7 +281,7 @@ TEST(NewRun, AServiceFailsOneStepOnRequest)
     for (const auto* cluster : {"saga", "saga mode=choreographed"}) {
         const ProposedRun before(cluster, "run 1s\n");
         for (const auto& member : before.trace->about().members) {
-            const auto offers = offersOf(before.trace->about(), before.state, member.id);
+            const auto offers = offeredRequestsOf(before.trace->about(), before.state, member.id);
             ASSERT_EQ(offers.size(), member.role == "service" ? 1U : 0U);
             for (const auto& offer : offers) {
                 const ProposedRun run(cluster, "run 1050ms\n" + offer.line + "\nrun 1s\n");

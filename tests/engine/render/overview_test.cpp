@@ -32,7 +32,7 @@ Rect barNamed(const Drawing& drawing, const std::string& message)
         for (const auto& item : drawing.items) {
             const auto* rect = std::get_if<RectItem>(&item.shape);
             if (text != nullptr && text->text == message && rect != nullptr
-                && item.subject == label.subject) {
+                && item.hitTarget == label.hitTarget) {
                 return rect->rect;
             }
         }
@@ -77,11 +77,11 @@ TEST(Overview, TheMessagesOfAPartitionHaveOneLabelToo)
     index.grow();
     TimelineOptions options;
     options.lanes = allLanes(index);
-    Scale scale;
+    TimeScale scale;
     scale.width = 900;
     scale.height = 400;
     const auto drawing =
-        timeline(index, scale.fitted(Instant(12'900ms), Instant(13'100ms)), options, SvgMeasure());
+        drawTimeline(index, scale.fitted(Instant(12'900ms), Instant(13'100ms)), options, SvgMeasure());
     EXPECT_THAT(allTexts(drawing), Contains("6 links are cut").Times(1));
     EXPECT_THAT(allTexts(drawing), Not(Contains(HasSubstr("is cut"))));
 }
@@ -105,9 +105,9 @@ TEST(Overview, EachKindOfFaultEndsWithItsRepair)
             "cluster raft nodes=5 seed=1\nrun 1s\n{}\nrun 2s\n{}\nrun 1s\n", fault, repair));
         const auto drawing = run.whole();
         expectBar(run, drawing, label, 1s, 3s);
-        const auto labelsInRow = std::ranges::count_if(drawing.items, [](const Item& item) {
+        const auto labelsInRow = std::ranges::count_if(drawing.items, [](const DrawingItem& item) {
             const auto* text = std::get_if<TextItem>(&item.shape);
-            return text != nullptr && item.subject.kind == Subject::Kind::Fault && text->at.y < 48;
+            return text != nullptr && item.hitTarget.kind == HitTarget::Kind::Fault && text->at.y < 48;
         });
         EXPECT_EQ(labelsInRow, 1) << "a repair is no fault: " << repair;
     }
@@ -116,7 +116,7 @@ TEST(Overview, EachKindOfFaultEndsWithItsRepair)
 TEST(Overview, ShowsTheGapsThatItIsGivenAndNoAnswerInThem)
 {
     const FreeRun run(troubledRaft);
-    const auto drawing = run.whole({.gaps = {{Instant(4s), Instant(4212ms), "212 ms"},
+    const auto drawing = run.whole({.outages = {{Instant(4s), Instant(4212ms), "212 ms"},
                                              {Instant(13s), Instant(18s), "5.0 s"}}});
     expectBar(run, drawing, "outage of 212 ms", 4s, 4212ms);
     expectBar(run, drawing, "outage of 5.0 s", 13s, 18s);
@@ -141,12 +141,12 @@ TEST(Overview, AnAbortIsNotGreenAndIsDrawnInItsGap)
         return std::ranges::count_if(drawing.items, [color](const auto& item) {
             const auto* rect = std::get_if<RectItem>(&item.shape);
             return rect != nullptr && rect->fill.color == color
-                && (item.subject.kind == Subject::Kind::Operation
-                    || item.subject.kind == Subject::Kind::None);
+                && (item.hitTarget.kind == HitTarget::Kind::Operation
+                    || item.hitTarget.kind == HitTarget::Kind::None);
         });
     };
     EXPECT_EQ(columnsOf(run.whole(), ColorRole::Good), 0);
-    const auto drawing = run.whole({.gaps = {{Instant{}, Instant(3s), "3.0 s"}}});
+    const auto drawing = run.whole({.outages = {{Instant{}, Instant(3s), "3.0 s"}}});
     EXPECT_EQ(columnsOf(drawing, ColorRole::Cursor), 1);
     EXPECT_THAT(allTexts(drawing), Contains("outage of 3.0 s"));
 }
@@ -156,7 +156,7 @@ TEST(Overview, TwoBranchesShareAnAxisAndTheFork)
     const FreeRun one(troubledRaft);
     const FreeRun other("cluster raft nodes=5 seed=1 clients=3\nrun 6s\n");
     const auto forkIn = [&](const FreeRun& run) {
-        const auto drawing = overview(run.trace, one.room(), {.fork = Instant(4s)}, SvgMeasure());
+        const auto drawing = drawOverview(run.trace, one.room(), {.fork = Instant(4s)}, SvgMeasure());
         EXPECT_THAT(allTexts(drawing), Contains("identical up to here"));
         return std::get<LineItem>(drawing.items.back().shape).from.x;
     };
@@ -173,7 +173,7 @@ TEST(Overview, DoesNotDependOnHowTheTraceGrew)
         index.grow(id);
     }
     const auto scale = overviewScale(run.trace->about(), run.room(), {}, SvgMeasure());
-    EXPECT_EQ(toSvg(overview(index, scale, {}, SvgMeasure()), {}, ""), toSvg(run.whole(), {}, ""));
+    EXPECT_EQ(toSvg(drawOverview(index, scale, {}, SvgMeasure()), {}, ""), toSvg(run.whole(), {}, ""));
 }
 
 TEST(Overview, OfManyEventsHasNoMoreItemsThanItsWidthAllows)
@@ -182,7 +182,7 @@ TEST(Overview, OfManyEventsHasNoMoreItemsThanItsWidthAllows)
     const auto end = (*trace)[EventId(trace->size())].at;
     for (const int part : {1, 3, 10, 30, 100}) {
         const auto drawing =
-            overview(trace, {{}, Instant(end.time_since_epoch() / part)}, {}, SvgMeasure());
+            drawOverview(trace, {{}, Instant(end.time_since_epoch() / part)}, {}, SvgMeasure());
         EXPECT_LT(drawing.items.size(), 2'000U) << part;
         EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), testing::IsEmpty()) << part;
     }
@@ -196,7 +196,7 @@ TEST(Overview, CallsAWatchedMemberSilentAndNotCrashed)
     author.put(0s, NodeId(2), trace::Kind::Start);
     author.put(1s, NodeId(2), trace::Kind::Crash);
     author.put(3s, NodeId(1), trace::Kind::Timer);
-    const auto texts = allTexts(overview(author.trace(), {{}, Instant(3s)}, {}, SvgMeasure()));
+    const auto texts = allTexts(drawOverview(author.trace(), {{}, Instant(3s)}, {}, SvgMeasure()));
     EXPECT_THAT(texts, IsSupersetOf({"n2 is unresponsive", "no response"}));
     EXPECT_THAT(texts, Not(Contains("responses"))) << "its clients are not seen";
 }
@@ -209,7 +209,7 @@ TEST(Overview, ShowsALostConnectionWithoutADirection)
     const trace::SymptomNote lost{{trace::disconnectedSymptom, "n1", "n2"}};
     author.put(1s, {}, trace::Kind::Note, {}, {}, 0, node::makePayload(node::Text{lost.text()}));
     author.put(3s, NodeId(1), trace::Kind::Timer);
-    EXPECT_THAT(allTexts(overview(author.trace(), {{}, Instant(3s)}, {}, SvgMeasure())),
+    EXPECT_THAT(allTexts(drawOverview(author.trace(), {{}, Instant(3s)}, {}, SvgMeasure())),
                 Contains("the connection n1–n2 is lost"));
 }
 
@@ -231,7 +231,7 @@ TEST(Overview, TellsARealNodesSilenceFromItsCrash)
     const auto back = note(4s, 2, true);
     author.put(6s, NodeId(2), trace::Kind::Timer);
     const auto trace = author.trace();
-    EXPECT_THAT(allTexts(overview(trace, {{}, Instant(6s)}, {}, SvgMeasure())),
+    EXPECT_THAT(allTexts(drawOverview(trace, {{}, Instant(6s)}, {}, SvgMeasure())),
                 testing::AllOf(IsSupersetOf({"n1 is down", "no contact"}),
                                testing::Not(testing::Contains("n2 is unresponsive"))));
     OverviewIndex index(trace);

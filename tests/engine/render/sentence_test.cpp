@@ -16,16 +16,16 @@ TEST(Note, NamesItsNode)
 {
     const auto about = sample::about(3);
     const NodeId n1(1);
-    EXPECT_EQ(noteOf(about, n1, "votes for n2 in term 3"), "n1 votes for n2 in term 3");
-    EXPECT_EQ(noteOf(about, n1, "decides: transaction 1 is committed"),
+    EXPECT_EQ(noteWithNodeName(about, n1, "votes for n2 in term 3"), "n1 votes for n2 in term 3");
+    EXPECT_EQ(noteWithNodeName(about, n1, "decides: transaction 1 is committed"),
               "n1 decides: transaction 1 is committed");
-    EXPECT_EQ(noteOf(about, n1, "must propose what ballot 3 proposed"),
+    EXPECT_EQ(noteWithNodeName(about, n1, "must propose what ballot 3 proposed"),
               "n1 must propose what ballot 3 proposed");
-    EXPECT_EQ(noteOf(about, n1, "n2 does not answer"), "n1 · n2 does not answer");
-    EXPECT_EQ(noteOf(about, n1, "transaction 1 is committed"), "n1 · transaction 1 is committed");
-    EXPECT_EQ(noteOf(about, n1, "1 acknowledged writes are lost"),
+    EXPECT_EQ(noteWithNodeName(about, n1, "n2 does not answer"), "n1 · n2 does not answer");
+    EXPECT_EQ(noteWithNodeName(about, n1, "transaction 1 is committed"), "n1 · transaction 1 is committed");
+    EXPECT_EQ(noteWithNodeName(about, n1, "1 acknowledged writes are lost"),
               "n1 · 1 acknowledged writes are lost");
-    EXPECT_EQ(noteOf(about, n1, ""), "n1 · ");
+    EXPECT_EQ(noteWithNodeName(about, n1, ""), "n1 · ");
 }
 
 template <class T>
@@ -34,7 +34,7 @@ std::string shownText(Kind kind, T condition)
     trace::Event event{};
     event.kind = kind;
     event.payload = node::makePayload(std::move(condition));
-    return conditionOf(event);
+    return conditionText(event);
 }
 
 TEST(Condition, UsesTheScenarioLanguage)
@@ -60,7 +60,7 @@ TEST(Condition, UsesTheScenarioLanguage)
     EXPECT_EQ(shownText(Kind::Link, sim::LinkModel{sim::LatencyModel::constant(40ms)}), "latency=40ms");
     EXPECT_EQ(shownText(Kind::Link, sim::LinkModel{sim::LatencyModel::longTailed(2ms, 1.2)}),
               "latency=long 2ms 1.2");
-    EXPECT_EQ(conditionOf(trace::Event{}), "");
+    EXPECT_EQ(conditionText(trace::Event{}), "");
 }
 
 } // namespace

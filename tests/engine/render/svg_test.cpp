@@ -20,7 +20,7 @@ std::string fileText(const std::string& path)
     return text.str();
 }
 
-Palette palette(Shade shade = Shade::Dark)
+Palette palette(ColorScheme shade = ColorScheme::Dark)
 {
     return Palette::read(fileText("resources/theme/tokens.json"), shade).value();
 }
@@ -92,12 +92,12 @@ TEST(Svg, SmallRunIsUnchanged)
 
 TEST(Svg, IsWellFormedAndSaysItsColours)
 {
-    for (const auto shade : {Shade::Dark, Shade::Light}) {
+    for (const auto shade : {ColorScheme::Dark, ColorScheme::Light}) {
         SvgOptions options;
         options.palette = palette(shade);
         const auto svg = timelineSvg(sample::longRun(5, 3000), options).value();
         EXPECT_EQ(wrongWith(svg), "");
-        EXPECT_NE(svg.find(shade == Shade::Dark ? "#0F131A" : "#F7F8FA"), std::string::npos);
+        EXPECT_NE(svg.find(shade == ColorScheme::Dark ? "#0F131A" : "#F7F8FA"), std::string::npos);
         EXPECT_NE(svg.find("n1 crashed"), std::string::npos);
     }
 }
@@ -126,8 +126,8 @@ TEST(Svg, HasOnlyWhatXmlAllows)
 TEST(Svg, EverySignCanBeWritten)
 {
     Drawing drawing;
-    for (std::size_t i = 0; i < markCount; ++i) {
-        drawing.add(MarkItem{static_cast<Mark>(i), {20.0 * static_cast<double>(i), 20}});
+    for (std::size_t i = 0; i < iconCount; ++i) {
+        drawing.add(IconItem{static_cast<IconKind>(i), {20.0 * static_cast<double>(i), 20}});
     }
     EXPECT_EQ(wrongWith(toSvg(drawing, palette())), "");
 }
@@ -148,15 +148,15 @@ TEST(Palette, NamesTheTokenThatIsMissing)
     auto tokens = fileText("resources/theme/tokens.json");
     const auto at = tokens.find("\"busy\"");
     tokens.replace(at, 6, "\"buzy\"");
-    const auto wrong = Palette::read(tokens, Shade::Dark);
+    const auto wrong = Palette::read(tokens, ColorScheme::Dark);
     ASSERT_TRUE(wrong.has_error());
     EXPECT_NE(wrong.error().message.find("dark.busy"), std::string::npos);
     auto fewer = fileText("resources/theme/tokens.json");
     fewer.replace(fewer.find("\"#B0B7C3\""), 9, "7");
-    EXPECT_NE(Palette::read(fewer, Shade::Dark).error().message.find("dark.owners[7]"),
+    EXPECT_NE(Palette::read(fewer, ColorScheme::Dark).error().message.find("dark.owners[7]"),
               std::string::npos);
-    EXPECT_TRUE(Palette::read("{", Shade::Dark).has_error());
-    EXPECT_TRUE(Palette::read("[]", Shade::Light).has_error());
+    EXPECT_TRUE(Palette::read("{", ColorScheme::Dark).has_error());
+    EXPECT_TRUE(Palette::read("[]", ColorScheme::Light).has_error());
 }
 
 } // namespace

@@ -53,19 +53,19 @@ struct Crowd
         options.showCursor = false;
         scale.width = 1200;
         scale.height = 500;
-        scale.gutter = gutterFor(*index, options, measure);
+        scale.gutter = gutterWidthFor(*index, options, measure);
     }
 
     [[nodiscard]] Drawing draw(Duration from, Duration to)
     {
         scale = scale.fitted(Instant(from), Instant(to));
-        return timeline(*index, scale, options, measure);
+        return drawTimeline(*index, scale, options, measure);
     }
 
     sample::Author author;
     std::unique_ptr<TimelineIndex> index;
     TimelineOptions options;
-    Scale scale;
+    TimeScale scale;
     FixedMeasure measure;
 };
 
@@ -89,14 +89,14 @@ std::uint64_t operationsIn(const Drawing& drawing, const Crowd& crowd, NodeId la
     std::uint64_t count = 0;
     for (const auto& item : drawing.items) {
         const auto* bar = std::get_if<RectItem>(&item.shape);
-        const bool one = item.subject.kind == Subject::Kind::Operation;
-        const bool several = item.subject.kind == Subject::Kind::Bundle
-            && crowd.author.trace()->operator[](item.subject.event).kind == trace::Kind::Request;
+        const bool one = item.hitTarget.kind == HitTarget::Kind::Operation;
+        const bool several = item.hitTarget.kind == HitTarget::Kind::Bundle
+            && crowd.author.trace()->operator[](item.hitTarget.event).kind == trace::Kind::Request;
         if (bar == nullptr || (!one && !several)) {
             continue;
         }
         EXPECT_LE(std::abs(bar->rect.centre().y - y), places.spacing / 2);
-        count += several ? item.subject.count : 1;
+        count += several ? item.hitTarget.count : 1;
     }
     return count;
 }
@@ -119,8 +119,8 @@ TEST(TimelineClients, ManyShareOne)
     std::uint64_t messages = 0;
     for (const auto& item : drawing.items) {
         const bool arrow = std::holds_alternative<LineItem>(item.shape);
-        messages += arrow && item.subject.kind == Subject::Kind::Bundle ? item.subject.count
-            : arrow && item.subject.kind == Subject::Kind::Message      ? 1
+        messages += arrow && item.hitTarget.kind == HitTarget::Kind::Bundle ? item.hitTarget.count
+            : arrow && item.hitTarget.kind == HitTarget::Kind::Message      ? 1
                                                                         : 0;
     }
     EXPECT_EQ(messages, 900U);
@@ -152,7 +152,7 @@ TEST(TimelineClients, DrawsALoneOpenRequestBesideACrowd)
 TEST(TimelineClients, CanHaveSeparateLanes)
 {
     Crowd crowd(30, 2, 5ms);
-    crowd.options.lanes = allLanes(*crowd.index, Clients::Apart);
+    crowd.options.lanes = allLanes(*crowd.index, ClientLaneMode::Apart);
     ASSERT_EQ(crowd.options.lanes.size(), 33U);
     EXPECT_EQ(crowd.options.lanes[2], clientsLane) << "what makes them one again";
     EXPECT_EQ(crowd.options.lanes[3], clientId(1));
@@ -160,8 +160,8 @@ TEST(TimelineClients, CanHaveSeparateLanes)
     EXPECT_THAT(textsOf(drawing), testing::Contains("c7"));
     std::set<NodeId> asking;
     for (const auto& item : drawing.items) {
-        if (item.subject.kind == Subject::Kind::Operation) {
-            asking.insert(item.subject.node);
+        if (item.hitTarget.kind == HitTarget::Kind::Operation) {
+            asking.insert(item.hitTarget.node);
         }
     }
     EXPECT_FALSE(asking.contains(clientsLane));
@@ -176,8 +176,8 @@ TEST(TimelineClients, ASelectedClientsEventIsOnTheSharedLane)
     crowd.options.cursor = (*crowd.author.trace())[EventId(20)].at;
     crowd.scale = crowd.scale.fitted(Instant{}, Instant(10ms));
     const auto drawing =
-        timelineCursor(*crowd.author.trace(), crowd.index->size(), crowd.scale, crowd.options);
-    EXPECT_TRUE(std::ranges::any_of(drawing.items, [](const Item& item) {
+        drawTimelineCursor(*crowd.author.trace(), crowd.index->size(), crowd.scale, crowd.options);
+    EXPECT_TRUE(std::ranges::any_of(drawing.items, [](const DrawingItem& item) {
         return std::holds_alternative<EllipseItem>(item.shape);
     }));
 }

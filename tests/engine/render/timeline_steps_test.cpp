@@ -86,21 +86,21 @@ protected:
 
     [[nodiscard]] StepAxisPicture steps(const StepAxisView& view = {}, double width = 940) const
     {
-        return timelineSteps(*index, {.width = width, .height = 330}, view, options, measure);
+        return drawStepTimeline(*index, {.width = width, .height = 330}, view, options, measure);
     }
 
     [[nodiscard]] Drawing inTime(Duration from, Duration to) const
     {
-        const Scale size{.width = 940, .height = 330};
-        return timeline(*index, size.fitted(Instant(from), Instant(to)), options, measure);
+        const TimeScale size{.width = 940, .height = 330};
+        return drawTimeline(*index, size.fitted(Instant(from), Instant(to)), options, measure);
     }
 
     /// The last line of a message: its arrow.
-    static const Item* arrow(const Drawing& drawing, EventId message)
+    static const DrawingItem* arrow(const Drawing& drawing, EventId message)
     {
-        const Item* found = nullptr;
+        const DrawingItem* found = nullptr;
         for (const auto& item : drawing.items) {
-            if (item.subject.event == message && std::holds_alternative<LineItem>(item.shape)) {
+            if (item.hitTarget.event == message && std::holds_alternative<LineItem>(item.shape)) {
                 found = &item;
             }
         }
@@ -201,7 +201,7 @@ TEST_F(TimelineOnSteps, WhatIsLitOrMatchesIsNotFolded)
 TEST_F(TimelineOnSteps, HasConesAndAnnotations)
 {
     options.lightCone = true;
-    options.cone = Cone::of(*index, refusal).past();
+    options.cone = CausalCone::of(*index, refusal).past();
     ASSERT_TRUE(trace().annotations().put({refusal, {}, "look here"}));
     const auto drawing = steps().drawing;
     EXPECT_FALSE(arrow(drawing, election)->dimmed);
@@ -215,9 +215,9 @@ TEST_F(TimelineOnSteps, ALessonHasNoNarrationAndNoQueryOnEitherAxis)
     options.lesson = true;
     for (const auto& drawing : {inTime(1190ms, 1210ms), steps().drawing}) {
         EXPECT_THAT(allTexts(drawing), Contains("some messages are affected"));
-        EXPECT_EQ(drawing.items.end(), std::ranges::find_if(drawing.items, [&](const Item& item) {
-                      return item.subject.kind == Subject::Kind::Fault
-                          && trace()[item.subject.event].kind == Kind::Say;
+        EXPECT_EQ(drawing.items.end(), std::ranges::find_if(drawing.items, [&](const DrawingItem& item) {
+                      return item.hitTarget.kind == HitTarget::Kind::Fault
+                          && trace()[item.hitTarget.event].kind == Kind::Say;
                   }));
     }
 }
@@ -231,7 +231,7 @@ TEST_F(TimelineOnSteps, TimeHasRefusalsRolesAndFaultsToo)
     const auto far = inTime(0ms, 1500ms);
     EXPECT_THAT(allTexts(far), testing::IsSupersetOf({"chief, term 3", "n1 crashed"}));
     EXPECT_EQ(strokeOf(far, beats[2]).color, ColorRole::Faint);
-    EXPECT_TRUE(std::ranges::any_of(far.items, [](const Item& item) {
+    EXPECT_TRUE(std::ranges::any_of(far.items, [](const DrawingItem& item) {
         const auto* band = std::get_if<RectItem>(&item.shape);
         return band != nullptr && band->fill.color == termColor(3) && band->rect.width > 500;
     }));
@@ -252,14 +252,14 @@ TEST(TimelineStepsOfALongRun, CostWhatThePictureCostsAndAgreeWhereverTheyBegin)
     TimelineOptions options;
     options.lanes = allLanes(index);
     const auto around = [&](std::uint64_t anchor) {
-        return timelineSteps(index, {}, {.anchor = EventId(anchor), .x = 400}, options,
+        return drawStepTimeline(index, {}, {.anchor = EventId(anchor), .x = 400}, options,
                              sample::FixedMeasure());
     };
     const auto one = around(100'000);
     const auto other = around(100'010);
-    EXPECT_LT(one.scale.steps->knots.size(), 2000U);
+    EXPECT_LT(one.scale.steps->positions.size(), 2000U);
     EXPECT_LT(one.drawing.items.size(), 500U);
-    const auto width = [&](const Scale& scale) {
+    const auto width = [&](const TimeScale& scale) {
         const auto x = [&](EventId id) { return scale.x(id, index.trace()[id].at); };
         return x(EventId(100'030)) - x(EventId(99'980));
     };
@@ -270,7 +270,7 @@ TEST(TimelineStepsOfALongRun, CostWhatThePictureCostsAndAgreeWhereverTheyBegin)
 TEST(TimelineStepsOfNoEvents, AreOnlyLanes)
 {
     const TimelineIndex index(std::make_shared<trace::Trace>(sample::about(2)));
-    EXPECT_THAT(allTexts(recentSteps(index, {}, SvgMeasure())), testing::ElementsAre("n1", "n2"));
+    EXPECT_THAT(allTexts(drawRecentSteps(index, {}, SvgMeasure())), testing::ElementsAre("n1", "n2"));
 }
 
 } // namespace

@@ -32,13 +32,13 @@ struct Story
     [[nodiscard]] Instant end() const { return (*trace)[EventId(index.size())].at; }
     [[nodiscard]] Drawing draw(Instant from, Instant to) const
     {
-        return timeline(index, scale.fitted(from, to), options, measure);
+        return drawTimeline(index, scale.fitted(from, to), options, measure);
     }
 
     std::shared_ptr<trace::Trace> trace;
     TimelineIndex index;
     TimelineOptions options;
-    Scale scale;
+    TimeScale scale;
     FixedMeasure measure;
 };
 
@@ -49,10 +49,10 @@ const Story& million()
 }
 
 template <class Shape>
-std::size_t count(const Drawing& drawing, Subject::Kind kind)
+std::size_t count(const Drawing& drawing, HitTarget::Kind kind)
 {
-    return static_cast<std::size_t>(std::ranges::count_if(drawing.items, [&](const Item& item) {
-        return item.subject.kind == kind && std::holds_alternative<Shape>(item.shape);
+    return static_cast<std::size_t>(std::ranges::count_if(drawing.items, [&](const DrawingItem& item) {
+        return item.hitTarget.kind == kind && std::holds_alternative<Shape>(item.shape);
     }));
 }
 
@@ -78,7 +78,7 @@ TEST(Timeline, EachMessageInViewIsOneArrowFromLaneToLane)
     const Instant from(100ms);
     const Instant to(150ms);
     const auto scale = run.scale.fitted(from, to);
-    const auto drawing = timeline(run.index, scale, run.options, run.measure);
+    const auto drawing = drawTimeline(run.index, scale, run.options, run.measure);
     std::set<std::uint64_t> expected;
     for (std::uint64_t i = 1; i <= run.index.size(); ++i) {
         const auto& event = (*run.trace)[EventId(i)];
@@ -90,9 +90,9 @@ TEST(Timeline, EachMessageInViewIsOneArrowFromLaneToLane)
     }
     std::set<std::uint64_t> drawn;
     for (const auto& item : drawing.items) {
-        if (item.subject.kind == Subject::Kind::Message
+        if (item.hitTarget.kind == HitTarget::Kind::Message
             && std::holds_alternative<LineItem>(item.shape)) {
-            drawn.insert(item.subject.event.value);
+            drawn.insert(item.hitTarget.event.value);
         }
     }
     EXPECT_GT(expected.size(), 30U);
@@ -112,16 +112,16 @@ TEST(Timeline, AnArrowsEndsStandAtItsInstants)
 {
     const Story run(3000);
     const auto scale = run.scale.fitted(Instant(100ms), Instant(150ms));
-    const auto drawing = timeline(run.index, scale, run.options, run.measure);
+    const auto drawing = drawTimeline(run.index, scale, run.options, run.measure);
     std::size_t looked = 0;
     for (const auto& item : drawing.items) {
         const auto* line = std::get_if<LineItem>(&item.shape);
-        if (item.subject.kind != Subject::Kind::Message || line == nullptr || !line->arrow
+        if (item.hitTarget.kind != HitTarget::Kind::Message || line == nullptr || !line->arrow
             || line->from.x <= scale.gutter) {
             continue;
         }
-        const auto end = run.index.index().endOf(item.subject.event);
-        EXPECT_NEAR(line->from.x, scale.x((*run.trace)[item.subject.event].at), 0.01);
+        const auto end = run.index.index().endOf(item.hitTarget.event);
+        EXPECT_NEAR(line->from.x, scale.x((*run.trace)[item.hitTarget.event].at), 0.01);
         EXPECT_NEAR(line->to.x, scale.x((*run.trace)[end].at), 0.01);
         ++looked;
     }
@@ -139,10 +139,10 @@ TEST(Timeline, AMessageThatMayHaveArrivedIsAShortDashedLine)
     TimelineIndex index(own);
     index.grow();
     const auto drawing =
-        timeline(index, run.scale.fitted({}, Instant(1s)), run.options, run.measure);
+        drawTimeline(index, run.scale.fitted({}, Instant(1s)), run.options, run.measure);
     std::size_t lines = 0;
     for (const auto& item : drawing.items) {
-        if (item.subject.kind == Subject::Kind::Message) {
+        if (item.hitTarget.kind == HitTarget::Kind::Message) {
             const auto* line = std::get_if<LineItem>(&item.shape);
             ASSERT_NE(line, nullptr) << "it has no cross";
             EXPECT_FALSE(line->arrow);
@@ -168,8 +168,8 @@ TEST(Timeline, LostMessagesEndInACross)
     }
     std::size_t crosses = 0;
     for (const auto& item : drawing.items) {
-        const auto* mark = std::get_if<MarkItem>(&item.shape);
-        crosses += mark != nullptr && mark->mark == Mark::Death ? 1 : 0;
+        const auto* mark = std::get_if<IconItem>(&item.shape);
+        crosses += mark != nullptr && mark->icon == IconKind::MessageLost ? 1 : 0;
     }
     EXPECT_GT(drops, 5U);
     EXPECT_GE(crosses, drops);
@@ -182,8 +182,8 @@ TEST(Timeline, CrashesAreMarkedAndNamed)
     bool marked = false;
     bool named = false;
     for (const auto& item : drawing.items) {
-        const auto* mark = std::get_if<MarkItem>(&item.shape);
-        marked = marked || (mark != nullptr && mark->mark == Mark::Crash);
+        const auto* mark = std::get_if<IconItem>(&item.shape);
+        marked = marked || (mark != nullptr && mark->icon == IconKind::Crash);
         const auto* text = std::get_if<TextItem>(&item.shape);
         named = named || (text != nullptr && text->text == "n1 crashed");
     }
@@ -195,7 +195,7 @@ TEST(Timeline, LanesAreTintedByEpochFromTheEventOn)
 {
     const Story run(3000);
     const auto scale = run.scale.fitted(Instant(200ms), Instant(300ms));
-    const auto drawing = timeline(run.index, scale, run.options, run.measure);
+    const auto drawing = drawTimeline(run.index, scale, run.options, run.measure);
     const auto lanes = run.index.lanes().at(NodeId(2));
     const auto leads = std::ranges::find_if(
         lanes, [](const trace::LaneChange& change) { return change.epoch == 2; });
@@ -205,7 +205,7 @@ TEST(Timeline, LanesAreTintedByEpochFromTheEventOn)
     bool ends = false;
     for (const auto& item : drawing.items) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
-        if (item.subject.kind == Subject::Kind::Lane && item.subject.node == NodeId(2)
+        if (item.hitTarget.kind == HitTarget::Kind::Lane && item.hitTarget.node == NodeId(2)
             && rect != nullptr) {
             begins = begins || (rect->fill.color == termColor(2) && std::abs(rect->rect.x - x) < 0.01);
             ends = ends
@@ -227,7 +227,7 @@ TEST(Timeline, OperationsAreBarsFromRequestToReply)
 {
     const Story run(3000);
     const auto scale = run.scale.fitted(Instant(100ms), Instant(150ms));
-    const auto drawing = timeline(run.index, scale, run.options, run.measure);
+    const auto drawing = drawTimeline(run.index, scale, run.options, run.measure);
     const auto& operation = requestOf(run, 11);
     const double from = scale.x((*run.trace)[operation.begin].at);
     const double to = scale.x((*run.trace)[operation.end].at);
@@ -235,7 +235,7 @@ TEST(Timeline, OperationsAreBarsFromRequestToReply)
     for (const auto& item : drawing.items) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
         found = found
-            || (item.subject.kind == Subject::Kind::Operation && rect != nullptr
+            || (item.hitTarget.kind == HitTarget::Kind::Operation && rect != nullptr
                 && std::abs(rect->rect.x - from) < 0.01
                 && std::abs(rect->rect.width - (to - from)) < 0.01);
     }
@@ -246,7 +246,7 @@ std::vector<const RectItem*> barsOf(const Drawing& drawing, EventId request)
 {
     std::vector<const RectItem*> bars;
     for (const auto& item : drawing.items) {
-        if (item.subject.kind == Subject::Kind::Operation && item.subject.event == request
+        if (item.hitTarget.kind == HitTarget::Kind::Operation && item.hitTarget.event == request
             && std::holds_alternative<RectItem>(item.shape)) {
             bars.push_back(&std::get<RectItem>(item.shape));
         }
@@ -266,16 +266,16 @@ TEST(Timeline, OperationsCarryTheMomentAtWhichTheyTookEffect)
     auto options = run.options;
     options.linearization = checked;
     const auto scale = run.scale.fitted(Instant(100ms), Instant(150ms));
-    const auto drawing = timeline(run.index, scale, options, run.measure);
+    const auto drawing = drawTimeline(run.index, scale, options, run.measure);
     const auto bars = barsOf(drawing, placed.begin);
     ASSERT_EQ(bars.size(), 1U);
     EXPECT_NE(bars[0]->fill.color, ColorRole::Bad);
     int pins = 0;
     for (const auto& item : drawing.items) {
         const auto* line = std::get_if<LineItem>(&item.shape);
-        if (item.subject.kind == Subject::Kind::Operation && line != nullptr) {
+        if (item.hitTarget.kind == HitTarget::Kind::Operation && line != nullptr) {
             ++pins;
-            EXPECT_EQ(item.subject.event, placed.begin);
+            EXPECT_EQ(item.hitTarget.event, placed.begin);
             EXPECT_NEAR(line->from.x, scale.x(at), 0.01);
             EXPECT_LE(line->from.y, bars[0]->rect.y);
             EXPECT_GE(line->to.y, bars[0]->rect.y + bars[0]->rect.height - 0.01);
@@ -301,12 +301,12 @@ TEST(Timeline, PinDoesNotCrossTheLabel)
         auto options = run.options;
         options.linearization = checked;
         const auto scale = run.scale.fitted(begin - 2ms, begin + length + 2ms);
-        const auto drawing = timeline(run.index, scale, options, run.measure);
+        const auto drawing = drawTimeline(run.index, scale, options, run.measure);
         const TextItem* text = nullptr;
         const LineItem* pin = nullptr;
         for (const auto& item : drawing.items) {
-            if (item.subject.kind != Subject::Kind::Operation
-                || item.subject.event != placed.begin) {
+            if (item.hitTarget.kind != HitTarget::Kind::Operation
+                || item.hitTarget.event != placed.begin) {
                 continue;
             }
             text = std::holds_alternative<TextItem>(item.shape) ? &std::get<TextItem>(item.shape)
@@ -338,11 +338,11 @@ TEST(Timeline, AnImpossibleOperationIsRedInABundleToo)
     for (const auto length : {run.end() - Instant{}, Duration(2s)}) {
         const auto from = (*run.trace)[impossible.begin].at - length / 2;
         const auto scale = run.scale.fitted(from, from + length);
-        const auto drawing = timeline(run.index, scale, options, run.measure);
+        const auto drawing = drawTimeline(run.index, scale, options, run.measure);
         int red = 0;
         for (const auto& item : drawing.items) {
             const auto* bar = std::get_if<RectItem>(&item.shape);
-            if (bar != nullptr && item.subject.node == clientId(1) && bar->fill.color == ColorRole::Bad) {
+            if (bar != nullptr && item.hitTarget.node == clientId(1) && bar->fill.color == ColorRole::Bad) {
                 ++red;
                 EXPECT_GE(bar->rect.x + bar->rect.width,
                           scale.x((*run.trace)[impossible.begin].at) - 1);
@@ -357,7 +357,7 @@ TEST(Cone, PastContainsAllCauses)
 {
     const Story run(3000);
     const auto reply = requestOf(run, 11).end;
-    const auto cone = Cone::of(run.index, reply);
+    const auto cone = CausalCone::of(run.index, reply);
     const auto past = cone.past();
     trace::Causality causality(run.trace);
     const auto before = causality.past(reply);
@@ -394,10 +394,10 @@ TEST(Timeline, BundlesContainAllMessages)
     const auto drawing = run.draw(Instant{}, run.end());
     std::uint64_t bundled = 0;
     for (const auto& item : drawing.items) {
-        if (item.subject.kind == Subject::Kind::Bundle && item.subject.peer
-            && !isClient(item.subject.node) && item.subject.peer != item.subject.node
+        if (item.hitTarget.kind == HitTarget::Kind::Bundle && item.hitTarget.peer
+            && !isClient(item.hitTarget.node) && item.hitTarget.peer != item.hitTarget.node
             && std::holds_alternative<RectItem>(item.shape)) {
-            bundled += item.subject.count;
+            bundled += item.hitTarget.count;
         }
     }
     std::uint64_t messages = 0;
@@ -413,10 +413,10 @@ TEST(Timeline, DensityCountsEveryEventOfALane)
     const auto drawing = run.draw(Instant{}, run.end());
     std::map<NodeId, std::uint64_t> counted;
     for (const auto& item : drawing.items) {
-        if (item.subject.kind == Subject::Kind::Bundle && item.subject.peer == item.subject.node
-            && item.subject.node && std::holds_alternative<RectItem>(item.shape)
+        if (item.hitTarget.kind == HitTarget::Kind::Bundle && item.hitTarget.peer == item.hitTarget.node
+            && item.hitTarget.node && std::holds_alternative<RectItem>(item.shape)
             && std::get<RectItem>(item.shape).fill.color == ColorRole::Text) {
-            counted[item.subject.node] += item.subject.count;
+            counted[item.hitTarget.node] += item.hitTarget.count;
         }
     }
     for (std::uint32_t node = 1; node <= 5; ++node) {
@@ -432,7 +432,7 @@ TEST(Timeline, LabelsDoNotLieOnEachOther)
         std::vector<Rect> labels;
         for (const auto& item : drawing.items) {
             const auto* text = std::get_if<TextItem>(&item.shape);
-            const bool bar = item.subject.kind == Subject::Kind::Operation;
+            const bool bar = item.hitTarget.kind == HitTarget::Kind::Operation;
             if (text == nullptr || text->align != Align::Left || text->at.x < run.scale.gutter
                 || bar) {
                 continue;
@@ -458,7 +458,7 @@ TEST(Timeline, FiftyLanesFitOrScroll)
     auto scrolled = run.options;
     scrolled.scroll = places.maxScroll;
     const auto drawing =
-        timeline(run.index, run.scale.fitted(Instant{}, run.end()), scrolled, run.measure);
+        drawTimeline(run.index, run.scale.fitted(Instant{}, run.end()), scrolled, run.measure);
     bool last = false;
     for (const auto& item : drawing.items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
@@ -469,13 +469,13 @@ TEST(Timeline, FiftyLanesFitOrScroll)
 
 TEST(Scale, ZoomingKeepsTheInstantUnderThePointer)
 {
-    Scale scale;
+    TimeScale scale;
     for (const double factor : {0.5, 2.0, 0.01, 30.0}) {
         const auto zoomed = scale.zoomed(333, factor);
         EXPECT_NEAR(static_cast<double>((zoomed.at(333) - scale.at(333)).count()), 0, 2);
     }
-    EXPECT_EQ(scale.zoomed(10, 1e-30).nanosecondsPerPixel, Scale::finest);
-    EXPECT_EQ(scale.zoomed(10, 1e30).nanosecondsPerPixel, Scale::coarsest);
+    EXPECT_EQ(scale.zoomed(10, 1e-30).nanosecondsPerPixel, TimeScale::finest);
+    EXPECT_EQ(scale.zoomed(10, 1e30).nanosecondsPerPixel, TimeScale::coarsest);
 }
 
 TEST(Timeline, EmptyTraceShowsOnlyTheRuler)
@@ -485,9 +485,9 @@ TEST(Timeline, EmptyTraceShowsOnlyTheRuler)
     index.grow();
     TimelineOptions options;
     options.lanes = allLanes(index);
-    const auto drawing = timeline(index, Scale{}, options, FixedMeasure());
+    const auto drawing = drawTimeline(index, TimeScale{}, options, FixedMeasure());
     EXPECT_GT(drawing.items.size(), 3U);
-    EXPECT_EQ(count<LineItem>(drawing, Subject::Kind::Message), 0U);
+    EXPECT_EQ(count<LineItem>(drawing, HitTarget::Kind::Message), 0U);
 }
 
 TEST(Cone, IsWhatCausalitySays)
@@ -495,7 +495,7 @@ TEST(Cone, IsWhatCausalitySays)
     const Story run(4000);
     trace::Causality causality(run.trace);
     for (const std::uint64_t apex : {1U, 41U, 777U, 2501U, 3998U}) {
-        const auto cone = Cone::of(run.index, EventId(apex));
+        const auto cone = CausalCone::of(run.index, EventId(apex));
         const auto past = causality.past(EventId(apex));
         const auto future = causality.future(EventId(apex), EventId(run.index.size()));
         for (std::uint64_t i = 1; i <= run.index.size(); ++i) {
@@ -516,13 +516,13 @@ TEST(Timeline, ConeDimsOtherEvents)
     Story run(3000);
     run.options.selected = EventId(200);
     run.options.lightCone = true;
-    run.options.cone = Cone::of(run.index, EventId(200));
+    run.options.cone = CausalCone::of(run.index, EventId(200));
     const auto at = (*run.trace)[EventId(200)].at;
     const auto drawing = run.draw(at - 20ms, at + 20ms);
     std::size_t dimmed = 0;
     for (const auto& item : drawing.items) {
-        if (item.subject.kind == Subject::Kind::Event && item.subject.event) {
-            EXPECT_EQ(item.dimmed, !run.options.cone.contains(*run.trace, item.subject.event));
+        if (item.hitTarget.kind == HitTarget::Kind::Event && item.hitTarget.event) {
+            EXPECT_EQ(item.dimmed, !run.options.cone.contains(*run.trace, item.hitTarget.event));
         }
         dimmed += item.dimmed ? 1 : 0;
     }
@@ -541,7 +541,7 @@ TEST(Timeline, TheSelectedNoteIsWrittenOnce)
         run.options.selected = selected;
         const auto drawing = run.draw(run.end() - 20ms, run.end() + 20ms);
         EXPECT_EQ(std::ranges::count_if(drawing.items,
-                                        [](const Item& item) {
+                                        [](const DrawingItem& item) {
                                             const auto* text = std::get_if<TextItem>(&item.shape);
                                             return text != nullptr
                                                 && text->text.find("votes for n2")
@@ -599,7 +599,7 @@ TEST(Minimap, ShowsTheViewAndTheFaults)
 {
     const auto& run = million();
     const MinimapScale scale{1000, 30, run.end()};
-    const auto drawing = minimap(run.index, scale, Instant(1s), Instant(9s), Instant(5s));
+    const auto drawing = drawMinimap(run.index, scale, Instant(1s), Instant(9s), Instant(5s));
     EXPECT_LT(drawing.items.size(), 600U);
     const auto& view = std::get<RectItem>(drawing.items.back().shape);
     EXPECT_NEAR(view.rect.x, scale.x(Instant(1s)), 0.01);
@@ -613,16 +613,16 @@ TEST(Branches, StartAtTheirForks)
     const std::vector<BranchLine> lines{{1, 0, "main", Instant{}, Instant(100ms), false},
                                         {2, 1, "what if", Instant(40ms), Instant(90ms), true}};
     const auto drawing =
-        branches(lines, 1000, 78, Instant(60ms), "Branches", sample::FixedMeasure());
+        drawBranches(lines, 1000, 78, Instant(60ms), "Branches", sample::FixedMeasure());
     EXPECT_EQ(drawing.height, branchesHeight(2));
     EXPECT_EQ(branchesHeight(1), 0);
     for (const auto& item : drawing.items) {
         if (const auto* path = std::get_if<PathItem>(&item.shape)) {
-            EXPECT_EQ(item.subject.count, 2U);
+            EXPECT_EQ(item.hitTarget.count, 2U);
             EXPECT_LT(path->points.front().y, path->points.back().y);
         }
     }
-    EXPECT_EQ(drawing.hit({500, drawing.height - 12}, 2).count, 2U);
+    EXPECT_EQ(drawing.hitTest({500, drawing.height - 12}, 2).count, 2U);
 }
 
 } // namespace

@@ -29,7 +29,7 @@ TopologyOptions shown()
 
 Drawing drawn(const TopologyOptions& options, const trace::ClusterState& state = sample::cluster())
 {
-    return topology(sample::about(5), state, nullptr, options, FixedMeasure());
+    return drawTopology(sample::about(5), state, nullptr, options, FixedMeasure());
 }
 
 std::vector<TextItem> textsOf(const Drawing& drawing, NodeId node)
@@ -37,8 +37,8 @@ std::vector<TextItem> textsOf(const Drawing& drawing, NodeId node)
     std::vector<TextItem> texts;
     for (const auto& item : drawing.items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
-        if (text != nullptr && item.subject.kind == Subject::Kind::Node
-            && item.subject.node == node) {
+        if (text != nullptr && item.hitTarget.kind == HitTarget::Kind::Node
+            && item.hitTarget.node == node) {
             texts.push_back(*text);
         }
     }
@@ -52,10 +52,10 @@ bool has(const std::vector<TextItem>& texts, const std::string& expected)
 
 bool glows(const Drawing& drawing, NodeId node)
 {
-    return std::ranges::any_of(drawing.items, [&](const Item& item) {
+    return std::ranges::any_of(drawing.items, [&](const DrawingItem& item) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
-        return rect != nullptr && item.subject.kind == Subject::Kind::Node
-            && item.subject.node == node && rect->stroked && rect->stroke.color == ColorRole::Cursor
+        return rect != nullptr && item.hitTarget.kind == HitTarget::Kind::Node
+            && item.hitTarget.node == node && rect->stroked && rect->stroke.color == ColorRole::Cursor
             && rect->stroke.width > 2;
     });
 }
@@ -88,11 +88,11 @@ TEST(TopologyLight, ALitNodeGlowsAndTheOthersStayReadable)
     EXPECT_FALSE(glows(drawing, NodeId(5)));
     std::ifstream in(LIGHTCONE_SOURCE_DIR "/resources/theme/tokens.json");
     const std::string tokens{std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
-    for (const auto shade : {Shade::Dark, Shade::Light}) {
+    for (const auto shade : {ColorScheme::Dark, ColorScheme::Light}) {
         const auto palette = Palette::read(tokens, shade);
         ASSERT_TRUE(palette.has_value());
         for (const auto& text : textsOf(drawing, NodeId(5))) {
-            EXPECT_GE(contrast(palette->of(text.color), palette->of(ColorRole::Raised), text.opacity), 4.5)
+            EXPECT_GE(contrast(palette->rgbOf(text.color), palette->rgbOf(ColorRole::Raised), text.opacity), 4.5)
                 << text.text;
         }
     }
@@ -115,15 +115,15 @@ TEST(TopologyLight, ALitMessageIsBrightAndLightsItsLink)
     bool link = false;
     for (const auto& item : drawing.items) {
         if (const auto* text = std::get_if<TextItem>(&item.shape);
-            text != nullptr && item.subject.kind == Subject::Kind::Flight) {
-            const bool highlighted = item.subject.event == EventId(3);
+            text != nullptr && item.hitTarget.kind == HitTarget::Kind::Flight) {
+            const bool highlighted = item.hitTarget.event == EventId(3);
             bright += highlighted && text->color == ColorRole::Panel ? 1 : 0;
             quiet += !highlighted && text->color == ColorRole::Strong ? 1 : 0;
         }
         const auto* line = std::get_if<LineItem>(&item.shape);
         link = link
-            || (line != nullptr && item.subject.kind == Subject::Kind::Link
-                && item.subject.node == NodeId(3) && item.subject.peer == NodeId(4)
+            || (line != nullptr && item.hitTarget.kind == HitTarget::Kind::Link
+                && item.hitTarget.node == NodeId(3) && item.hitTarget.peer == NodeId(4)
                 && line->stroke.color == ColorRole::Cursor);
     }
     EXPECT_EQ(bright, 1U);
@@ -146,9 +146,9 @@ TEST(TopologyLight, ALitMessageStaysWhenItHasArrivedOrIsLost)
     options.highlight.messages = {one, other, EventId(99)};
     std::vector<std::string> message;
     for (const auto& item :
-         topology(sample::about(5), state, author.trace().get(), options, FixedMeasure()).items) {
+         drawTopology(sample::about(5), state, author.trace().get(), options, FixedMeasure()).items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
-        if (text != nullptr && item.subject.kind == Subject::Kind::Message) {
+        if (text != nullptr && item.hitTarget.kind == HitTarget::Kind::Message) {
             message.push_back(text->text);
         }
     }
@@ -160,10 +160,10 @@ TEST(TopologyLight, ALinkLightsInEitherDirection)
     auto options = shown();
     options.highlight.links = {{NodeId(5), NodeId(3)}};
     const auto drawing = drawn(options);
-    const bool highlighted = std::ranges::any_of(drawing.items, [](const Item& item) {
+    const bool highlighted = std::ranges::any_of(drawing.items, [](const DrawingItem& item) {
         const auto* line = std::get_if<LineItem>(&item.shape);
-        return line != nullptr && item.subject.kind == Subject::Kind::Link
-            && item.subject.node == NodeId(3) && item.subject.peer == NodeId(5)
+        return line != nullptr && item.hitTarget.kind == HitTarget::Kind::Link
+            && item.hitTarget.node == NodeId(3) && item.hitTarget.peer == NodeId(5)
             && line->stroke.color == ColorRole::Cursor;
     });
     EXPECT_TRUE(highlighted);
@@ -172,7 +172,7 @@ TEST(TopologyLight, ALinkLightsInEitherDirection)
 TEST(TopologyCover, ARoleIsAQuestionMarkAndItsBorderDoesNotTell)
 {
     auto options = shown();
-    options.covered = {"role"};
+    options.coveredFields = {"role"};
     const auto drawing = drawn(options);
     for (const std::uint32_t node : {2, 3, 4, 5}) {
         const auto texts = textsOf(drawing, NodeId(node));
@@ -183,7 +183,7 @@ TEST(TopologyCover, ARoleIsAQuestionMarkAndItsBorderDoesNotTell)
     EXPECT_TRUE(has(textsOf(drawing, NodeId(1)), "crashed")) << "everybody sees that";
     for (const auto& item : drawing.items) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
-        if (rect != nullptr && rect->stroked && item.subject.kind == Subject::Kind::Node) {
+        if (rect != nullptr && rect->stroked && item.hitTarget.kind == HitTarget::Kind::Node) {
             EXPECT_NE(rect->stroke.color, ColorRole::Strong);
         }
     }
@@ -202,7 +202,7 @@ TEST(TopologyCover, ARoleIsAQuestionMarkAndItsBorderDoesNotTell)
 TEST(TopologyCover, AnEpochIsAQuestionMarkAndOtherFieldsStayVisible)
 {
     auto options = shown();
-    options.covered = {"term", "noSuchField"};
+    options.coveredFields = {"term", "noSuchField"};
     const auto texts = textsOf(drawn(options), NodeId(4));
     EXPECT_TRUE(has(texts, "term ?"));
     EXPECT_FALSE(has(texts, "term 3"));

@@ -110,8 +110,8 @@ TEST_F(Busy, AMessageWithoutARequestFaresAsTheOneBehindIt)
     const auto got = put(320ms, trace::Kind::Deliver, NodeId(1), NodeId(3), sent, {}, ask);
     const auto on = put(320ms, trace::Kind::Send, NodeId(1), NodeId(2), got, {}, forward);
     const auto requestStatusesAt = [&](Instant now, const node::PayloadPtr& payload) {
-        return RequestStatuses(about(), trace.get(), EventId(trace->size()), now)
-            .of(flight(on, payload));
+        return RequestStatusFinder(about(), trace.get(), EventId(trace->size()), now)
+            .statusOf(flight(on, payload));
     };
     EXPECT_EQ(requestStatusesAt(Instant(320ms), forward)->color, ColorRole::Calm);
     EXPECT_EQ(requestStatusesAt(Instant(350ms), forward)->color, ColorRole::Cursor);
@@ -122,7 +122,7 @@ TEST_F(Busy, AMessageWithoutARequestFaresAsTheOneBehindIt)
     EXPECT_EQ(requestStatusesAt(Instant(400ms), served)->kind, RequestStatus::Kind::Served);
     EXPECT_EQ(requestStatusesAt(Instant(400ms), refused)->kind, RequestStatus::Kind::Refused);
     EXPECT_FALSE(
-        RequestStatuses(about(), nullptr, {}, Instant(400ms)).of(flight(on, forward)).has_value());
+        RequestStatusFinder(about(), nullptr, {}, Instant(400ms)).statusOf(flight(on, forward)).has_value());
 }
 
 TEST_F(Busy, RequestsHaveNamesUntilThereAreManyInAShortTime)
@@ -136,9 +136,9 @@ TEST_F(Busy, RequestsHaveNamesUntilThereAreManyInAShortTime)
     options.now = Instant(400ms);
     const auto names = [&] {
         state.event = EventId(trace->size());
-        const auto drawing = topology(about(), state, trace.get(), options, FixedMeasure());
-        return std::ranges::count_if(drawing.items, [](const Item& item) {
-            return item.subject.kind == Subject::Kind::Flight
+        const auto drawing = drawTopology(about(), state, trace.get(), options, FixedMeasure());
+        return std::ranges::count_if(drawing.items, [](const DrawingItem& item) {
+            return item.hitTarget.kind == HitTarget::Kind::Flight
                 && std::holds_alternative<TextItem>(item.shape);
         });
     };
@@ -169,10 +169,10 @@ TEST_F(Busy, ThousandsOfMessagesAreAFewHundredDotsWithoutLabels)
     options.now = Instant(405ms);
     std::size_t dots = 0;
     std::size_t crosses = 0;
-    for (const auto& item : topology(about(), state, trace.get(), options, FixedMeasure()).items) {
-        if (item.subject.kind == Subject::Kind::Flight) {
+    for (const auto& item : drawTopology(about(), state, trace.get(), options, FixedMeasure()).items) {
+        if (item.hitTarget.kind == HitTarget::Kind::Flight) {
             dots += std::holds_alternative<EllipseItem>(item.shape) ? 1 : 0;
-            crosses += std::holds_alternative<MarkItem>(item.shape) ? 1 : 0;
+            crosses += std::holds_alternative<IconItem>(item.shape) ? 1 : 0;
             EXPECT_FALSE(std::holds_alternative<TextItem>(item.shape));
         }
     }
@@ -196,9 +196,9 @@ TEST_F(Busy, ClientsThatShareACardShareALink)
     options.height = 420;
     options.now = Instant(400ms);
     std::set<NodeId> ends;
-    for (const auto& item : topology(about(), state, nullptr, options, FixedMeasure()).items) {
-        if (item.subject.kind == Subject::Kind::Link && isClient(item.subject.peer)) {
-            ends.insert(item.subject.peer);
+    for (const auto& item : drawTopology(about(), state, nullptr, options, FixedMeasure()).items) {
+        if (item.hitTarget.kind == HitTarget::Kind::Link && isClient(item.hitTarget.peer)) {
+            ends.insert(item.hitTarget.peer);
         }
     }
     EXPECT_EQ(ends.size(), 1U);

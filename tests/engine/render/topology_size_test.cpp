@@ -31,7 +31,7 @@ TopologyOptions filling(double width, double height)
 double sizeOf(const TopologyOptions& options, const std::string& expected)
 {
     const auto drawing =
-        topology(sample::about(5), sample::cluster(), nullptr, options, FixedMeasure());
+        drawTopology(sample::about(5), sample::cluster(), nullptr, options, FixedMeasure());
     for (const auto& item : drawing.items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
         if (text != nullptr && text->text == expected) {
@@ -94,27 +94,27 @@ TEST(TopologyZoom, KeepsThePointUnderThePointer)
 {
     const Point at{700, 100};
     const render::Zoom whole;
-    const auto closer = whole.around(at, 2, 1000, 400);
+    const auto closer = whole.zoomedAround(at, 2, 1000, 400);
     EXPECT_DOUBLE_EQ(closer.factor, 2);
-    const auto before = whole.whole(at, 1000, 400);
-    const auto after = closer.whole(at, 1000, 400);
+    const auto before = whole.toPicture(at, 1000, 400);
+    const auto after = closer.toPicture(at, 1000, 400);
     EXPECT_NEAR(before.x, after.x, 1e-9);
     EXPECT_NEAR(before.y, after.y, 1e-9);
-    const auto back = closer.seen(after, 1000, 400);
+    const auto back = closer.toViewport(after, 1000, 400);
     EXPECT_NEAR(back.x, at.x, 1e-9);
     EXPECT_NEAR(back.y, at.y, 1e-9);
 }
 
 TEST(TopologyZoom, NeverShowsMoreThanThePicture)
 {
-    const auto far = render::Zoom{}.around({0, 0}, 0.1, 1000, 400);
+    const auto far = render::Zoom{}.zoomedAround({0, 0}, 0.1, 1000, 400);
     EXPECT_EQ(far, render::Zoom{});
-    const auto close = render::Zoom{}.around({0, 0}, 1000, 1000, 400);
+    const auto close = render::Zoom{}.zoomedAround({0, 0}, 1000, 1000, 400);
     EXPECT_EQ(close.factor, render::Zoom::maxFactor);
     const auto pushed =
-        render::Zoom{}.around({500, 200}, 2, 1000, 400).moved({9000, 9000}, 1000, 400);
-    EXPECT_NEAR(pushed.whole({0, 0}, 1000, 400).x, 0, 1e-9);
-    EXPECT_NEAR(pushed.whole({0, 0}, 1000, 400).y, 0, 1e-9);
+        render::Zoom{}.zoomedAround({500, 200}, 2, 1000, 400).moved({9000, 9000}, 1000, 400);
+    EXPECT_NEAR(pushed.toPicture({0, 0}, 1000, 400).x, 0, 1e-9);
+    EXPECT_NEAR(pushed.toPicture({0, 0}, 1000, 400).y, 0, 1e-9);
 }
 
 TEST(TopologyZoom, EnlargesThePictureAroundItsCentre)
@@ -155,11 +155,11 @@ TEST(TopologySize, NamesOfMessagesMoveSmoothly)
             options.now = Instant(400ms) + Duration(1ms) * frame;
             std::map<EventId, Point> places;
             const auto drawing =
-                topology(sample::about(5), state, nullptr, options, FixedMeasure());
+                drawTopology(sample::about(5), state, nullptr, options, FixedMeasure());
             for (const auto& item : drawing.items) {
                 const auto* text = std::get_if<TextItem>(&item.shape);
-                if (text != nullptr && item.subject.kind == Subject::Kind::Flight) {
-                    places[item.subject.event] = text->at;
+                if (text != nullptr && item.hitTarget.kind == HitTarget::Kind::Flight) {
+                    places[item.hitTarget.event] = text->at;
                 }
             }
             EXPECT_EQ(places.size(), 4U) << frame;
@@ -199,16 +199,16 @@ TEST(TopologySize, NoLabelLiesOnACard)
         for (int step = 0; step < 10; ++step) {
             auto options = filling(width, height);
             options.now = Instant(431ms) + Duration(2ms) * step;
-            options.falling = 25ms;
+            options.lostMessageLifetime = 25ms;
             const auto layout = layOutNodes(sample::about(5), state, options);
             const auto drawing =
-                topology(sample::about(5), state, author.trace().get(), options, measure);
+                drawTopology(sample::about(5), state, author.trace().get(), options, measure);
             for (const auto& item : drawing.items) {
                 const auto* text = std::get_if<TextItem>(&item.shape);
-                if (text == nullptr || item.subject.kind == Subject::Kind::Node) {
+                if (text == nullptr || item.hitTarget.kind == HitTarget::Kind::Node) {
                     continue;
                 }
-                const auto label = boxOf(measure, *text);
+                const auto label = textBounds(measure, *text);
                 for (const auto& [node, card] : layout.nodes) {
                     EXPECT_FALSE(label.overlaps(card))
                         << text->text << " on " << node.value << " at " << width << ", " << step;

@@ -127,16 +127,16 @@ TEST(Topology, NoNodeMovesWhenASpareStartsOrClientsCome)
 
 bool hasText(const Drawing& drawing, const std::string& expected, NodeId node = {})
 {
-    return std::ranges::any_of(drawing.items, [&](const Item& item) {
+    return std::ranges::any_of(drawing.items, [&](const DrawingItem& item) {
         const auto* text = std::get_if<TextItem>(&item.shape);
-        return text != nullptr && text->text == expected && (!node || item.subject.node == node);
+        return text != nullptr && text->text == expected && (!node || item.hitTarget.node == node);
     });
 }
 
 TEST(Topology, CardShowsNameRoleAndEpochButNoLog)
 {
     const auto drawing =
-        topology(sample::about(5), sample::cluster(), nullptr, sized(460, 340), FixedMeasure());
+        drawTopology(sample::about(5), sample::cluster(), nullptr, sized(460, 340), FixedMeasure());
     EXPECT_TRUE(hasText(drawing, "n4", NodeId(4)));
     EXPECT_TRUE(hasText(drawing, "candidate", NodeId(4)));
     EXPECT_TRUE(hasText(drawing, "term 3", NodeId(4)));
@@ -151,7 +151,7 @@ std::set<NodeId> nodesWithATimer(const Drawing& drawing)
     std::set<NodeId> nodes;
     for (const auto& item : drawing.items) {
         if (std::holds_alternative<ArcItem>(item.shape)) {
-            nodes.insert(item.subject.node);
+            nodes.insert(item.hitTarget.node);
         }
     }
     return nodes;
@@ -166,7 +166,7 @@ TEST(Topology, TheProtocolsCardChoosesRoleEpochFactAndTimer)
     pictures.facts = {{"", "votes", "{votes.size} vote, and that one is its own"},
                       {"", "term=3", "is current"}};
     auto options = sized(460, 340);
-    const auto drawing = topology(about, sample::cluster(), nullptr, options, FixedMeasure());
+    const auto drawing = drawTopology(about, sample::cluster(), nullptr, options, FixedMeasure());
     EXPECT_TRUE(hasText(drawing, "laggard", NodeId(2)));
     EXPECT_FALSE(hasText(drawing, "term 2"));
     EXPECT_TRUE(hasText(drawing, "1 vote", NodeId(4))) << "the short form, for lack of room";
@@ -174,9 +174,9 @@ TEST(Topology, TheProtocolsCardChoosesRoleEpochFactAndTimer)
     EXPECT_TRUE(hasText(drawing, "is current", NodeId(3)));
     EXPECT_FALSE(hasText(drawing, "is current", NodeId(1))) << "it has crashed";
     EXPECT_EQ(nodesWithATimer(drawing), std::set{NodeId(4)});
-    options.covered = {"votes"};
+    options.coveredFields = {"votes"};
     EXPECT_FALSE(
-        hasText(topology(about, sample::cluster(), nullptr, options, FixedMeasure()), "1 vote"));
+        hasText(drawTopology(about, sample::cluster(), nullptr, options, FixedMeasure()), "1 vote"));
 }
 
 TEST(Topology, CardMarksFaultsOfDiskAndClock)
@@ -186,7 +186,7 @@ TEST(Topology, CardMarksFaultsOfDiskAndClock)
     state.nodes[1].clockRate = 1.1;
     state.nodes[2].clockOffset = -100ms;
     const auto drawing =
-        topology(sample::about(5), state, nullptr, sized(900, 600), FixedMeasure());
+        drawTopology(sample::about(5), state, nullptr, sized(900, 600), FixedMeasure());
     EXPECT_TRUE(hasText(drawing, "full", NodeId(2)));
     EXPECT_TRUE(hasText(drawing, "×1.1", NodeId(2)));
     EXPECT_TRUE(hasText(drawing, "−100 ms", NodeId(3)));
@@ -204,7 +204,7 @@ TEST(Topology, CardSpeaksTheLanguageOfItsWords)
         link.cut = false;
         link.model = "latency 40ms";
     }
-    const auto drawing = topology(sample::about(5), state, nullptr, options, FixedMeasure());
+    const auto drawing = drawTopology(sample::about(5), state, nullptr, options, FixedMeasure());
     EXPECT_TRUE(hasText(drawing, "候选者", NodeId(4)));
     EXPECT_TRUE(hasText(drawing, "follower", NodeId(3))) << "without a translation";
     EXPECT_TRUE(hasText(drawing, "变慢 90ms", NodeId(2)));
@@ -238,10 +238,10 @@ Ways waysIn(const Drawing& drawing, const TopologyLayout& layout)
 {
     Ways ways;
     for (const auto& item : drawing.items) {
-        const auto& [a, b] = std::pair(item.subject.node, item.subject.peer);
+        const auto& [a, b] = std::pair(item.hitTarget.node, item.hitTarget.peer);
         const auto* line = std::get_if<LineItem>(&item.shape);
         const auto* path = std::get_if<PathItem>(&item.shape);
-        if (item.subject.kind != Subject::Kind::Link || (line == nullptr && path == nullptr)) {
+        if (item.hitTarget.kind != HitTarget::Kind::Link || (line == nullptr && path == nullptr)) {
             continue;
         }
         for (const auto& [node, card] : layout.nodes) {
@@ -273,7 +273,7 @@ TEST(Topology, AChainsArrowsFollowTheNewestViewAndItsCardsStay)
     const auto options = sized(460, 340);
     const auto layout = layOutNodes(about, state, options);
     const auto ways = [&] {
-        return waysIn(topology(about, state, nullptr, options, FixedMeasure()), layout);
+        return waysIn(drawTopology(about, state, nullptr, options, FixedMeasure()), layout);
     };
     EXPECT_EQ(layout.nodes.at(NodeId(1)).y, layout.nodes.at(NodeId(3)).y);
     EXPECT_EQ(ways(), (Ways{{1, 2}, {2, 3}}));
@@ -289,11 +289,11 @@ TEST(Topology, ArrowsAreTheLinesOfTheProtocolsCardUnlessTheyWouldTellAnAnswer)
     state.links.clear();
     auto options = sized(460, 340);
     const auto layout = layOutNodes(about, state, options);
-    EXPECT_EQ(waysIn(topology(about, state, nullptr, options, FixedMeasure()), layout),
+    EXPECT_EQ(waysIn(drawTopology(about, state, nullptr, options, FixedMeasure()), layout),
               (Ways{{4, 3}, {4, 5}}))
         << "n1 has crashed";
-    options.covered = {"role"};
-    EXPECT_EQ(waysIn(topology(about, state, nullptr, options, FixedMeasure()), layout), Ways{});
+    options.coveredFields = {"role"};
+    EXPECT_EQ(waysIn(drawTopology(about, state, nullptr, options, FixedMeasure()), layout), Ways{});
 }
 
 TEST(Topology, AnArrowCanComeFromTheNodeThatItsReceiverNames)
@@ -310,7 +310,7 @@ TEST(Topology, AnArrowCanComeFromTheNodeThatItsReceiverNames)
                                            {describe::toValue(NodeId(node.id.value / 2))});
     }
     const auto options = sized(460, 340);
-    EXPECT_EQ(waysIn(topology(about, state, nullptr, options, FixedMeasure()),
+    EXPECT_EQ(waysIn(drawTopology(about, state, nullptr, options, FixedMeasure()),
                      layOutNodes(about, state, options)),
               (Ways{{1, 2}, {1, 3}, {2, 4}, {2, 5}}));
 }
@@ -323,7 +323,7 @@ TEST(Topology, CardWithoutFactsShowsBadgesAndTimers)
     link.split = 1;
     state.nodes[4].state = describe::toValue(link);
     const auto drawing =
-        topology(sample::about(5), state, nullptr, sized(1200, 420), FixedMeasure());
+        drawTopology(sample::about(5), state, nullptr, sized(1200, 420), FixedMeasure());
     EXPECT_TRUE(hasText(drawing, "keys 2 · split 1", NodeId(5)));
     EXPECT_EQ(nodesWithATimer(drawing).size(), 4U);
 }
@@ -347,7 +347,7 @@ TEST(Topology, CardWithoutFactsShowsItsDataInWholeWords)
         auto state = sample::cluster();
         state.nodes[4].state = describe::toValue(keeper);
         state.nodes[4].timers.clear();
-        return topology(sample::about(5), state, nullptr, sized(1000, 420), FixedMeasure());
+        return drawTopology(sample::about(5), state, nullptr, sized(1000, 420), FixedMeasure());
     };
     Keeper keeper{{{"a", 90}, {"b", 110}}, ""};
     EXPECT_TRUE(hasText(drawn(keeper), "a=90 b=110", NodeId(5)));
@@ -369,14 +369,14 @@ TEST(Topology, TextsStayWithinTheirCards)
         const auto state = sample::cluster(count);
         const auto options = sized(1090, 420);
         const auto layout = layOutNodes(about, state, options);
-        const auto drawing = topology(about, state, nullptr, options, measure);
+        const auto drawing = drawTopology(about, state, nullptr, options, measure);
         for (const auto& item : drawing.items) {
             const auto* text = std::get_if<TextItem>(&item.shape);
-            if (text == nullptr || item.subject.kind != Subject::Kind::Node) {
+            if (text == nullptr || item.hitTarget.kind != HitTarget::Kind::Node) {
                 continue;
             }
-            const auto& card = *layout.find(item.subject.node);
-            const auto [left, top, width, height] = boxOf(measure, *text);
+            const auto& card = *layout.find(item.hitTarget.node);
+            const auto [left, top, width, height] = textBounds(measure, *text);
             EXPECT_LE(top + height, card.y + card.height) << text->text;
             EXPECT_GE(left, card.x) << text->text;
             EXPECT_LE(left + width, card.x + card.width) << text->text;
@@ -394,9 +394,9 @@ TEST(Topology, MessagePositionFollowsTime)
     auto options = sized(1000, 420);
     const auto pillAt = [&](Instant now) {
         options.now = now;
-        for (const auto& item : topology(about, state, nullptr, options, FixedMeasure()).items) {
+        for (const auto& item : drawTopology(about, state, nullptr, options, FixedMeasure()).items) {
             const auto* rect = std::get_if<RectItem>(&item.shape);
-            if (item.subject.kind == Subject::Kind::Flight && rect != nullptr) {
+            if (item.hitTarget.kind == HitTarget::Kind::Flight && rect != nullptr) {
                 return rect->rect.centre();
             }
         }
@@ -418,11 +418,11 @@ TEST(Topology, MessagePositionFollowsTime)
 TEST(Topology, PillsDoNotHideEachOther)
 {
     const auto drawing =
-        topology(sample::about(5), sample::cluster(), nullptr, sized(1000, 420), FixedMeasure());
+        drawTopology(sample::about(5), sample::cluster(), nullptr, sized(1000, 420), FixedMeasure());
     std::vector<Rect> pills;
     for (const auto& item : drawing.items) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
-        if (item.subject.kind == Subject::Kind::Flight && rect != nullptr) {
+        if (item.hitTarget.kind == HitTarget::Kind::Flight && rect != nullptr) {
             for (const auto& other : pills) {
                 EXPECT_FALSE(rect->rect.overlaps(other));
             }
@@ -435,12 +435,12 @@ TEST(Topology, PillsDoNotHideEachOther)
 TEST(Topology, NoTailCrossesAPill)
 {
     const auto drawing =
-        topology(sample::about(5), sample::cluster(), nullptr, sized(1000, 420), FixedMeasure());
+        drawTopology(sample::about(5), sample::cluster(), nullptr, sized(1000, 420), FixedMeasure());
     std::size_t lastTail = 0;
     std::size_t firstText = drawing.items.size();
     for (std::size_t i = 0; i < drawing.items.size(); ++i) {
         const auto& item = drawing.items[i];
-        if (item.subject.kind != Subject::Kind::Flight) {
+        if (item.hitTarget.kind != HitTarget::Kind::Flight) {
             continue;
         }
         if (std::holds_alternative<LineItem>(item.shape)) {
@@ -463,14 +463,14 @@ TEST(Topology, AMessageIsADotWhereItsLinkIsBusy)
     }
     const auto pane = sized(640, 400);
     const auto layout = layOutNodes(sample::about(5), state, pane);
-    const auto drawing = topology(sample::about(5), state, nullptr, pane, FixedMeasure());
+    const auto drawing = drawTopology(sample::about(5), state, nullptr, pane, FixedMeasure());
     std::vector<Rect> taken;
     for (const auto& [node, card] : layout.nodes) {
         taken.push_back(card.grown(-3)); // it touches the border there
     }
     std::size_t dots = 0;
     for (const auto& item : drawing.items) {
-        if (item.subject.kind != Subject::Kind::Flight) {
+        if (item.hitTarget.kind != HitTarget::Kind::Flight) {
             continue;
         }
         dots += std::holds_alternative<EllipseItem>(item.shape) ? 1 : 0;
@@ -498,13 +498,13 @@ TEST(Topology, OnlyTheNewestLostMessageHasALabel)
     auto state = sample::cluster();
     state.event = EventId(12);
     auto options = sized(1000, 420);
-    options.falling = 100ms;
+    options.lostMessageLifetime = 100ms;
     options.now = Instant(420ms);
     std::size_t words = 0;
     std::size_t lines = 0;
     for (const auto& item :
-         topology(sample::about(5), state, author.trace().get(), options, FixedMeasure()).items) {
-        if (item.subject.kind == Subject::Kind::Message) {
+         drawTopology(sample::about(5), state, author.trace().get(), options, FixedMeasure()).items) {
+        if (item.hitTarget.kind == HitTarget::Kind::Message) {
             words += std::holds_alternative<TextItem>(item.shape) ? 1 : 0;
             lines += std::holds_alternative<LineItem>(item.shape) ? 1 : 0;
         }
@@ -516,15 +516,15 @@ TEST(Topology, OnlyTheNewestLostMessageHasALabel)
 TEST(Topology, CutsAreDashedWithScissorsAndOneWayOnesHaveArrows)
 {
     const auto drawing =
-        topology(sample::about(5), sample::cluster(), nullptr, sized(1000, 420), FixedMeasure());
+        drawTopology(sample::about(5), sample::cluster(), nullptr, sized(1000, 420), FixedMeasure());
     int scissors = 0;
     int arrows = 0;
     for (const auto& item : drawing.items) {
-        if (item.subject.kind != Subject::Kind::Link) {
+        if (item.hitTarget.kind != HitTarget::Kind::Link) {
             continue;
         }
-        const auto* mark = std::get_if<MarkItem>(&item.shape);
-        scissors += mark != nullptr && mark->mark == Mark::Cut ? 1 : 0;
+        const auto* mark = std::get_if<IconItem>(&item.shape);
+        scissors += mark != nullptr && mark->icon == IconKind::Cut ? 1 : 0;
         const auto* line = std::get_if<LineItem>(&item.shape);
         arrows += line != nullptr && line->arrow ? 1 : 0;
         if (line != nullptr && line->stroke.color == ColorRole::Bad) {
@@ -544,14 +544,14 @@ TEST(Topology, LostMessageStaysVisibleForAWhile)
     auto state = sample::cluster();
     state.event = EventId(2);
     auto options = sized(1000, 420);
-    options.falling = 20ms;
+    options.lostMessageLifetime = 20ms;
     const auto yAt = [&](Instant now) {
         options.now = now;
         for (const auto& item :
-             topology(sample::about(5), state, author.trace().get(), options, FixedMeasure())
+             drawTopology(sample::about(5), state, author.trace().get(), options, FixedMeasure())
                  .items) {
             const auto* rect = std::get_if<RectItem>(&item.shape);
-            if (item.subject.kind == Subject::Kind::Message && rect != nullptr) {
+            if (item.hitTarget.kind == HitTarget::Kind::Message && rect != nullptr) {
                 return rect->rect.y;
             }
         }
@@ -573,7 +573,7 @@ TEST(Topology, ManyClientsShareOneCard)
         state.nodes.push_back(client);
     }
     const auto drawing =
-        topology(sample::about(5), state, nullptr, sized(1000, 420), FixedMeasure());
+        drawTopology(sample::about(5), state, nullptr, sized(1000, 420), FixedMeasure());
     EXPECT_TRUE(hasText(drawing, "60 clients"));
 }
 
@@ -587,13 +587,13 @@ TEST(Topology, MessagesHaveTheShortWordsAndTheInkOfTheirLabels)
     state.flights[1].payload = node::makePayload(sample::Message(sample::Copy{3}));
     state.flights[2].payload = node::makePayload(sample::Message(sample::Copied{3}));
     auto options = sized(460, 340);
-    const auto drawing = topology(about, state, nullptr, options, FixedMeasure());
+    const auto drawing = drawTopology(about, state, nullptr, options, FixedMeasure());
     std::vector<ColorRole> pills;
     std::vector<ColorRole> dots;
     for (const auto& item : drawing.items) {
         const auto* pill = std::get_if<RectItem>(&item.shape);
         const auto* dot = std::get_if<EllipseItem>(&item.shape);
-        if (item.subject.kind == Subject::Kind::Flight && (pill != nullptr || dot != nullptr)) {
+        if (item.hitTarget.kind == HitTarget::Kind::Flight && (pill != nullptr || dot != nullptr)) {
             (pill != nullptr ? pills : dots)
                 .push_back((pill != nullptr ? pill->fill : dot->fill).color);
         }
@@ -605,7 +605,7 @@ TEST(Topology, MessagesHaveTheShortWordsAndTheInkOfTheirLabels)
     EXPECT_FALSE(hasText(drawing, "heartbeat"));
     options.highlight.messages = {state.flights[2].message};
     EXPECT_TRUE(
-        hasText(topology(about, state, nullptr, options, FixedMeasure()), "refused: too late"));
+        hasText(drawTopology(about, state, nullptr, options, FixedMeasure()), "refused: too late"));
 }
 
 TEST(Topology, WhatMovesWithTheInstantKeepsItsKey)
@@ -613,15 +613,15 @@ TEST(Topology, WhatMovesWithTheInstantKeepsItsKey)
     const auto keysAt = [](Duration now) {
         auto options = sized(460, 340);
         options.now = Instant(now);
-        std::map<std::uint64_t, Subject> keys;
+        std::map<std::uint64_t, HitTarget> keys;
         for (const auto& item :
-             topology(sample::about(5), sample::cluster(), nullptr, options, FixedMeasure())
+             drawTopology(sample::about(5), sample::cluster(), nullptr, options, FixedMeasure())
                  .items) {
             const auto* arc = std::get_if<ArcItem>(&item.shape);
-            const bool moves = item.subject.kind == Subject::Kind::Flight
+            const bool moves = item.hitTarget.kind == HitTarget::Kind::Flight
                 || (arc != nullptr && arc->stroke.color == ColorRole::Cursor);
             EXPECT_EQ(item.key != 0, moves);
-            EXPECT_TRUE(!moves || keys.emplace(item.key, item.subject).second) << "a key twice";
+            EXPECT_TRUE(!moves || keys.emplace(item.key, item.hitTarget).second) << "a key twice";
         }
         return keys;
     };
@@ -650,7 +650,7 @@ TEST(Topology, AClientShowsWhatItAskedAndWhatItWasTold)
     const auto options = sized(460, 340);
     const auto at = [&](std::uint64_t event) {
         state.event = EventId(event);
-        return topology(about, state, author.trace().get(), options, FixedMeasure());
+        return drawTopology(about, state, author.trace().get(), options, FixedMeasure());
     };
     const auto textOfEvent = [&](std::uint64_t event) {
         return labelOf(*author.trace(), EventId(event), {}).text;

@@ -36,7 +36,7 @@ protected:
     {
         options.foldsEqual = false;
         layout = layOutNodes(about, state, options);
-        drawing = topology(about, state, nullptr, options, sample::FixedMeasure());
+        drawing = drawTopology(about, state, nullptr, options, sample::FixedMeasure());
     }
 
     [[nodiscard]] std::vector<Point> wall() const
@@ -44,7 +44,7 @@ protected:
         std::vector<Point> points;
         for (const auto& item : drawing.items) {
             const auto* path = std::get_if<PathItem>(&item.shape);
-            if (path != nullptr && item.subject.kind == Subject::Kind::Wall) {
+            if (path != nullptr && item.hitTarget.kind == HitTarget::Kind::Wall) {
                 points.insert(points.end(), path->points.begin(), path->points.end());
             }
         }
@@ -73,9 +73,9 @@ protected:
 
     [[nodiscard]] std::ptrdiff_t scissors() const
     {
-        return std::ranges::count_if(drawing.items, [](const Item& item) {
-            const auto* mark = std::get_if<MarkItem>(&item.shape);
-            return mark != nullptr && mark->mark == Mark::Cut;
+        return std::ranges::count_if(drawing.items, [](const DrawingItem& item) {
+            const auto* mark = std::get_if<IconItem>(&item.shape);
+            return mark != nullptr && mark->icon == IconKind::Cut;
         });
     }
 
@@ -142,8 +142,8 @@ TEST_F(PartitionWall, CanBePointedAtAndThenSaysWhatAClickDoes)
 {
     split({0, 0, 0, 1, 1});
     EXPECT_THAT(allTexts(drawing), testing::Contains("partition"));
-    options.hovered = drawing.hit(wall()[wall().size() / 2]);
-    EXPECT_EQ(options.hovered.kind, Subject::Kind::Wall);
+    options.hovered = drawing.hitTest(wall()[wall().size() / 2]);
+    EXPECT_EQ(options.hovered.kind, HitTarget::Kind::Wall);
     draw();
     EXPECT_THAT(allTexts(drawing), testing::Contains("click to heal"));
 }

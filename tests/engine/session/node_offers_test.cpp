@@ -21,17 +21,17 @@ protected:
                     .value();
     }
 
-    [[nodiscard]] std::vector<render::NodeOffer> offersTo(const std::string& name) const
+    [[nodiscard]] std::vector<render::OfferedNodeRequest> offersTo(const std::string& name) const
     {
         const auto& about = m_run.trace->about();
-        return render::offersOf(about, m_run.states->at(EventId(m_run.trace->size())),
+        return render::offeredRequestsOf(about, m_run.states->at(EventId(m_run.trace->size())),
                                 std::ranges::find(about.members, name, &node::Member::name)->id);
     }
 
     [[nodiscard]] std::vector<std::string> wordsFor(const std::string& name) const
     {
         std::vector<std::string> all;
-        std::ranges::transform(offersTo(name), std::back_inserter(all), &render::NodeOffer::label);
+        std::ranges::transform(offersTo(name), std::back_inserter(all), &render::OfferedNodeRequest::label);
         return all;
     }
 
@@ -39,7 +39,7 @@ protected:
     void take(const std::string& name, const std::string& words)
     {
         const auto all = offersTo(name);
-        const auto offer = std::ranges::find(all, words, &render::NodeOffer::label);
+        const auto offer = std::ranges::find(all, words, &render::OfferedNodeRequest::label);
         ASSERT_NE(offer, all.end()) << name << " does not offer " << words;
         go(offer->line);
         EventId reply(m_run.trace->size());

@@ -77,7 +77,7 @@ TEST(Course, EveryTextFitsItsSlideInTypeThatCanBeRead)
             for (const auto& slide : all) {
                 // The texts are drawn last, so this is their last line.
                 const auto& last = std::get<render::TextItem>(slide.items.back().shape);
-                const auto box = render::boxOf(measure, last);
+                const auto box = render::textBounds(measure, last);
                 EXPECT_LT(box.y + box.height, slideHeight) << name << ": " << last.text;
                 EXPECT_GE(last.size, 11) << name << ": " << last.text;
             }

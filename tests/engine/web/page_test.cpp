@@ -236,7 +236,7 @@ TEST(Reel, KeepsWhatIsEqualOnceAndGivesAMessageAKey)
     const auto at = [](double x) {
         render::Drawing drawing;
         drawing.add(render::LineItem{{0, 0}, {1, std::nan("")}});
-        drawing.add(render::EllipseItem{{x, 2}, 3, 3}, {render::Subject::Kind::Flight, EventId(9)});
+        drawing.add(render::EllipseItem{{x, 2}, 3, 3}, {render::HitTarget::Kind::Flight, EventId(9)});
         return drawing;
     };
     FrameStore frameStore;

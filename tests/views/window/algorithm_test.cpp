@@ -75,12 +75,12 @@ crash p2
     }
 
     /// Clicks something of that kind and of the coordinator in the picture of the nodes.
-    void clickNodes(render::Subject::Kind kind) const
+    void clickNodes(render::HitTarget::Kind kind) const
     {
         auto* nodes = window().findChild<panels::topology::Topology*>();
         for (int y = 0; y < nodes->height(); y += 4) {
             for (int x = 0; x < board().x(); x += 4) {
-                const auto subject = nodes->drawing().hit({1.0 * x, 1.0 * y}, 5);
+                const auto subject = nodes->drawing().hitTest({1.0 * x, 1.0 * y}, 5);
                 if (subject.kind == kind && subject.node == NodeId(1)) {
                     return QTest::mouseClick(nodes, Qt::LeftButton, {}, {x, y});
                 }
@@ -92,10 +92,10 @@ crash p2
 
 TEST_F(WhyWindow, TwoClicksSayWhyANodeAborted)
 {
-    clickNodes(render::Subject::Kind::Node);
+    clickNodes(render::HitTarget::Kind::Node);
     ASSERT_TRUE(tells("tm1 aborts transaction 2"));
     window().reveal(PanelId::Happened);
-    clickNodes(render::Subject::Kind::Node);
+    clickNodes(render::HitTarget::Kind::Node);
     ASSERT_TRUE(tells("tm1 aborts transaction 2"));
     follow("tm1 aborts transaction 2");
     ASSERT_TRUE(tells("p2 crashed"));
@@ -123,7 +123,7 @@ TEST_F(WhyWindow, StructuresStayFoldedUntilTheyAreAskedFor)
     }
     const auto lines = details().account().lines;
     const auto raw =
-        std::ranges::find(lines, render::Account::Part::Structures, &render::Account::Line::part);
+        std::ranges::find(lines, render::ExplanationText::Section::Structures, &render::ExplanationText::Line::part);
     ASSERT_NE(raw, lines.end());
     const auto head = QString::fromStdString(raw->head + "</span>");
     EXPECT_FALSE(details().text().contains(head));
@@ -140,7 +140,7 @@ TEST_F(WhyWindow, AMessageBetweenTheNodesTellsItsFate)
     run().cursor().setInstant(trace::eventAt(*run().trace(), later), later);
     ASSERT_TRUE(arrives());
     window().reveal(PanelId::Happened);
-    clickNodes(render::Subject::Kind::Flight);
+    clickNodes(render::HitTarget::Kind::Flight);
     EXPECT_TRUE(tells("The message reached"));
     EXPECT_EQ(run().cursor().instant(), later);
     window().actions()["step"]->trigger();

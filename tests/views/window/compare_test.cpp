@@ -58,7 +58,7 @@ QStringList textsNamed(const QWidget& page, const char* name)
 
 bool hasText(const render::Drawing& drawing, std::string_view start)
 {
-    return std::ranges::any_of(drawing.items, [&](const render::Item& item) {
+    return std::ranges::any_of(drawing.items, [&](const render::DrawingItem& item) {
         const auto* text = std::get_if<render::TextItem>(&item.shape);
         return text != nullptr && text->text.starts_with(start);
     });

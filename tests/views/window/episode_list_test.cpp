@@ -169,7 +169,7 @@ TEST_F(WhatHappened, TheBarOfANodeCoversNoNodeAndNoneOfItsLinks)
             for (const auto& item : nodes.drawing().items) {
                 const auto* line = std::get_if<render::LineItem>(&item.shape);
                 if (line != nullptr
-                    && (item.subject.node == member.id || item.subject.peer == member.id)) {
+                    && (item.hitTarget.node == member.id || item.hitTarget.peer == member.id)) {
                     EXPECT_FALSE(passesThrough(line->from, line->to, bar))
                         << id << ' ' << member.name;
                 }
@@ -212,8 +212,8 @@ TEST_F(WhatHappened, ARegionIsCutOffAndCrashedByMouse)
     for (const auto& [entry, present] :
          {std::pair(0, "n1 and n4 are cut off"), std::pair(3, "n1 and n4 are down")}) {
         const auto& items = nodes.drawing().items;
-        const auto name = std::ranges::find(items, render::Subject{render::Subject::Kind::Region},
-                                            &render::Item::subject);
+        const auto name = std::ranges::find(items, render::HitTarget{render::HitTarget::Kind::Region},
+                                            &render::DrawingItem::hitTarget);
         ASSERT_NE(name, items.end());
         const auto at = std::get<render::RectItem>(name->shape).rect.centre();
         QTest::mouseClick(&nodes, Qt::LeftButton, {}, QPointF(at.x, at.y).toPoint());

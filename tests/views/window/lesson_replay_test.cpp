@@ -41,7 +41,7 @@ protected:
     /// Waits until the messages of a view's drawing have moved. All its other texts must stay.
     void expectOnlyMessagesMove(const render::Drawing& drawing) const
     {
-        using Kind = render::Subject::Kind;
+        using Kind = render::HitTarget::Kind;
         std::set<std::string> texts;
         std::set<double> positions;
         const auto event = run().cursor().event();
@@ -50,7 +50,7 @@ protected:
             double sum = 0;
             for (const auto& item : drawing.items) {
                 const bool isMessage =
-                    item.subject.kind == Kind::Flight || item.subject.kind == Kind::Message;
+                    item.hitTarget.kind == Kind::Flight || item.hitTarget.kind == Kind::Message;
                 if (const auto* text = std::get_if<render::TextItem>(&item.shape)) {
                     all += isMessage ? "" : text->text + "\n";
                     sum += text->at.x;

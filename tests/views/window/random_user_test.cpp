@@ -538,15 +538,15 @@ private:
     /// A node, a button of its bar, or the name of a region. Chance alone seldom hits these.
     void aimAtTheNodes()
     {
-        using render::Subject;
+        using render::HitTarget;
         m_doing = QStringLiteral("aim at the nodes");
         auto* nodes = window().findChild<panels::topology::Topology*>();
         QList<QPoint> places;
         for (const auto& item : nodes->drawing().items) {
             const auto* box = std::get_if<render::RectItem>(&item.shape);
             if (box != nullptr
-                && (item.subject.kind == Subject::Kind::Region
-                    || item.subject.kind == Subject::Kind::Node)) {
+                && (item.hitTarget.kind == HitTarget::Kind::Region
+                    || item.hitTarget.kind == HitTarget::Kind::Node)) {
                 places << QPointF(box->rect.centre().x, box->rect.centre().y).toPoint();
             }
         }

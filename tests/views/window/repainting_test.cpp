@@ -69,7 +69,7 @@ INSTANTIATE_TEST_SUITE_P(Protocols, Repainting,
 
 TEST(Damage, HoldsOnlyWhatHasChangedOrIsNowCovered)
 {
-    const auto disc = [](double x) { return render::Item{render::EllipseItem{{x, 20}, 5, 5}}; };
+    const auto disc = [](double x) { return render::DrawingItem{render::EllipseItem{{x, 20}, 5, 5}}; };
     const render::Drawing before{400, 40, {disc(20), disc(100), disc(300), disc(304)}};
     EXPECT_TRUE(common::theme::damageBetween(before, before).isEmpty());
     const auto damage = common::theme::damageBetween(

@@ -70,12 +70,12 @@ protected:
     }
 
     /// The middle of the first line or box that stands for such a thing.
-    static QPoint placeOf(const render::Drawing& drawing, render::Subject::Kind kind)
+    static QPoint placeOf(const render::Drawing& drawing, render::HitTarget::Kind kind)
     {
         for (const auto& item : drawing.items) {
             const auto* box = std::get_if<render::RectItem>(&item.shape);
-            if (box != nullptr && item.subject.kind == kind
-                && drawing.hit(box->rect.centre(), 6).kind == kind) {
+            if (box != nullptr && item.hitTarget.kind == kind
+                && drawing.hitTest(box->rect.centre(), 6).kind == kind) {
                 return QPointF(box->rect.centre().x, box->rect.centre().y).toPoint();
             }
         }
@@ -101,7 +101,7 @@ TEST_F(OneRequest, ARowOfTheTableShowsItsStoryMessagesAndBoard)
                 testing::Contains(HasSubstr("c1#16")));
 
     QTest::mouseClick(diagram.viewport(), Qt::LeftButton, {},
-                      placeOf(diagram.drawing(), render::Subject::Kind::Message));
+                      placeOf(diagram.drawing(), render::HitTarget::Kind::Message));
     EXPECT_TRUE(the<panels::inspector::Inspector>().isVisible() && diagram.isVisible());
     the<QToolButton>("backToRequest").click();
     EXPECT_TRUE(the<QWidget>("requestStory").isVisible());
@@ -135,11 +135,11 @@ TEST_F(OneRequest, AnEpisodeAChartAndTheTimelineLeadToOne)
     const auto clickTheCanvas = [&] {
         QCoreApplication::processEvents();
         EXPECT_TRUE(waitUntil([&] { return canvas.settled(); }));
-        return click(canvas, placeOf(canvas.prepared()->drawing, render::Subject::Kind::Operation));
+        return click(canvas, placeOf(canvas.prepared()->drawing, render::HitTarget::Kind::Operation));
     };
     auto& answers = the<panels::strip::FaultStrip>();
     ASSERT_TRUE(waitUntil([&] { return answers.settled(); }));
-    EXPECT_THAT(click(answers, placeOf(answers.drawing(), render::Subject::Kind::Operation)),
+    EXPECT_THAT(click(answers, placeOf(answers.drawing(), render::HitTarget::Kind::Operation)),
                 HasSubstr("Undone after"));
     the<panels::timeline::Timeline>().showOverview();
     canvas.pan(1); // the overview of the whole run leaves the answers to the strip
@@ -163,7 +163,7 @@ TEST_F(OneRequest, StepsStayWithinIt)
          {std::pair("stepBack", story->request.begin), {"step", story->request.end}}) {
         for (std::size_t i = 0; i <= story->stops.size(); ++i) {
             window().actions()[command]->trigger();
-            ASSERT_TRUE(story->shown.has(run().cursor().event()));
+            ASSERT_TRUE(story->shown.hasEvent(run().cursor().event()));
         }
         EXPECT_EQ(run().cursor().event(), end);
     }

@@ -193,7 +193,7 @@ TEST_F(OneSelection, EachStepOfARequestLightsItsRuleAndOnlyItsMessagesFly)
     window().actions()["algorithm"]->trigger();
     const auto request = run().selection().request();
     const auto& trace = *run().trace();
-    const auto rows = render::algorithmOf(trace.about());
+    const auto rows = render::algorithmRowsOf(trace.about());
     const auto& highlighted = the<panels::topology::BoardView>().algorithm().opened;
     EXPECT_TRUE(highlighted) << "at its end, the rule of its last step";
     std::set<std::string> seen;
@@ -201,7 +201,7 @@ TEST_F(OneSelection, EachStepOfARequestLightsItsRuleAndOnlyItsMessagesFly)
         window().actions()["stepBack"]->trigger();
         settle();
         const auto rules =
-            render::rulesOfStep(trace, render::stepBehind(trace, run().cursor().event()));
+            render::rulesOfStep(trace, render::enclosingStep(trace, run().cursor().event()));
         if (const auto* rule = render::mainRuleOf(rules)) {
             ASSERT_TRUE(highlighted);
             EXPECT_EQ(rows.at(*highlighted).rule->name, rule->row->name);
@@ -209,8 +209,8 @@ TEST_F(OneSelection, EachStepOfARequestLightsItsRuleAndOnlyItsMessagesFly)
             seen.insert(rule->row->name);
         }
         for (const auto& item : the<panels::topology::Topology>().drawing().items) {
-            EXPECT_TRUE(item.subject.kind != render::Subject::Kind::Flight
-                        || request->shown.has(item.subject.event));
+            EXPECT_TRUE(item.hitTarget.kind != render::HitTarget::Kind::Flight
+                        || request->shown.hasEvent(item.hitTarget.event));
         }
     }
     EXPECT_GE(seen.size(), 3U);
@@ -292,7 +292,7 @@ protected:
         for (const auto* menu : window().menuBar()->actions()) {
             names << menu->text();
         }
-        for (const auto& tab : render::tabsOf(run().trace()->about(), {})) {
+        for (const auto& tab : render::boardTabsOf(run().trace()->about(), {})) {
             names << QString::fromStdString(tab.kind);
         }
         for (const auto* each : window().findChildren<QWidget*>()) {

@@ -15,7 +15,7 @@ namespace lightcone::window {
 
 namespace {
 
-using render::Subject;
+using render::HitTarget;
 using testing_support::waitUntil;
 
 /// A window with a run that has two requests at once, a crash, and quiet times.
@@ -29,14 +29,14 @@ protected:
         window.show();
         testing_support::perform(run, story);
         canvas->fit();
-        drawn(Subject::Kind::Message);
+        drawn(HitTarget::Kind::Message);
     }
 
-    std::vector<render::Item> drawn(Subject::Kind kind)
+    std::vector<render::DrawingItem> drawn(HitTarget::Kind kind)
     {
         EXPECT_TRUE(waitUntil([&] { return canvas->settled(); }));
         auto items = canvas->prepared()->drawing.items;
-        std::erase_if(items, [&](const auto& item) { return item.subject.kind != kind; });
+        std::erase_if(items, [&](const auto& item) { return item.hitTarget.kind != kind; });
         return items;
     }
 
@@ -70,15 +70,15 @@ protected:
 TEST_F(Showing, TypesAreHiddenAndComeBack)
 {
     const auto appends = [&] {
-        return std::ranges::count_if(drawn(Subject::Kind::Message), [&](const auto& item) {
-            return (*run.trace())[item.subject.event].payload->name() == "AppendEntries";
+        return std::ranges::count_if(drawn(HitTarget::Kind::Message), [&](const auto& item) {
+            return (*run.trace())[item.hitTarget.event].payload->name() == "AppendEntries";
         });
     };
     transport.goTo(EventId(1));
     answer({"AppendEntries"});
     window.actions()["hideTypes"]->trigger();
     EXPECT_EQ(appends(), 0);
-    EXPECT_FALSE(drawn(Subject::Kind::Message).empty());
+    EXPECT_FALSE(drawn(HitTarget::Kind::Message).empty());
     window.actions()["showAll"]->trigger();
     EXPECT_GT(appends(), 20);
 }
@@ -86,8 +86,8 @@ TEST_F(Showing, TypesAreHiddenAndComeBack)
 TEST_F(Showing, FoldedNodesKeepTheirMessagesToOthers)
 {
     const auto between = [&](std::uint32_t from, std::uint32_t to) {
-        return std::ranges::any_of(drawn(Subject::Kind::Message), [&](const auto& item) {
-            return item.subject.node == NodeId(from) && item.subject.peer == NodeId(to);
+        return std::ranges::any_of(drawn(HitTarget::Kind::Message), [&](const auto& item) {
+            return item.hitTarget.node == NodeId(from) && item.hitTarget.peer == NodeId(to);
         });
     };
     ASSERT_TRUE(between(2, 3));
@@ -105,7 +105,7 @@ TEST_F(Showing, QuietStretchesBecomeMarksThatAClickUnfolds)
 {
     const auto before = canvas->scale().nanosecondsPerPixel;
     window.actions()["foldQuiet"]->trigger();
-    const auto marks = drawn(Subject::Kind::Fold);
+    const auto marks = drawn(HitTarget::Kind::Fold);
     const auto folds = canvas->scale().folds.size();
     ASSERT_GE(folds, 3U);
     EXPECT_LT(canvas->scale().nanosecondsPerPixel, before / 3);
@@ -116,11 +116,11 @@ TEST_F(Showing, QuietStretchesBecomeMarksThatAClickUnfolds)
 
 TEST_F(Showing, TheConeOfARequestLeavesOutItsNeighbour)
 {
-    transport.goTo(drawn(Subject::Kind::Operation).at(0).subject.event);
+    transport.goTo(drawn(HitTarget::Kind::Operation).at(0).hitTarget.event);
     cursor.setCone(true);
     int betweenNodes = 0;
-    for (const auto& item : drawn(Subject::Kind::Message)) {
-        const auto& message = item.subject;
+    for (const auto& item : drawn(HitTarget::Kind::Message)) {
+        const auto& message = item.hitTarget;
         EXPECT_TRUE(
             item.dimmed
             || (message.node != clientId(2)
@@ -159,7 +159,7 @@ TEST_F(Showing, ACopiedTextOpensAtItsEventWithNotesAndArrows)
     QTest::keyClick(canvas, Qt::Key_Return);
     const std::vector<trace::Annotation> written{{EventId(20), {}, "<b>look"},
                                                  {EventId(20), EventId(90), "because"}};
-    EXPECT_EQ(drawn(Subject::Kind::Annotation).size(), 5U); // two cards with a text, and a line
+    EXPECT_EQ(drawn(HitTarget::Kind::Annotation).size(), 5U); // two cards with a text, and a line
     EXPECT_TRUE(window.findChild<FileCommands*>()->hasUnsavedWork());
     window.actions()["copyText"]->trigger();
     const auto events = run.events();

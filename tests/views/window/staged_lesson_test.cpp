@@ -84,7 +84,7 @@ TEST_F(StagedWindow, OnePictureHasTheStageUntilEverythingIsWanted)
     EXPECT_EQ(pictures(), "nodes ");
     EXPECT_TRUE(waitUntil([&] { return nodes().layout().scale >= 1.8; }));
     EXPECT_THAT(drawn(), testing::AllOf(Contains("Anna"), Not(Contains("leader"))));
-    EXPECT_EQ(nodes().describe({render::Subject::Kind::Node, {}, NodeId(1)}), u"Anna, term 1");
+    EXPECT_EQ(nodes().describe({render::HitTarget::Kind::Node, {}, NodeId(1)}), u"Anna, term 1");
     const std::unique_ptr<QMenu> menu(nodes().nodeMenu(NodeId(2)));
     for (const auto* action : menu->actions()) {
         EXPECT_FALSE(action->text().contains(u"leader"));
@@ -111,7 +111,7 @@ TEST_F(StagedWindow, TheTimelinesTooltipsHaveTheLessonsNames)
         ++send.value;
     }
     const auto& canvas = *window->findChild<panels::timeline::Canvas*>();
-    using Kind = render::Subject::Kind;
+    using Kind = render::HitTarget::Kind;
     for (const auto kind : {Kind::Message, Kind::Event}) {
         EXPECT_THAT(canvas.describe({kind, send}).toStdString(),
                     testing::AllOf(testing::StartsWith("Anna sends “choose me” to n2"),
@@ -147,7 +147,7 @@ TEST_F(StagedWindow, TheBarOfANodeCoversNoMark)
         ASSERT_TRUE(bar.isVisible());
         for (const auto& item : nodes().drawing().items) {
             const auto* text = std::get_if<render::TextItem>(&item.shape);
-            if (text != nullptr && item.subject.node == node) {
+            if (text != nullptr && item.hitTarget.node == node) {
                 EXPECT_FALSE(bar.geometry().contains(
                     QPointF(text->at.x, text->at.y - 0.8 * text->size).toPoint()))
                     << text->text;

@@ -89,7 +89,7 @@ protected:
     {
         const auto node = view().runStrip()->members.at(index);
         for (const auto& item : canvas().prepared()->drawing.items) {
-            if (item.subject.kind == render::Subject::Kind::Lane && item.subject.node == node) {
+            if (item.hitTarget.kind == render::HitTarget::Kind::Lane && item.hitTarget.node == node) {
                 return {canvas().scale().x(Instant(at)),
                         std::get<render::RectItem>(item.shape).rect.centre().y};
             }
@@ -131,7 +131,7 @@ protected:
 
     [[nodiscard]] std::ptrdiff_t outlinesAt(QPointF at) const
     {
-        return std::ranges::count_if(view().drawing().items, [&](const render::Item& item) {
+        return std::ranges::count_if(view().drawing().items, [&](const render::DrawingItem& item) {
             const auto* box = std::get_if<render::RectItem>(&item.shape);
             return box != nullptr && box->stroke.dash == render::Dash::Dashed
                 && box->rect.contains({at.x(), at.y()});
@@ -140,7 +140,7 @@ protected:
     [[nodiscard]] bool showsHarmAt(Duration time) const
     {
         const auto at = onAnswers(time);
-        return view().drawing().hit({at.x(), at.y()}).kind == render::Subject::Kind::Operation;
+        return view().drawing().hitTest({at.x(), at.y()}).kind == render::HitTarget::Kind::Operation;
     }
 
     Qt::KeyboardModifiers held;
@@ -201,7 +201,7 @@ TEST_F(Strip, TheNodesAndTheBoardFollowADragAtTheTimeOfTheCursor)
         waitUntil([&] { return run().state() && run().state()->event == run().cursor().event(); }));
     const auto& nodes = *window().findChild<panels::topology::Topology*>();
     const auto picturesWithCrash = [&] {
-        const auto saysCrashed = [](const render::Item& item) {
+        const auto saysCrashed = [](const render::DrawingItem& item) {
             const auto* text = std::get_if<render::TextItem>(&item.shape);
             return text != nullptr && text->text == "crashed";
         };

@@ -305,7 +305,7 @@ TEST_F(SystemsInTheWindow, AWatchedRedisOffersNoFaultAndLeavesNoSecret)
     foreign.servers.clear();
     EXPECT_TRUE(says<panels::episodes::EpisodeList>("n1 does not respond."));
     EXPECT_TRUE(says<dialogs::connect::Nodes>("cannot be reached"));
-    EXPECT_TRUE(std::ranges::any_of(nodes.drawing().items, [](const render::Item& item) {
+    EXPECT_TRUE(std::ranges::any_of(nodes.drawing().items, [](const render::DrawingItem& item) {
         const auto* text = std::get_if<render::TextItem>(&item.shape);
         return text != nullptr && text->text == "no response";
     })) << "nobody knows that it has crashed";

@@ -9,7 +9,7 @@
 namespace lightcone::common::run {
 
 /// The scale on which the overview and the strip show the whole run.
-inline render::Scale wholeRunScale(const RunView& run, render::Scale scale)
+inline render::TimeScale wholeRunScale(const RunView& run, render::TimeScale scale)
 {
     const auto end = std::max(run.now(), Instant(std::chrono::milliseconds(1)));
     auto length = static_cast<double>(end.time_since_epoch().count());

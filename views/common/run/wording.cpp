@@ -126,7 +126,7 @@ QString EventFormatter::narration(const trace::About& about, const std::string& 
 
 void EventFormatter::translate(render::Vocabulary& vocabulary, const std::string& protocol)
 {
-    vocabulary = render::Vocabulary::in(Glossary::of(protocol));
+    vocabulary = render::Vocabulary::forLanguage(Glossary::of(protocol));
 }
 
 QString EventFormatter::life(const trace::Trace& trace, const trace::NodeState& node, EventId now)
@@ -200,13 +200,13 @@ QString EventFormatter::content(const trace::About& about, const trace::Event& e
             : hasProtocolText(event.kind)       ? protocolText(about, text)
                                        : q(text);
     }
-    if (auto condition = render::conditionOf(event); !condition.empty()) {
+    if (auto condition = render::conditionText(event); !condition.empty()) {
         return q(condition);
     }
     render::Vocabulary vocabulary;
     vocabulary.refused = tr("refused: {}").toStdString();
     vocabulary.phrases = Glossary::of(about.card.id);
-    return q(vocabulary.content(*event.payload, about.names()));
+    return q(vocabulary.payloadSummary(*event.payload, about.names()));
 }
 
 QString EventFormatter::messageLabel(const trace::Trace& trace, EventId id)
@@ -239,7 +239,7 @@ QString EventFormatter::sentenceIn(const render::Vocabulary* vocabulary, const t
 {
     const auto& event = trace[id];
     const auto renamed = vocabulary != nullptr && vocabulary->staging
-        ? render::withShownNames(trace.about(), *vocabulary)
+        ? render::withDisplayNames(trace.about(), *vocabulary)
         : std::nullopt;
     const auto& about = renamed ? *renamed : trace.about();
     const auto node = name(about, event.node);
@@ -296,7 +296,7 @@ QString EventFormatter::sentenceIn(const render::Vocabulary* vocabulary, const t
             return tr("%1 is no longer checked: %2")
                 .arg(protocolText(about, about.card.invariants[event.tag].name), what);
         }
-        return q(render::noteOf(about, event.node, textOf(event), what.toStdString()));
+        return q(render::noteWithNodeName(about, event.node, textOf(event), what.toStdString()));
     case Kind::Clock:
         return tr("the clock of %1: %2").arg(node, what);
     case Kind::Disk:

@@ -59,7 +59,7 @@ struct ShapeBounds
                                                               : width;
         return widened({text.at.x - left, text.at.y - text.size, width, text.size}, text.size / 2);
     }
-    QRectF operator()(const render::MarkItem& mark) const
+    QRectF operator()(const render::IconItem& mark) const
     {
         return squareAround(mark.centre, mark.size / 2 + 2);
     }
@@ -92,7 +92,7 @@ QRegion damageBetween(const render::Drawing& before, const render::Drawing& afte
     };
     for (const auto& item : after.items) {
         const auto end = old + std::min(maxChanges, before.items.end() - old);
-        const auto match = std::find_if(old, end, [&](const render::Item& each) {
+        const auto match = std::find_if(old, end, [&](const render::DrawingItem& each) {
             return each.dimmed == item.dimmed && each.shape == item.shape;
         });
         if (match == end) {

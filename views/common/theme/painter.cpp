@@ -79,7 +79,7 @@ bool coversAll(const QRegion& region, const Drawing& drawing)
         .isEmpty();
 }
 
-bool liesIn(const QRegion* region, const Item& item)
+bool liesIn(const QRegion* region, const DrawingItem& item)
 {
     return region == nullptr || region->intersects(boundsOf(item.shape));
 }
@@ -409,7 +409,7 @@ void Painter::paint(QPainter& painter, const LineItem& line, double opacity)
     painter.drawLine(toQt(line.from), toQt(line.to));
 }
 
-void Painter::paint(QPainter& painter, const MarkItem& mark, double opacity)
+void Painter::paint(QPainter& painter, const IconItem& mark, double opacity)
 {
     if (!onPixels(painter)) {
         for (const auto& shape : shapesOf(mark)) {
@@ -419,7 +419,7 @@ void Painter::paint(QPainter& painter, const MarkItem& mark, double opacity)
     }
     const double ratio = painter.device()->devicePixelRatioF();
     const double extent = std::ceil(mark.size / 2 + 2);
-    auto& image = m_marks[{mark.mark, mark.color, mark.size, opacity, ratio}];
+    auto& image = m_marks[{mark.icon, mark.color, mark.size, opacity, ratio}];
     if (image.isNull()) {
         const int side = static_cast<int>(std::ceil(2 * extent * ratio));
         image = QImage(side, side, QImage::Format_ARGB32_Premultiplied);

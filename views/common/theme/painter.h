@@ -55,7 +55,7 @@ private:
     void paint(QPainter& painter, const render::EllipseItem& ellipse, double opacity);
     void paint(QPainter& painter, const render::ArcItem& arc, double opacity);
     void paint(QPainter& painter, const render::TextItem& text, double opacity);
-    void paint(QPainter& painter, const render::MarkItem& mark, double opacity);
+    void paint(QPainter& painter, const render::IconItem& mark, double opacity);
     void paintOutline(QPainter& painter, const render::RectItem& rect, double opacity) const;
     bool paintInSlices(QPainter& painter, const render::RectItem& rect, double opacity);
     [[nodiscard]] QPen pen(const render::Stroke& stroke, double opacity) const;
@@ -66,7 +66,7 @@ private:
     double m_pointsPerPixel = 0.75;
     std::map<std::pair<render::Typeface, double>, QFont> m_fonts;
     /// The key of a cached symbol: mark, ink, size, opacity, scale.
-    using SymbolCacheKey = std::tuple<render::Mark, render::ColorRole, double, double, double>;
+    using SymbolCacheKey = std::tuple<render::IconKind, render::ColorRole, double, double, double>;
     /// The key of a cached rounded box: the colours of fill and stroke, width, radius, scale.
     using BoxCacheKey = std::tuple<QRgb, QRgb, double, double, double>;
     std::map<BoxCacheKey, QImage> m_boxes;

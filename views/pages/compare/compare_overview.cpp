@@ -30,7 +30,7 @@ CompareOverview::CompareOverview(const common::theme::Theme& theme, const Compar
     m_options.fork = aligned.fork ? std::optional(aligned.from) : std::nullopt;
     showInOverview(compared.runs.sides.at(which).episodeLog, about, m_options);
     const auto gutter = [&](std::size_t side) {
-        return render::overviewGutter(compared.run(side).trace().about(), m_options.vocabulary,
+        return render::overviewGutterWidth(compared.run(side).trace().about(), m_options.vocabulary,
                                       m_measure);
     };
     m_widest = compared.run(gutter(1) > gutter(0) ? 1 : 0).recording.trace;
@@ -62,7 +62,7 @@ void CompareOverview::setMoment(Instant moment)
     update();
 }
 
-render::Scale CompareOverview::scale() const
+render::TimeScale CompareOverview::scale() const
 {
     const render::OverviewViewport room{m_span.from, m_span.to, static_cast<double>(width()),
                                     static_cast<double>(height())};
@@ -72,7 +72,7 @@ render::Scale CompareOverview::scale() const
 const render::Drawing& CompareOverview::drawing()
 {
     if (!m_drawing) {
-        m_drawing = render::overview(*m_index, scale(), m_options, m_measure, &m_tips);
+        m_drawing = render::drawOverview(*m_index, scale(), m_options, m_measure, &m_tips);
     }
     return *m_drawing;
 }
@@ -129,8 +129,8 @@ bool CompareOverview::event(QEvent* event)
     }
     const auto* help = static_cast<QHelpEvent*>(event);
     const QPointF at = help->pos();
-    const auto subject = drawing().hit({at.x(), at.y()});
-    const bool known = subject.kind != render::Subject::Kind::None && subject.count < m_tips.size();
+    const auto subject = drawing().hitTest({at.x(), at.y()});
+    const bool known = subject.kind != render::HitTarget::Kind::None && subject.count < m_tips.size();
     QToolTip::showText(help->globalPos(),
                        known ? plainTip(q(m_tips[subject.count]))
                              : tr("Double-click to show the messages. Scroll to zoom both runs."),

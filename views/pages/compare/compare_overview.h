@@ -27,7 +27,7 @@ public:
     void setSpan(Instant from, Instant to);
     void setMoment(Instant moment);
 
-    [[nodiscard]] render::Scale scale() const;
+    [[nodiscard]] render::TimeScale scale() const;
     [[nodiscard]] const render::Drawing& drawing();
 
     [[nodiscard]] QSize minimumSizeHint() const override { return {320, 120}; }

@@ -138,7 +138,7 @@ QString CompareFormatter::side(const Compared& compared, const analysis::metrics
     EventFormatter::translate(vocabulary, trace.about().card.id);
     return tr("%1 %2 becomes %3")
         .arg(EventFormatter::at(trace[id].at), q(trace.about().nameOf(trace[id].node)),
-             q(vocabulary.named(found.role)));
+             q(vocabulary.displayName(found.role)));
 }
 
 } // namespace lightcone::pages::compare

@@ -296,7 +296,7 @@ QString DesignForm::targetText(const std::string& target) const
 {
     const bool isRole = std::ranges::count(m_context.engine.targetsOf(*m_cluster), target) > 0
         && !m_cluster->about.names().find(target);
-    return isRole ? tr("the %1").arg(q(m_context.say.protocol.named(target))) : q(target);
+    return isRole ? tr("the %1").arg(q(m_context.say.protocol.displayName(target))) : q(target);
 }
 
 /// An act as markup, with a link for each node. The first use of a `let` shows what that means.

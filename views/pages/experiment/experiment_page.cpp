@@ -403,7 +403,7 @@ Result<void> ExperimentPage::write(const QString& path) const
     QFile tokens(QStringLiteral(":/theme/tokens.json"));
     const auto colours = render::Palette::read(
         tokens.open(QIODevice::ReadOnly) ? tokens.readAll().toStdString() : "",
-        render::Shade::Light);
+        render::ColorScheme::Light);
     return colours ? writeFile(
                path.toStdString(),
                m_context.engine.fileOf(*m_results, format, {*colours, chartKind(), m_context.say}))

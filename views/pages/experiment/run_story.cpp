@@ -111,7 +111,7 @@ void RunOverview::paintEvent(QPaintEvent* /*event*/)
             render::overviewScale(m_trace->about(), room, m_options.vocabulary, m_measure);
         QPainter painter(this);
         common::theme::Painter(m_context.theme)
-            .paint(painter, render::overview(*m_index, scale, m_options, m_measure));
+            .paint(painter, render::drawOverview(*m_index, scale, m_options, m_measure));
     }
 }
 

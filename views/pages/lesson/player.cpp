@@ -85,7 +85,7 @@ render::Vocabulary Player::pictureVocabulary() const
     render::Vocabulary vocabulary;
     common::run::EventFormatter::translate(vocabulary,
                                     m_run.trace() ? m_run.trace()->about().card.id : std::string());
-    return vocabulary.staged(m_run.staging());
+    return vocabulary.withStaging(m_run.staging());
 }
 
 void Player::follow(const std::string& requested)

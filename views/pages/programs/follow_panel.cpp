@@ -81,8 +81,8 @@ void ValueTreeView::paintEvent(QPaintEvent* /*event*/)
 
 std::optional<std::size_t> ValueTreeView::stepAt(QPointF at) const
 {
-    const auto subject = m_drawing.hit({at.x(), at.y()});
-    return subject.kind == render::Subject::Kind::Event ? std::optional(subject.count)
+    const auto subject = m_drawing.hitTest({at.x(), at.y()});
+    return subject.kind == render::HitTarget::Kind::Event ? std::optional(subject.count)
                                                         : std::nullopt;
 }
 

@@ -7,14 +7,14 @@
 
 namespace lightcone::panels::inspector {
 
-using render::Account;
+using render::ExplanationText;
 
 namespace {
 
 /// Such parts are folded until the user asks for them.
-bool isRawPart(Account::Part part)
+bool isRawPart(ExplanationText::Section part)
 {
-    return part == Account::Part::Content || part == Account::Part::Structures;
+    return part == ExplanationText::Section::Content || part == ExplanationText::Section::Structures;
 }
 
 } // namespace
@@ -79,7 +79,7 @@ void AccountView::order()
 
 void AccountView::work(const Order& order)
 {
-    render::AccountSource source{*order.trace, order.states.get(), order.last, order.vocabulary};
+    render::ExplanationContext source{*order.trace, order.states.get(), order.last, order.vocabulary};
     if (m_analysed != order.trace) {
         m_analysis = std::make_shared<analysis::requests::RequestAnalysis>(*order.trace);
         m_analysed = order.trace;
@@ -88,9 +88,9 @@ void AccountView::work(const Order& order)
         return explain::episodes::rootCauseOfStep(*m_analysis, step, order.last, order.vocabulary);
     };
     const auto& topic = order.topic;
-    auto account = topic.message ? accountOfMessage(source, topic.message)
-        : topic.node             ? accountOfNode(source, topic.node, topic.step, topic.now)
-                                 : accountOfStep(source, topic.step);
+    auto account = topic.message ? explainMessage(source, topic.message)
+        : topic.node             ? explainNode(source, topic.node, topic.step, topic.now)
+                                 : explainStep(source, topic.step);
     QMetaObject::invokeMethod(this, [this, trace = order.trace, account = std::move(account)] {
         if (m_account.take(trace, account)) {
             write();
@@ -98,32 +98,32 @@ void AccountView::work(const Order& order)
     });
 }
 
-QString AccountView::headingOf(Account::Part part)
+QString AccountView::headingOf(ExplanationText::Section part)
 {
     switch (part) {
-    case Account::Part::Lead:
+    case ExplanationText::Section::Summary:
         break;
-    case Account::Part::Rule:
+    case ExplanationText::Section::Rule:
         return tr("PROTOCOL RULE");
-    case Account::Part::Trigger:
+    case ExplanationText::Section::Trigger:
         return tr("AFTER");
-    case Account::Part::Changed:
+    case ExplanationText::Section::Changed:
         return tr("CHANGED");
-    case Account::Part::Then:
+    case ExplanationText::Section::Then:
         return tr("THEN");
-    case Account::Part::DeliveryOutcome:
+    case ExplanationText::Section::DeliveryOutcome:
         return tr("DELIVERY");
-    case Account::Part::Sent:
+    case ExplanationText::Section::Sent:
         return tr("SENT BY THIS STEP");
-    case Account::Part::Role:
+    case ExplanationText::Section::Role:
         return tr("IN THIS ROLE SINCE");
-    case Account::Part::Last:
+    case ExplanationText::Section::Last:
         return tr("LAST STEP");
-    case Account::Part::Earlier:
+    case ExplanationText::Section::Earlier:
         return tr("NOTABLE STEPS");
-    case Account::Part::Content:
+    case ExplanationText::Section::Content:
         return tr("THE MESSAGE");
-    case Account::Part::Structures:
+    case ExplanationText::Section::Structures:
         return tr("CHANGES IN DETAIL");
     }
     return {};
@@ -133,7 +133,7 @@ QString AccountView::htmlOf(std::size_t index) const
 {
     const auto& line = m_account->lines[index];
     const auto escaped = [&line](const std::string& plain) {
-        const qsizetype longest = line.part == Account::Part::Changed ? 120 : 4000;
+        const qsizetype longest = line.part == ExplanationText::Section::Changed ? 120 : 4000;
         const auto all = q(plain);
         return (all.size() > longest ? all.left(longest) + u'…' : all).toHtmlEscaped();
     };
@@ -143,17 +143,17 @@ QString AccountView::htmlOf(std::size_t index) const
     };
     auto head = escaped(line.head);
     const auto text = escaped(line.text);
-    if (line.part == Account::Part::Changed || isRawPart(line.part)) {
+    if (line.part == ExplanationText::Section::Changed || isRawPart(line.part)) {
         const auto font = m_theme.font(render::Typeface::Data, common::theme::Type::small);
         return QStringLiteral(
                    "<div style=\"margin-top:2px;font-family:'%1';font-size:%2pt\">%3 %4</div>")
             .arg(font.families().first(), QString::number(font.pointSizeF()), muted(head), text);
     }
-    if (line.link != Account::Link::None) {
+    if (line.link != ExplanationText::LinkKind::None) {
         head = QStringLiteral("<a href=\"%1\" style=\"text-decoration:none;color:%2\">%3</a>")
                    .arg(QString::number(index), m_theme.colour(render::ColorRole::Calm).name(), head);
     }
-    if (line.link == Account::Link::Event) {
+    if (line.link == ExplanationText::LinkKind::Event) {
         head += u' '
             + muted(QStringLiteral("· %1")
                         .arg(common::run::timeIn(*m_run.trace(), m_run.timeOf(line.event)))
@@ -174,7 +174,7 @@ void AccountView::write()
                    .arg(points(common::theme::Type::large),
                         q(m_account->title).left(300).toHtmlEscaped());
     }
-    auto part = Account::Part::Lead;
+    auto part = ExplanationText::Section::Summary;
     for (std::size_t i = 0; i < m_account->lines.size(); ++i) {
         if (m_account->lines[i].part != part) {
             part = m_account->lines[i].part;
@@ -205,10 +205,10 @@ void AccountView::follow(const QString& link)
     if (isRawPart(line.part)) {
         m_showsContent = !m_showsContent;
         write();
-    } else if (line.link == Account::Link::Rule) {
+    } else if (line.link == ExplanationText::LinkKind::Rule) {
         emit ruleRequested(q(line.rule));
     } else if (m_run.has(line.event)) {
-        if (line.link == Account::Link::Event) {
+        if (line.link == ExplanationText::LinkKind::Event) {
             const auto& event = (*m_run.trace())[line.event];
             cursor.setNode(cursor.node() ? event.node : NodeId());
             cursor.setEvent(line.event, event.at);

@@ -37,7 +37,7 @@ public:
     /// The account follows when another thread has made it.
     void tell(const Topic& topic);
 
-    [[nodiscard]] const render::Account& account() const { return *m_account; }
+    [[nodiscard]] const render::ExplanationText& account() const { return *m_account; }
     [[nodiscard]] bool isPlaying() const { return m_isPlaying; }
     void setPlaying(bool plays) { m_isPlaying = plays; }
 
@@ -64,13 +64,13 @@ private:
     void write();
     void follow(const QString& link);
     [[nodiscard]] QString htmlOf(std::size_t index) const;
-    [[nodiscard]] static QString headingOf(render::Account::Part part);
+    [[nodiscard]] static QString headingOf(render::ExplanationText::Section part);
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
     common::run::OfTrace<Topic> m_topic{m_run};
     common::run::OfTrace<std::pair<Topic, EventId>> m_ordered{m_run};
-    common::run::OfTrace<render::Account> m_account{m_run};
+    common::run::OfTrace<render::ExplanationText> m_account{m_run};
     bool m_isPlaying = false;
     bool m_showsContent = false;
     QTimer m_rest; ///< between two accounts while the run plays

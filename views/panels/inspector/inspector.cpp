@@ -268,7 +268,7 @@ bool Inspector::refreshAccount()
     const auto& trace = m_run.trace();
     const auto& state = m_run.state();
     if (trace && !m_covered && m_run.has(m_cursor.message())) {
-        topic.message = render::messageBehind(*trace, m_cursor.message());
+        topic.message = render::sendEventOf(*trace, m_cursor.message());
     }
     if (!topic.message && !m_covered && state && m_run.has(state->event)
         && trace->marks().rules().size() > 0) {
@@ -279,7 +279,7 @@ bool Inspector::refreshAccount()
             topic.step = render::shownStep(*trace, *state, std::array{node()});
         }
         if (isHere && !topic.step) {
-            topic.message = render::messageBehind(*trace, state->event);
+            topic.message = render::sendEventOf(*trace, state->event);
         }
         if (topic == AccountView::Topic() && step() && !isClient(node())) {
             topic = {{}, node(), step(), state->event};
@@ -348,7 +348,7 @@ void Inspector::refreshHeader()
     m_name->setText(q(about.nameOf(node.id)));
     const auto last = node.lastStep;
     auto role = roleOf(about, node);
-    const bool here = last && render::stepBehind(*m_run.trace(), m_cursor.event()) == last;
+    const bool here = last && render::enclosingStep(*m_run.trace(), m_cursor.event()) == last;
     if (here && m_run.before() && m_run.beforeEvent().value + 1 == last.value) {
         const auto* before = m_run.before()->node(node.id);
         const auto old = before != nullptr ? roleOf(about, *before) : QString();
@@ -411,7 +411,7 @@ void Inspector::refreshFields()
 {
     const auto& node = *shown();
     const auto last = node.lastStep;
-    const bool here = last && render::stepBehind(*m_run.trace(), m_cursor.event()) == last;
+    const bool here = last && render::enclosingStep(*m_run.trace(), m_cursor.event()) == last;
     describe::Value before;
     if (here && m_run.before() && m_run.beforeEvent().value + 1 == last.value) {
         if (const auto* old = m_run.before()->node(node.id)) {

@@ -36,7 +36,7 @@ struct FaultDraft
     [[nodiscard]] FaultDraft moved(Grip, Duration by, Duration step, Instant now) const;
 
     /// A fault of the whole network takes no node.
-    void giveTo(NodeId node, const render::ActBar& bar)
+    void giveTo(NodeId node, const render::FaultActBar& bar)
     {
         newNode = !bar.act || (bar.node && bar.node != node) ? node : NodeId{};
     }

@@ -22,7 +22,7 @@ constexpr qint64 followMilliseconds = 200;
 struct FaultEditor::Job
 {
     session::Branch branch;
-    render::ActBar bar;
+    render::FaultActBar bar;
     render::Vocabulary vocabulary;
     Instant cursor{};
     bool followsEnd = false;
@@ -127,7 +127,7 @@ bool FaultEditor::canEdit() const
     return m_run.trace() && m_run.events() > 0 && session::isEditable(m_run.snapshot().branch());
 }
 
-bool FaultEditor::begin(const render::ActBar& bar)
+bool FaultEditor::begin(const render::FaultActBar& bar)
 {
     if (isActive() || !canEdit()) {
         return false;

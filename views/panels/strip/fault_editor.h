@@ -42,7 +42,7 @@ public:
 
     /// Pauses the run. A bar without an act stands for a new fault. False while another edit is
     /// active, or if the run cannot be edited.
-    bool begin(const render::ActBar&);
+    bool begin(const render::FaultActBar&);
     void update(const FaultDraft&);
     void commit();
     void cancel();
@@ -50,7 +50,7 @@ public:
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] bool isEditing() const { return m_state == State::Editing; }
     [[nodiscard]] bool isActive() const { return isEditing() || m_state == State::Committing; }
-    [[nodiscard]] const render::ActBar& bar() const { return m_bar; }
+    [[nodiscard]] const render::FaultActBar& bar() const { return m_bar; }
     [[nodiscard]] FaultDraft original() const { return {m_bar.from, m_bar.to}; }
     [[nodiscard]] const FaultDraft& draft() const { return m_draft; }
 
@@ -84,7 +84,7 @@ private:
 
     common::run::RunView& m_run;
     State m_state = State::Idle;
-    render::ActBar m_bar;
+    render::FaultActBar m_bar;
     FaultDraft m_draft;
     DraftResultPtr m_result;
     DraftResultPtr m_outdated;

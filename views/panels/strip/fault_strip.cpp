@@ -30,7 +30,7 @@ RectItem outlineOf(const Rect& rect, const render::Stroke& stroke)
 render::TextItem labelIn(const Rect& rect, const std::string& text, ColorRole color,
                          const render::TextMeasure& measure)
 {
-    return fit(measure,
+    return fitText(measure,
                {{rect.x + 7, rect.centre().y + 4}, text, color, labelSize, render::Typeface::UiBold},
                rect.width - 12);
 }
@@ -56,7 +56,7 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
     , m_measure(theme)
     , m_worker([this](const Order& order) { return work(order); })
 {
-    setFixedHeight(static_cast<int>(RunStrip::minFaultsHeight + RunStrip::answersHeight));
+    setFixedHeight(static_cast<int>(RunStrip::minFaultsHeight + RunStrip::responsesHeight));
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setAccessibleName(tr("Faults and responses of the whole run"));
@@ -101,10 +101,10 @@ void FaultStrip::refresh()
     if (m_run.trace() && isVisible()) {
         const auto& about = m_run.trace()->about();
         common::run::EventFormatter::translate(order.vocabulary, about.card.id);
-        const render::Scale room{.width = static_cast<double>(width()),
+        const render::TimeScale room{.width = static_cast<double>(width()),
                                  .gutter = m_run.trace() == m_input.trace
                                      ? m_input.scale.gutter
-                                     : render::overviewGutter(about, order.vocabulary, m_measure)};
+                                     : render::overviewGutterWidth(about, order.vocabulary, m_measure)};
         order.input = {m_run.trace(),       EventId(m_run.events()),
                        m_run.now(),         m_run.episodeLog(),
                        m_editor->preview(), common::run::wholeRunScale(m_run, room)};
@@ -136,7 +136,7 @@ bool FaultStrip::work(const Order& order)
             showInOverview(*episodeLog, input.trace->about(), options);
         }
         return std::make_shared<const RunStrip>(
-            render::runStrip(index, input.scale, options, m_measure));
+            render::drawRunStrip(index, input.scale, options, m_measure));
     };
     const auto strip = draw(*m_index, input.episodeLog.get());
     Picture preview;
@@ -161,12 +161,12 @@ void FaultStrip::receive(const Order& order, const Picture& strip, const Picture
     m_shown->preview = preview;
     if (preview) {
         const auto bar = std::ranges::find(preview->bars, order.input.preview->edited.fault,
-                                           &render::ActBar::act);
+                                           &render::FaultActBar::act);
         if (bar != preview->bars.end()) {
             m_shown->previewLabel = bar->label;
         }
     }
-    setFixedHeight(static_cast<int>(strip->faults.height + strip->answers.height));
+    setFixedHeight(static_cast<int>(strip->faults.height + strip->responses.height));
     update();
 }
 
@@ -178,8 +178,8 @@ render::Drawing FaultStrip::drawing() const
     const auto& scale = runStrip()->scale;
     auto drawing = runStrip()->faults;
     const auto& outcome = m_editor->preview() && m_shown->preview ? m_shown->preview : runStrip();
-    drawing.addDrawing(outcome->answers, {0, drawing.height});
-    drawing.height += outcome->answers.height;
+    drawing.addDrawing(outcome->responses, {0, drawing.height});
+    drawing.height += outcome->responses.height;
     drawBars(drawing);
 
     const double top = RunStrip::faultsTop - 2;
@@ -206,15 +206,15 @@ render::Drawing FaultStrip::drawing() const
 void FaultStrip::drawBars(render::Drawing& drawing) const
 {
     const bool canEdit = m_editor->canEdit();
-    const auto isFault = [](const render::Item& item) {
-        return item.subject.kind == render::Subject::Kind::Fault;
+    const auto isFault = [](const render::DrawingItem& item) {
+        return item.hitTarget.kind == render::HitTarget::Kind::Fault;
     };
     if (canEdit && m_editor->state() == FaultEditor::State::Idle
         && std::ranges::none_of(runStrip()->faults.items, isFault)) {
         const auto& scale = runStrip()->scale;
         const auto hint =
             tr("To add a fault, drag along a node's lane in the overview.").toStdString();
-        drawing.add(fit(m_measure,
+        drawing.add(fitText(m_measure,
                         {{scale.gutter + 7, RunStrip::faultsTop + barHeight / 2 + 4},
                          hint,
                          ColorRole::Muted,
@@ -224,10 +224,10 @@ void FaultStrip::drawBars(render::Drawing& drawing) const
     for (const auto& bar : runStrip()->bars) {
         if (m_editor->isActive() && bar.act == m_editor->bar().act) {
             const bool isShared = std::ranges::any_of(runStrip()->bars, [&](const auto& other) {
-                return other.act != bar.act && other.subject.count == bar.subject.count;
+                return other.act != bar.act && other.hitTarget.count == bar.hitTarget.count;
             });
             std::erase_if(drawing.items, [&](const auto& item) {
-                return !isShared && item.subject == bar.subject;
+                return !isShared && item.hitTarget == bar.hitTarget;
             });
             drawing.add(outlineOf(bar.rect, {ColorRole::Muted, 1.2, render::Dash::Dashed}));
             continue;
@@ -256,7 +256,7 @@ Rect FaultStrip::editedRect() const
     for (const double y :
          {requested.y, RunStrip::faultsTop, runStrip()->faults.height - barHeight - 1}) {
         const Rect rect{requested.x, y, requested.width, barHeight};
-        if (std::ranges::none_of(runStrip()->bars, [&](const render::ActBar& bar) {
+        if (std::ranges::none_of(runStrip()->bars, [&](const render::FaultActBar& bar) {
                 return bar.act != own.act && bar.rect.overlaps(rect);
             })) {
             return rect;
@@ -268,7 +268,7 @@ Rect FaultStrip::editedRect() const
 void FaultStrip::drawEdit(render::Drawing& drawing) const
 {
     const auto& scale = runStrip()->scale;
-    const double top = runStrip()->faults.height + RunStrip::answersTop - 3;
+    const double top = runStrip()->faults.height + RunStrip::responsesTop - 3;
     for (auto span = m_oldImpact.begin(); span != m_oldImpact.end(); ++span) {
         const double left = scale.x(span->from);
         // Many narrow outlines would hide the new answers.

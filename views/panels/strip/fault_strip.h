@@ -56,7 +56,7 @@ private:
         Instant now{};
         std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog{};
         DraftResultPtr preview{};
-        render::Scale scale{};
+        render::TimeScale scale{};
         friend bool operator==(const Input&, const Input&) = default;
     };
     struct Order
@@ -69,7 +69,7 @@ private:
     {
         QPointF position{};
         Instant at{};
-        std::optional<render::ActBar> bar{};
+        std::optional<render::FaultActBar> bar{};
         bool isDrag = false;
     };
     struct Shown
@@ -90,9 +90,9 @@ private:
     [[nodiscard]] render::Rect editedRect() const;
 
     // fault_strip_input.cpp
-    [[nodiscard]] const render::ActBar* barAt(QPointF) const;
-    [[nodiscard]] const render::ActBar* focusedBar() const;
-    [[nodiscard]] render::Subject subjectAt(QPointF) const;
+    [[nodiscard]] const render::FaultActBar* barAt(QPointF) const;
+    [[nodiscard]] const render::FaultActBar* focusedBar() const;
+    [[nodiscard]] render::HitTarget subjectAt(QPointF) const;
     [[nodiscard]] QString tipAt(QPointF) const;
     void click(const Press&);
     void goTo(Instant);

@@ -9,8 +9,8 @@
 
 namespace lightcone::panels::strip {
 
-using render::ActBar;
-using render::Subject;
+using render::FaultActBar;
+using render::HitTarget;
 
 namespace {
 
@@ -23,18 +23,18 @@ Item nextInRing(const std::vector<Item>& ring, Item item, int direction)
 
 } // namespace
 
-const ActBar* FaultStrip::barAt(QPointF at) const
+const FaultActBar* FaultStrip::barAt(QPointF at) const
 {
     if (!runStrip()) {
         return nullptr;
     }
     // Among faults that are drawn as one, a long one must not hide a short one.
     const render::Point point{at.x(), at.y()};
-    const auto rank = [&](const ActBar& bar) {
+    const auto rank = [&](const FaultActBar& bar) {
         return std::pair(!bar.rect.contains(point),
                          bar.rect.width + std::abs(bar.rect.centre().x - point.x));
     };
-    const ActBar* best = nullptr;
+    const FaultActBar* best = nullptr;
     for (const auto& bar : runStrip()->bars) {
         if (bar.rect.grown(gripReach).contains(point)
             && (best == nullptr || rank(bar) < rank(*best))) {
@@ -44,20 +44,20 @@ const ActBar* FaultStrip::barAt(QPointF at) const
     return best;
 }
 
-const ActBar* FaultStrip::focusedBar() const
+const FaultActBar* FaultStrip::focusedBar() const
 {
-    const auto bar = std::ranges::find(runStrip()->bars, m_shown->focused, &ActBar::act);
+    const auto bar = std::ranges::find(runStrip()->bars, m_shown->focused, &FaultActBar::act);
     return bar != runStrip()->bars.end() ? &*bar : nullptr;
 }
 
-Subject FaultStrip::subjectAt(QPointF at) const
+HitTarget FaultStrip::subjectAt(QPointF at) const
 {
     if (!runStrip()) {
         return {};
     }
     const double top = runStrip()->faults.height;
-    return at.y() < top ? runStrip()->faults.hit({at.x(), at.y()})
-                        : runStrip()->answers.hit({at.x(), at.y() - top});
+    return at.y() < top ? runStrip()->faults.hitTest({at.x(), at.y()})
+                        : runStrip()->responses.hitTest({at.x(), at.y() - top});
 }
 
 QString FaultStrip::tipAt(QPointF at) const
@@ -66,7 +66,7 @@ QString FaultStrip::tipAt(QPointF at) const
     auto hint = barAt(at) != nullptr && m_editor->canEdit()
         ? tr("Drag to move the fault, or drag an end to resize it. Right-click for more.")
         : tr("Drag to select a time range.");
-    return subject.kind == Subject::Kind::None
+    return subject.kind == HitTarget::Kind::None
         ? hint
         : q(runStrip()->tips.at(subject.count)) + u'\n' + hint;
 }
@@ -129,7 +129,7 @@ void FaultStrip::mouseMoveEvent(QMouseEvent* event)
     if (press.bar) {
         return dragBar(press, *event);
     }
-    const auto step = roundStep(runStrip()->scale, mouseStep);
+    const auto step = roundTickInterval(runStrip()->scale, mouseStep);
     m_run.selection().selectRange(snapped(press.at, step),
                                   snapped(runStrip()->scale.at(at.x()), step));
     if (!press.isDrag) {
@@ -145,7 +145,7 @@ void FaultStrip::dragBar(const Press& press, const QMouseEvent& event)
     const auto& scale = runStrip()->scale;
     const auto grip = gripAt(press.bar->rect, press.position.x());
     auto draft = m_editor->original().moved(grip, scale.at(event.position().x()) - press.at,
-                                            roundStep(scale, mouseStep), m_run.now());
+                                            roundTickInterval(scale, mouseStep), m_run.now());
     if (grip == Grip::Whole && m_nodeAt) {
         draft.giveTo(m_nodeAt(event.globalPosition()), *press.bar);
     }
@@ -171,14 +171,14 @@ void FaultStrip::click(const Press& press)
 {
     const auto subject = subjectAt(press.position);
     const auto& harm = runStrip()->impactSpans;
-    if (subject.kind == Subject::Kind::Operation && !harm.empty()) {
+    if (subject.kind == HitTarget::Kind::Operation && !harm.empty()) {
         // A label can stand beside the requests that it counts, so the nearest ones are meant.
         const auto span = std::ranges::min(harm, {}, [&](const render::TimeSpan& each) {
             return std::max(each.from - press.at, press.at - each.to);
         });
         m_run.selection().pick({.from = span.from, .to = span.to, .prefersFailed = true});
     } else {
-        goTo(subject.kind == Subject::Kind::Fault ? m_run.timeOf(subject.event) : press.at);
+        goTo(subject.kind == HitTarget::Kind::Fault ? m_run.timeOf(subject.event) : press.at);
     }
 }
 
@@ -262,7 +262,7 @@ bool FaultStrip::editFocused()
 
 void FaultStrip::moveByKey(int direction, Qt::KeyboardModifiers modifiers)
 {
-    const auto step = roundStep(runStrip()->scale, keyStep);
+    const auto step = roundTickInterval(runStrip()->scale, keyStep);
     const auto grip = modifiers.testFlag(Qt::ShiftModifier) ? Grip::End
         : modifiers.testFlag(Qt::ControlModifier)           ? Grip::Start
                                                             : Grip::Whole;
@@ -318,7 +318,7 @@ void FaultStrip::addByKey(faults::actions::Verb verb)
     if (members.empty() || !m_editor->begin({})) {
         return;
     }
-    const auto step = roundStep(runStrip()->scale, keyStep);
+    const auto step = roundTickInterval(runStrip()->scale, keyStep);
     const auto from = snapped(std::min(m_run.cursor().instant(), m_run.now() - 20 * step), step);
     const auto range =
         m_run.selection().range().value_or(common::run::TimeRange{from, from + 10 * step});

@@ -203,10 +203,10 @@ void Canvas::ask(std::optional<analysis::query::Query> question)
     requestPicture();
 }
 
-void Canvas::chooseClocks(render::Clocks clocks)
+void Canvas::chooseClocks(render::ClockKind clocks)
 {
     m_content.setClocks(clocks);
-    if (clocks != render::Clocks::None && !showsSteps()) {
+    if (clocks != render::ClockKind::None && !showsSteps()) {
         m_navigator.showMessages();
         m_navigator.chooseSteps(true);
     }
@@ -343,7 +343,7 @@ void Canvas::paintEvent(QPaintEvent*)
         painter.setClipRect(QRectF(scale().gutter - 8, 0, width(), height()));
         painter.translate(m_stepViewport.glide().offset(), 0);
         m_ownPainter->paint(painter,
-                            render::timelineCursor(*m_run.trace(), m_run.events(), scale(), shown));
+                            render::drawTimelineCursor(*m_run.trace(), m_run.events(), scale(), shown));
         painter.restore();
     }
     common::theme::paintFocusFrame(painter, *this, m_theme);

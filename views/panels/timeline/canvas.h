@@ -44,8 +44,8 @@ public:
     [[nodiscard]] bool showsSteps() const { return m_mode.showsSteps(); }
 
     /// Stamps the events with a clock. That needs their room, so it chooses the axis "Steps".
-    void chooseClocks(render::Clocks clocks);
-    [[nodiscard]] render::Clocks clocks() const { return m_content.clocks(); }
+    void chooseClocks(render::ClockKind clocks);
+    [[nodiscard]] render::ClockKind clocks() const { return m_content.clocks(); }
 
     /// Shows the whole run without arrows, and keeps all of it in view while it grows.
     void showOverview() { m_navigator.showOverview(); }
@@ -94,7 +94,7 @@ public:
 
     /// Gives these members one lane; they leave the groups that they were in.
     void foldNodes(std::vector<NodeId> members);
-    void foldTime(std::vector<render::Fold> folds) { m_navigator.foldTime(std::move(folds)); }
+    void foldTime(std::vector<render::FoldedInterval> folds) { m_navigator.foldTime(std::move(folds)); }
 
     /// Whether anything is hidden or folded.
     [[nodiscard]] bool isReduced() const;
@@ -108,19 +108,19 @@ public:
 
     /// What an exported picture takes over from this one.
     [[nodiscard]] render::SvgOptions pictureOptions() const { return m_content.svgOptions(); }
-    [[nodiscard]] render::Subject subjectAt(QPointF at) const { return m_hitTester.subjectAt(at); }
+    [[nodiscard]] render::HitTarget subjectAt(QPointF at) const { return m_hitTester.subjectAt(at); }
 
     /// The event under a point; of a message, the nearer end. None if there is none.
     [[nodiscard]] EventId eventAt(QPointF at) const { return m_hitTester.eventAt(at); }
 
-    [[nodiscard]] const render::Scale& scale() const { return m_viewport.scale(); }
+    [[nodiscard]] const render::TimeScale& scale() const { return m_viewport.scale(); }
 
     /// The newest picture; nullptr before the first. A picture of another trace stays until the
     /// next one is ready, but without the parts that name events.
     [[nodiscard]] const RenderedTimelinePtr& prepared() const { return m_pictures.shown(); }
 
     /// The tooltip for an element; empty for nothing.
-    [[nodiscard]] QString describe(const render::Subject& subject) const
+    [[nodiscard]] QString describe(const render::HitTarget& subject) const
     {
         return m_describer.tooltip(subject);
     }

@@ -14,7 +14,7 @@
 
 namespace lightcone::panels::timeline {
 
-using render::Subject;
+using render::HitTarget;
 
 SequenceDiagramView::SequenceDiagramView(const common::theme::Theme& theme, common::run::RunView& run,
                        QWidget* parent)
@@ -71,7 +71,7 @@ void SequenceDiagramView::followCursor()
     layOut();
     for (const auto& item : m_drawing->items) {
         const auto* line = std::get_if<render::LineItem>(&item.shape);
-        if (line != nullptr && item.subject.kind == Subject::Kind::Cursor
+        if (line != nullptr && item.hitTarget.kind == HitTarget::Kind::Cursor
             && (line->from.x < offset().x() || line->from.x > offset().x() + viewport()->width())) {
             horizontalScrollBar()->setValue(qRound(line->from.x) - width() / 2);
         }
@@ -83,10 +83,10 @@ QPoint SequenceDiagramView::offset() const
     return {horizontalScrollBar()->value(), verticalScrollBar()->value()};
 }
 
-Subject SequenceDiagramView::subjectAt(QPoint at) const
+HitTarget SequenceDiagramView::subjectAt(QPoint at) const
 {
     const QPointF place = at + offset();
-    return m_drawing->hit({place.x(), place.y()});
+    return m_drawing->hitTest({place.x(), place.y()});
 }
 
 void SequenceDiagramView::paintEvent(QPaintEvent*)
@@ -95,10 +95,10 @@ void SequenceDiagramView::paintEvent(QPaintEvent*)
     // The names of the lanes stay in view.
     for (const auto& item : m_drawing->items) {
         const auto* name = std::get_if<render::TextItem>(&item.shape);
-        if (name != nullptr && item.subject.kind == Subject::Kind::Lane && offset().x() > 0) {
+        if (name != nullptr && item.hitTarget.kind == HitTarget::Kind::Lane && offset().x() > 0) {
             auto moved = *name;
             moved.at.x += offset().x();
-            shown.add(render::RectItem{boxOf(m_measure, moved).grown(4), 0, {render::ColorRole::Background}});
+            shown.add(render::RectItem{textBounds(m_measure, moved).grown(4), 0, {render::ColorRole::Background}});
             shown.add(moved);
         }
     }
@@ -121,7 +121,7 @@ void SequenceDiagramView::mouseMoveEvent(QMouseEvent* event)
 
 void SequenceDiagramView::mousePressEvent(QMouseEvent* event)
 {
-    const auto subject = event->button() == Qt::LeftButton ? subjectAt(event->pos()) : Subject{};
+    const auto subject = event->button() == Qt::LeftButton ? subjectAt(event->pos()) : HitTarget{};
     auto& cursor = m_run.cursor();
     if (subject.node) {
         cursor.setNode(subject.node);

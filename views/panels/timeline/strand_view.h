@@ -31,7 +31,7 @@ private:
     void layOut();
     void followCursor();
     [[nodiscard]] QPoint offset() const;
-    [[nodiscard]] render::Subject subjectAt(QPoint at) const;
+    [[nodiscard]] render::HitTarget subjectAt(QPoint at) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;

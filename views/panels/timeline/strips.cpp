@@ -150,7 +150,7 @@ render::Drawing Branches::drawing() const
     while (lines.size() > maxBranchRows) {
         lines.erase(lines.begin() + (lines[1].current ? 2 : 1));
     }
-    return render::branches(lines, width(), 78, m_cursor.instant(), tr("Branches").toStdString(),
+    return render::drawBranches(lines, width(), 78, m_cursor.instant(), tr("Branches").toStdString(),
                             *m_measure);
 }
 
@@ -163,8 +163,8 @@ void Branches::paintEvent(QPaintEvent*)
 
 session::BranchId Branches::at(QPointF point) const
 {
-    const auto subject = drawing().hit({point.x(), point.y()}, 3);
-    return subject.kind == render::Subject::Kind::Branch
+    const auto subject = drawing().hitTest({point.x(), point.y()}, 3);
+    return subject.kind == render::HitTarget::Kind::Branch
         ? session::BranchId(static_cast<std::uint32_t>(subject.count))
         : session::BranchId{};
 }

@@ -238,7 +238,7 @@ bool Timeline::showsCone() const
 bool Timeline::isAlone() const
 {
     const auto& staging = m_run.staging();
-    return staging && staging->timelinePicture && staging->isAlone();
+    return staging && staging->timelinePicture && staging->hasSinglePicture();
 }
 
 void Timeline::showParts()
@@ -312,7 +312,7 @@ QLayout* Timeline::makeOverviewButtons()
 
 QLayout* Timeline::makeClocksButton()
 {
-    using render::Clocks;
+    using render::ClockKind;
     auto* button = new QToolButton(m_head);
     button->setObjectName("clocks");
     button->setText(tr("Clocks"));
@@ -320,9 +320,9 @@ QLayout* Timeline::makeClocksButton()
     button->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(button);
     auto* choices = new QActionGroup(menu);
-    for (const auto& [kind, text] : {std::pair(Clocks::None, tr("No clocks")),
-                                     std::pair(Clocks::Lamport, tr("Lamport clocks")),
-                                     std::pair(Clocks::Vector, tr("Vector clocks"))}) {
+    for (const auto& [kind, text] : {std::pair(ClockKind::None, tr("No clocks")),
+                                     std::pair(ClockKind::Lamport, tr("Lamport clocks")),
+                                     std::pair(ClockKind::Vector, tr("Vector clocks"))}) {
         auto* action = choices->addAction(menu->addAction(text));
         action->setCheckable(true);
         connect(action, &QAction::triggered, this,
@@ -337,7 +337,7 @@ QLayout* Timeline::makeClocksButton()
         const auto& staging = m_run.staging(); // a lesson has it once it has shown such clocks
         button->setVisible(shown && !shown->types.empty() && !m_canvas->showsOverview()
                            && ((staging && (staging->shows("lamport") || staging->shows("vectors")))
-                               || m_canvas->clocks() != Clocks::None));
+                               || m_canvas->clocks() != ClockKind::None));
     };
     refresh();
     connect(m_canvas, &Canvas::shownChanged, button, refresh);
@@ -548,7 +548,7 @@ void Timeline::showCounts()
     }
     render::Vocabulary vocabulary;
     common::run::EventFormatter::translate(vocabulary);
-    if (const auto key = render::keyOfGuesses(shown->drawing, m_run.trace()->about(), vocabulary);
+    if (const auto key = render::legendOfGuesses(shown->drawing, m_run.trace()->about(), vocabulary);
         !key.empty()) {
         text = shown->found ? text + QStringLiteral(" · ") + q(key) : q(key);
         m_counts->setToolTip(plainTip(text));

@@ -42,7 +42,7 @@ public:
         if (options.lightCone && !order.overview) {
             // The causal future grows with the trace.
             if (m_cone.apex() != options.selected || m_coneSize != size) {
-                m_cone = render::Cone::of(*m_index, options.selected);
+                m_cone = render::CausalCone::of(*m_index, options.selected);
                 m_coneSize = size;
             }
             options.cone = options.pastOnly ? m_cone.past() : m_cone;
@@ -77,7 +77,7 @@ private:
             constexpr std::uint64_t recent = 3'000;
             constexpr std::size_t neverFolded = 9;
             const EventId since(std::max(options.selected.value, recent + 1) - recent);
-            made.equal = render::equalMembers(*m_overview, (*order.trace)[since].at, options.cursor,
+            made.equal = render::groupSimilarMembers(*m_overview, (*order.trace)[since].at, options.cursor,
                                               {options.selectedNode},
                                               std::max(options.readableLanes, neverFolded));
             options.groups = made.equal;
@@ -88,10 +88,10 @@ private:
         made.types = m_index->types();
         if (order.overview) {
             scale.gutter =
-                render::overviewGutter(order.trace->about(), options.vocabulary, *order.measure);
+                render::overviewGutterWidth(order.trace->about(), options.vocabulary, *order.measure);
             return;
         }
-        scale.gutter = render::gutterFor(*m_index, options, *order.measure);
+        scale.gutter = render::gutterWidthFor(*m_index, options, *order.measure);
         made.maxScroll = render::layOutLanes(options.lanes.size(), scale.height).maxScroll;
         options.scroll = std::clamp(options.scroll, 0.0, made.maxScroll);
     }
@@ -104,18 +104,18 @@ private:
             made.isOverview = true;
             made.scale = order.scale;
             made.drawing = order.onlyLanes
-                ? render::overviewLanes(*m_overview, order.scale, *order.overview, *order.measure,
+                ? render::drawLanesOnly(*m_overview, order.scale, *order.overview, *order.measure,
                                         &made.tips)
-                : render::overview(*m_overview, order.scale, *order.overview, *order.measure,
+                : render::drawOverview(*m_overview, order.scale, *order.overview, *order.measure,
                                    &made.tips);
         } else if (options.steps) {
             auto steps =
-                render::timelineSteps(*m_index, order.scale, order.view, options, *order.measure);
+                render::drawStepTimeline(*m_index, order.scale, order.view, options, *order.measure);
             made.scale = std::move(steps.scale);
             made.drawing = std::move(steps.drawing);
         } else {
             made.scale = order.scale;
-            made.drawing = render::timeline(*m_index, order.scale, options, *order.measure);
+            made.drawing = render::drawTimeline(*m_index, order.scale, options, *order.measure);
         }
         const bool continues = m_previous && m_painter == order.painter;
         made.image = continues ? m_previous->image : QImage();
@@ -125,7 +125,7 @@ private:
         made.minimapScale = {made.scale.width, order.minimapHeight, end};
         if (!options.lesson && !order.overview) {
             const auto minimap =
-                render::minimap(*m_index, made.minimapScale, made.scale.first, made.scale.last(),
+                render::drawMinimap(*m_index, made.minimapScale, made.scale.first, made.scale.last(),
                                 options.cursor, options.matches);
             made.minimap = order.painter->image(minimap, order.pixelRatio);
         }
@@ -172,7 +172,7 @@ private:
     std::unique_ptr<render::TimelineIndex> m_index;
     std::unique_ptr<render::OverviewIndex> m_overview;
     std::uint64_t m_version = 0;
-    render::Cone m_cone;
+    render::CausalCone m_cone;
     std::uint64_t m_coneSize = 0;
     std::uint64_t m_questionVersion = 0;
     std::optional<analysis::query::EventFilter> m_filter;

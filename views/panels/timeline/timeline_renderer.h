@@ -26,7 +26,7 @@ struct RenderRequest
     trace::TracePtr trace{};
     std::uint64_t version = 0; ///< changes with the trace
     EventId last = trace::newestEvent; ///< the last event that may be shown
-    render::Scale scale{};
+    render::TimeScale scale{};
     render::TimelineOptions options{};
     render::StepAxisView view{}; ///< if the options ask for steps
     bool glides = false; ///< from the previous picture
@@ -46,7 +46,7 @@ struct RenderRequest
 /// A finished picture with the data for hit-testing.
 struct RenderedTimeline
 {
-    render::Scale scale{};
+    render::TimeScale scale{};
     render::Drawing drawing{};
     QImage image{};
     bool glides = false;

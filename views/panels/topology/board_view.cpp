@@ -17,7 +17,7 @@
 
 namespace lightcone::panels::topology {
 
-using render::Subject;
+using render::HitTarget;
 
 namespace {
 
@@ -35,7 +35,7 @@ BoardView::BoardView(const common::theme::Theme& theme, common::theme::Cursor& c
     , m_cursor(cursor)
     , m_run(run)
     , m_searches([this](Search& search) {
-        const auto event = render::writerOf(search.cell, *search.states, search.cursor);
+        const auto event = render::findWritingEvent(search.cell, *search.states, search.cursor);
         QMetaObject::invokeMethod(this,
                                   [this, trace = search.trace, node = search.cell.node, event] {
                                       goTo(trace, node, event);
@@ -79,7 +79,7 @@ void BoardView::refresh(render::TopologyOptions options)
     options.height = height();
     const bool sameSize = options.width == m_options.width && options.height == m_options.height;
     const bool same = sameSize && *m_state == shownState() && options.highlight == m_options.highlight
-        && options.selected == m_options.selected && options.covered == m_options.covered
+        && options.selected == m_options.selected && options.coveredFields == m_options.coveredFields
         && options.silentNodes == m_options.silentNodes && options.vocabulary.phrases == m_options.vocabulary.phrases
         && options.vocabulary.staging == m_options.vocabulary.staging && options.gauges == m_options.gauges
         && (!m_board->showsAges
@@ -106,7 +106,7 @@ void BoardView::layOut(bool animated)
     m_algorithm.isInWindow = isSignalConnected(QMetaMethod::fromSignal(&BoardView::codeRequested));
     m_algorithm.last = EventId(showsPreview() ? shownTrace()->size() : m_run.events());
     m_algorithm.controls.clear();
-    auto board = *m_state ? render::board(m_run.trace()->about(), **m_state, shownTrace().get(),
+    auto board = *m_state ? render::drawBoard(m_run.trace()->about(), **m_state, shownTrace().get(),
                                           m_options, *m_measure, m_which, &m_algorithm)
                           : render::Board{};
     if (m_algorithm.showsFocus) {
@@ -117,7 +117,7 @@ void BoardView::layOut(bool animated)
     const bool wasMoving = isMoving();
     if (!animated || m_theme.reducedMotion() || m_board->drawing.items.empty()) {
         m_frames.stop();
-    } else if (render::changes(m_board->drawing, board.drawing)) {
+    } else if (render::needsAnimation(m_board->drawing, board.drawing)) {
         // Rare frames must not make a busy run look calm.
         const int calm = std::max(calmMilliseconds, 3 * m_run.frameInterval());
         if (!m_moving.isValid() || m_moving.elapsed() >= calm) {
@@ -154,14 +154,14 @@ void BoardView::paintEvent(QPaintEvent* /*event*/)
     painter.drawImage(QPoint(), m_image);
 }
 
-Subject BoardView::subjectAt(QPointF at) const
+HitTarget BoardView::subjectAt(QPointF at) const
 {
-    return m_board->drawing.hit({at.x(), at.y()}, 2);
+    return m_board->drawing.hitTest({at.x(), at.y()}, 2);
 }
 
 void BoardView::mouseMoveEvent(QMouseEvent* event)
 {
-    const bool leads = subjectAt(event->position()).kind != Subject::Kind::None
+    const bool leads = subjectAt(event->position()).kind != HitTarget::Kind::None
         || m_algorithm.controlAt({event->position().x(), event->position().y()});
     setCursor(leads ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
@@ -202,8 +202,8 @@ void BoardView::keyPressEvent(QKeyEvent* event)
 bool BoardView::takeKey(int key)
 {
     if (key == Qt::Key_B) {
-        const auto count = render::tabsOf(m_run.trace()->about(), m_options.vocabulary).size();
-        choose({Subject::Kind::Tab, {}, {}, {}, m_which + 1 < count ? m_which + 1 : 0});
+        const auto count = render::boardTabsOf(m_run.trace()->about(), m_options.vocabulary).size();
+        choose({HitTarget::Kind::Tab, {}, {}, {}, m_which + 1 < count ? m_which + 1 : 0});
         return true;
     }
     const bool moves = key == Qt::Key_Up || key == Qt::Key_Down;
@@ -226,9 +226,9 @@ void BoardView::use(const render::RuleControl& control)
     if (!*m_state || showsPreview()) {
         return; // the control is of another trace
     }
-    m_algorithm.use(control);
+    m_algorithm.activate(control);
     layOut(false);
-    const auto* rule = render::algorithmOf(trace->about()).at(control.key.row).rule;
+    const auto* rule = render::algorithmRowsOf(trace->about()).at(control.key.row).rule;
     if (m_run.has(control.event)) {
         m_run.selection().clear();
         m_cursor.setEvent(control.event, m_run.timeOf(control.event));
@@ -247,12 +247,12 @@ bool BoardView::showAlgorithm(const QString& rule)
         return false;
     }
     const auto& about = m_run.trace()->about();
-    const auto tabs = render::tabsOf(about, m_options.vocabulary);
+    const auto tabs = render::boardTabsOf(about, m_options.vocabulary);
     if (tabs.empty() || tabs.back().kind != "algorithm") {
         return false;
     }
-    choose({Subject::Kind::Tab, {}, {}, {}, tabs.size() - 1});
-    const auto rows = render::algorithmOf(about);
+    choose({HitTarget::Kind::Tab, {}, {}, {}, tabs.size() - 1});
+    const auto rows = render::algorithmRowsOf(about);
     for (std::size_t row = 0; row < rows.size(); ++row) {
         if (rows[row].rule != nullptr && rows[row].rule->name == rule.toStdString()) {
             m_algorithm.opened.reset();
@@ -262,14 +262,14 @@ bool BoardView::showAlgorithm(const QString& rule)
     return true;
 }
 
-void BoardView::choose(const Subject& subject)
+void BoardView::choose(const HitTarget& subject)
 {
-    if (subject.kind == Subject::Kind::Tab) {
+    if (subject.kind == HitTarget::Kind::Tab) {
         m_which = subject.count;
         layOut(false);
-    } else if (subject.kind == Subject::Kind::Node) {
+    } else if (subject.kind == HitTarget::Kind::Node) {
         m_cursor.setNode(subject.node);
-    } else if (subject.kind == Subject::Kind::Cell && *m_state == m_run.state() && m_run.states()) {
+    } else if (subject.kind == HitTarget::Kind::Cell && *m_state == m_run.state() && m_run.states()) {
         m_searches.order(
             {m_board->cells[subject.count], m_run.trace(), m_run.states(), (*m_state)->event});
     }
@@ -298,7 +298,7 @@ bool BoardView::event(QEvent* event)
     }
     const auto* help = static_cast<QHelpEvent*>(event);
     const auto subject = subjectAt(help->pos());
-    if (subject.kind != Subject::Kind::Cell) {
+    if (subject.kind != HitTarget::Kind::Cell) {
         QToolTip::hideText();
         return true;
     }

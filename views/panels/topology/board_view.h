@@ -32,7 +32,7 @@ public:
 
     [[nodiscard]] const render::Board& board() const { return *m_board; }
     [[nodiscard]] bool isMoving() const { return m_frames.isActive(); }
-    [[nodiscard]] const render::AlgorithmView& algorithm() const { return m_algorithm; }
+    [[nodiscard]] const render::AlgorithmViewState& algorithm() const { return m_algorithm; }
 
     /// A state of another run, which the nodes and the board show while a fault is dragged. Nothing
     /// in it can be clicked, because its events are not those of the open run.
@@ -76,7 +76,7 @@ private:
     /// A search for the event that wrote a cell.
     struct Search
     {
-        render::Cell cell;
+        render::CellSource cell;
         trace::TracePtr trace;
         std::shared_ptr<const trace::StateSource> states;
         EventId cursor;
@@ -84,11 +84,11 @@ private:
 
     void dress();
     void layOut(bool animated);
-    void choose(const render::Subject& subject);
+    void choose(const render::HitTarget& subject);
     void use(const render::RuleControl& control);
     bool takeKey(int key);
     void goTo(const trace::TracePtr& trace, NodeId node, EventId event);
-    [[nodiscard]] render::Subject subjectAt(QPointF at) const;
+    [[nodiscard]] render::HitTarget subjectAt(QPointF at) const;
     [[nodiscard]] render::Drawing shown() const;
 
     const common::theme::Theme& m_theme;
@@ -99,7 +99,7 @@ private:
     render::TopologyOptions m_options;
     common::run::OfTrace<session::StatePtr> m_state{m_run}; ///< the one that m_board shows
     std::size_t m_which = 0; ///< among the run's boards
-    render::AlgorithmView m_algorithm;
+    render::AlgorithmViewState m_algorithm;
     int m_wheel = 0; ///< what is left of its turns, in eighths of a degree
     common::run::OfTrace<render::Board> m_board{m_run};
     render::Drawing m_before; ///< what the animation leaves

@@ -43,8 +43,8 @@ void Legend::arrange()
     }
     auto translated = translatedTexts();
     common::run::EventFormatter::translate(translated.terms, m_about->card.id);
-    translated.terms = translated.terms.staged(m_staging);
-    m_entries = render::legend(*m_about, translated, *m_measure);
+    translated.terms = translated.terms.withStaging(m_staging);
+    m_entries = render::legendEntries(*m_about, translated, *m_measure);
     QStringList texts;
     for (const auto& entry : m_entries) {
         texts << QString::fromStdString(entry.text);
@@ -102,10 +102,10 @@ render::LegendTexts Legend::translatedTexts()
     words.refusal = tr("A refusal").toStdString();
     words.heartbeat = tr("A heartbeat").toStdString();
     words.stream = tr("Many requests: new, waiting, waiting long").toStdString();
-    words.answers = tr("Their responses: succeeded, refused").toStdString();
+    words.responses = tr("Their responses: succeeded, refused").toStdString();
     words.lost = tr("A dropped message").toStdString();
     words.held = tr("A message held by a message rule").toStdString();
-    words.wall =
+    words.partition =
         tr("A partition. Drag a line between nodes to create one; click the wall to heal it.")
             .toStdString();
     words.cut = tr("A cut link").toStdString();

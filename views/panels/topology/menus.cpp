@@ -20,7 +20,7 @@
 namespace lightcone::panels::topology {
 
 using common::run::EventFormatter;
-using render::Subject;
+using render::HitTarget;
 
 using NodeGroup = lessons::MenuGroup::Kind;
 
@@ -99,7 +99,7 @@ QMenu* Topology::regionMenu(const trace::Region& region, QWidget* parent)
     return menu;
 }
 
-void Topology::openRegionMenu(const Subject& region, QPoint at)
+void Topology::openRegionMenu(const HitTarget& region, QPoint at)
 {
     if (offersFaults()) {
         openMenu(regionMenu(m_run.trace()->about().regions.at(region.count), this), at);
@@ -201,7 +201,7 @@ QMenu* Topology::linkMenu(NodeId from, NodeId to)
     return menu;
 }
 
-QMenu* Topology::messageMenu(const Subject& flight)
+QMenu* Topology::messageMenu(const HitTarget& flight)
 {
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
@@ -244,22 +244,22 @@ void Topology::contextMenuEvent(QContextMenuEvent* event)
     // A lesson's stage may have the board alone.
     const auto at = QPointF(m_board->mapFrom(this, event->pos()));
     const auto onBoard =
-        m_board->isVisible() ? m_board->board().drawing.hit({at.x(), at.y()}) : Subject{};
-    if (m_drawing->items.empty() && onBoard.kind != Subject::Kind::Node) {
+        m_board->isVisible() ? m_board->board().drawing.hitTest({at.x(), at.y()}) : HitTarget{};
+    if (m_drawing->items.empty() && onBoard.kind != HitTarget::Kind::Node) {
         return;
     }
-    const auto subject = onBoard.kind == Subject::Kind::Node ? onBoard : subjectAt(event->pos());
+    const auto subject = onBoard.kind == HitTarget::Kind::Node ? onBoard : subjectAt(event->pos());
     // A message's menu also leads to its sending.
-    const bool hasMenu = offersFaults() || subject.kind == Subject::Kind::Flight;
-    switch (hasMenu ? subject.kind : Subject::Kind::None) {
-    case Subject::Kind::Node:
+    const bool hasMenu = offersFaults() || subject.kind == HitTarget::Kind::Flight;
+    switch (hasMenu ? subject.kind : HitTarget::Kind::None) {
+    case HitTarget::Kind::Node:
         m_cursor.setNode(subject.node);
         return openMenu(nodeMenu(subject.node), event->globalPos());
-    case Subject::Kind::Region:
+    case HitTarget::Kind::Region:
         return openRegionMenu(subject, event->globalPos());
-    case Subject::Kind::Link:
+    case HitTarget::Kind::Link:
         return openMenu(linkMenu(subject.node, subject.peer), event->globalPos());
-    case Subject::Kind::Flight:
+    case HitTarget::Kind::Flight:
         return openMenu(messageMenu(subject), event->globalPos());
     default:
         break;
@@ -287,8 +287,8 @@ QString Topology::spoken(NodeId node) const
     QStringList parts;
     for (const auto& item : m_drawing->items) {
         const auto* text = std::get_if<render::TextItem>(&item.shape);
-        if (text != nullptr && item.subject.kind == Subject::Kind::Node
-            && item.subject.node == node) {
+        if (text != nullptr && item.hitTarget.kind == HitTarget::Kind::Node
+            && item.hitTarget.node == node) {
             parts << QString::fromStdString(text->text);
         }
     }
@@ -309,7 +309,7 @@ void Topology::announceSelection()
     }
 }
 
-QString Topology::describe(const Subject& subject) const
+QString Topology::describe(const HitTarget& subject) const
 {
     if (!m_run.isOpen() || !m_run.trace() || !m_run.state()) {
         return {};
@@ -319,8 +319,8 @@ QString Topology::describe(const Subject& subject) const
     const auto cutLine = cut.isEmpty() ? cut : QStringLiteral("<br>") + cut;
     // Timers, types and fields would say what a lesson has left out.
     const bool isMessage =
-        subject.kind == Subject::Kind::Flight || subject.kind == Subject::Kind::Message;
-    if (m_run.staging() && subject.kind == Subject::Kind::Node) {
+        subject.kind == HitTarget::Kind::Flight || subject.kind == HitTarget::Kind::Message;
+    if (m_run.staging() && subject.kind == HitTarget::Kind::Node) {
         return plainTip(spoken(subject.node));
     }
     if (m_run.staging() && isMessage && m_run.has(subject.event)) {
@@ -330,7 +330,7 @@ QString Topology::describe(const Subject& subject) const
                             .trimmed());
     }
     switch (subject.kind) {
-    case Subject::Kind::Node: {
+    case HitTarget::Kind::Node: {
         const auto* node = m_run.state()->node(subject.node);
         auto text = QStringLiteral("<b>%1</b>").arg(shownName(subject.node).toHtmlEscaped());
         if (node == nullptr) {
@@ -360,15 +360,15 @@ QString Topology::describe(const Subject& subject) const
         }
         return text;
     }
-    case Subject::Kind::Link:
+    case HitTarget::Kind::Link:
         return offersFaults()
             ? tr("<b>%1 – %2</b><br>Click to cut or heal the link; Shift+click for one direction")
                     .arg(shownName(subject.node).toHtmlEscaped(),
                          shownName(subject.peer).toHtmlEscaped())
                 + cutLine
             : QString();
-    case Subject::Kind::Flight:
-    case Subject::Kind::Message: {
+    case HitTarget::Kind::Flight:
+    case HitTarget::Kind::Message: {
         if (!subject.event || subject.event.value > m_run.events()) {
             return {};
         }
@@ -391,14 +391,14 @@ QString Topology::describe(const Subject& subject) const
         }
         return text;
     }
-    case Subject::Kind::Region:
+    case HitTarget::Kind::Region:
         return tipOf(trace.about().regions.at(subject.count));
-    case Subject::Kind::Wall:
+    case HitTarget::Kind::Wall:
         return tr("No message crosses this partition. Click to heal all links.") + cutLine;
-    case Subject::Kind::None:
+    case HitTarget::Kind::None:
         return offersFaults() ? tr("Drag a line between the nodes to partition the network")
                               : QString();
-    case Subject::Kind::Bundle:
+    case HitTarget::Kind::Bundle:
         return tr("%Ln clients", nullptr, static_cast<int>(subject.count));
     default:
         return {};

@@ -26,7 +26,7 @@ void Topology::positionPartitionButton()
         const render::Rect button{place.x(), place.y(), place.width(), place.height()};
         const auto covers = [&](const auto& card) { return card.second.overlaps(button); };
         return std::ranges::none_of(m_layout->nodes, covers)
-            && std::ranges::none_of(m_layout->clients, covers) && !m_layout->crowd.overlaps(button);
+            && std::ranges::none_of(m_layout->clients, covers) && !m_layout->sharedClientCard.overlaps(button);
     };
     const int upper = above.y() + above.height() + 2;
     const int lower = static_cast<int>(m_area.height) - above.y() - above.height();
@@ -47,7 +47,7 @@ void Topology::paintPartitionHint(QPainter& painter) const
 {
     using namespace render;
     const auto middle = m_area.centre();
-    const auto words = fit(*m_measure,
+    const auto words = fitText(*m_measure,
                            {{middle.x, middle.y + 4.5},
                             tr("Drag a line between the nodes").toStdString(),
                             ColorRole::Panel,
@@ -60,7 +60,7 @@ void Topology::paintPartitionHint(QPainter& painter) const
                       {0.62 * m_area.width, 0.9 * m_area.height},
                       {ColorRole::Bad, 3, Dash::Dashed, 0.6},
                       true});
-    hint.add(RectItem{boxOf(*m_measure, words).grown(8), 6, {ColorRole::Text}});
+    hint.add(RectItem{textBounds(*m_measure, words).grown(8), 6, {ColorRole::Text}});
     hint.add(words);
     m_painter->paint(painter, hint);
 }

@@ -34,7 +34,7 @@
 namespace lightcone::panels::topology {
 
 using common::run::EventFormatter;
-using render::Subject;
+using render::HitTarget;
 
 namespace {
 
@@ -54,7 +54,7 @@ session::StatePtr withSelectedFlights(const session::StatePtr& state,
     }
     auto own = std::make_shared<trace::ClusterState>(*state);
     std::erase_if(own->flights, [&](const trace::Flight& flight) {
-        return !selection.request()->shown.has(flight.message);
+        return !selection.request()->shown.hasEvent(flight.message);
     });
     return own;
 }
@@ -130,7 +130,7 @@ void Topology::dress()
     scissors.fill(Qt::transparent);
     QPainter painter(&scissors);
     m_painter->paint(
-        painter, {18, 18, {{render::MarkItem{render::Mark::Cut, {9, 9}, 16, render::ColorRole::Muted}}}});
+        painter, {18, 18, {{render::IconItem{render::IconKind::Cut, {9, 9}, 16, render::ColorRole::Muted}}}});
     painter.end();
     m_partitionButton->setIcon(QPixmap::fromImage(scissors));
     m_shownState->reset();
@@ -144,19 +144,19 @@ render::TopologyOptions Topology::options() const
     options.width = m_area.width;
     options.height = m_area.height;
     options.selected = m_cursor.node();
-    options.hovered = m_hovered->kind == Subject::Kind::None && m_cursor.message()
-        ? Subject{Subject::Kind::Flight, m_cursor.message()}
+    options.hovered = m_hovered->kind == HitTarget::Kind::None && m_cursor.message()
+        ? HitTarget{HitTarget::Kind::Flight, m_cursor.message()}
         : *m_hovered;
     options.positions = m_positions;
     options.highlight = *m_highlight;
     options.replay = *m_replay;
-    options.covered = m_covered;
+    options.coveredFields = m_covered;
     options.silentNodes = common::run::silentNodes(m_run);
     options.scale = m_scale;
     options.zoom = m_zoom;
     EventFormatter::translate(options.vocabulary,
                        m_run.trace() ? m_run.trace()->about().card.id : std::string());
-    options.vocabulary = options.vocabulary.staged(m_run.staging());
+    options.vocabulary = options.vocabulary.withStaging(m_run.staging());
     options.gauges = m_run.staged().gauges();
     // The state may belong to an older event, so time is limited to the cursor's instant.
     options.now = m_cursor.instant();
@@ -176,7 +176,7 @@ render::TopologyOptions Topology::options() const
         const auto& pace = m_run.snapshot().pace;
         const bool plays = m_run.snapshot().running && pace.kind == session::Pace::Kind::Scaled;
         const double seconds = plays ? 0.5 * pace.factor : 0.008;
-        options.falling = Duration(static_cast<std::int64_t>(seconds * 1e9));
+        options.lostMessageLifetime = Duration(static_cast<std::int64_t>(seconds * 1e9));
     }
     return options;
 }
@@ -187,13 +187,13 @@ bool Topology::isShown(const render::TopologyOptions& requested) const
     const auto same = [](const auto& a, const auto& b) {
         return a.first == b.first && a.second.x == b.second.x && a.second.y == b.second.y;
     };
-    const auto moves = [](const render::Item& item) { return item.key != 0; };
+    const auto moves = [](const render::DrawingItem& item) { return item.key != 0; };
     return *m_shownState == m_board->shownState() && requested.width == shown.width
         && requested.height == shown.height && requested.selected == shown.selected
         && requested.hovered == shown.hovered && requested.highlight == shown.highlight
-        && requested.covered == shown.covered && requested.silentNodes == shown.silentNodes
+        && requested.coveredFields == shown.coveredFields && requested.silentNodes == shown.silentNodes
         && requested.scale == shown.scale && requested.zoom == shown.zoom && requested.replay == shown.replay
-        && requested.falling == shown.falling && requested.vocabulary.phrases == shown.vocabulary.phrases
+        && requested.lostMessageLifetime == shown.lostMessageLifetime && requested.vocabulary.phrases == shown.vocabulary.phrases
         && requested.vocabulary.staging == shown.vocabulary.staging && requested.gauges == shown.gauges
         && std::ranges::equal(requested.positions, shown.positions, same)
         && (requested.now == shown.now
@@ -244,7 +244,7 @@ void Topology::refresh()
         m_board->showsPreview() ? state : withSelectedFlights(state, m_run.selection());
     const auto before = std::exchange(
         *m_drawing,
-        render::topology(about, *drawn, m_board->shownTrace().get(), requested, *m_measure));
+        render::drawTopology(about, *drawn, m_board->shownTrace().get(), requested, *m_measure));
     m_legendButton->show();
     positionNodeBar();
     positionPartitionButton();
@@ -295,9 +295,9 @@ QString Topology::shownName(NodeId node) const
     return QString::fromStdString(renamed ? staging->nodeNames.at(node) : name(node));
 }
 
-Subject Topology::subjectAt(QPointF at) const
+HitTarget Topology::subjectAt(QPointF at) const
 {
-    return m_board->showsPreview() ? Subject{} : m_drawing->hit({at.x(), at.y()}, 5);
+    return m_board->showsPreview() ? HitTarget{} : m_drawing->hitTest({at.x(), at.y()}, 5);
 }
 
 bool Topology::isCut(NodeId from, NodeId to) const
@@ -345,7 +345,7 @@ void Topology::mousePressEvent(QMouseEvent* event)
     m_pressed = event->position();
     m_modifiers = event->modifiers();
     const auto subject = subjectAt(m_pressed);
-    if (subject.kind == Subject::Kind::Node && !m_partitionButton->isChecked()) {
+    if (subject.kind == HitTarget::Kind::Node && !m_partitionButton->isChecked()) {
         m_drag = Drag::OnCard;
         m_dragged = subject.node;
         if (const auto* rect = m_layout->find(subject.node)) {
@@ -385,9 +385,9 @@ void Topology::mouseMoveEvent(QMouseEvent* event)
         return;
     }
     const auto subject = subjectAt(at);
-    const bool draws = subject.kind == Subject::Kind::None || m_partitionButton->isChecked();
+    const bool draws = subject.kind == HitTarget::Kind::None || m_partitionButton->isChecked();
     const bool isIdle =
-        m_drawing->items.empty() || (!offersFaults() && subject.kind != Subject::Kind::Node);
+        m_drawing->items.empty() || (!offersFaults() && subject.kind != HitTarget::Kind::Node);
     setCursor(isIdle ? Qt::ArrowCursor : draws ? Qt::CrossCursor : Qt::PointingHandCursor);
     if (!(subject == *m_hovered)) {
         *m_hovered = subject;
@@ -421,16 +421,16 @@ void Topology::mouseReleaseEvent(QMouseEvent* event)
         const auto subject = subjectAt(m_pressed);
         if (m_partitionButton->isChecked()) {
             m_partitionButton->setChecked(false);
-        } else if (subject.kind == Subject::Kind::Region) {
+        } else if (subject.kind == HitTarget::Kind::Region) {
             openRegionMenu(subject, event->globalPosition().toPoint());
-        } else if (subject.kind == Subject::Kind::Wall) {
+        } else if (subject.kind == HitTarget::Kind::Wall) {
             act("heal");
-        } else if (subject.kind == Subject::Kind::Link) {
+        } else if (subject.kind == HitTarget::Kind::Link) {
             toggleLink(subject.node, subject.peer, m_modifiers & Qt::ShiftModifier);
-        } else if (subject.kind == Subject::Kind::Flight
-                   || subject.kind == Subject::Kind::Message) {
+        } else if (subject.kind == HitTarget::Kind::Flight
+                   || subject.kind == HitTarget::Kind::Message) {
             m_cursor.setMessage(subject.event);
-        } else if (subject.kind == Subject::Kind::None) {
+        } else if (subject.kind == HitTarget::Kind::None) {
             m_cursor.setNode({});
         }
         break;
@@ -445,7 +445,7 @@ void Topology::mouseReleaseEvent(QMouseEvent* event)
 void Topology::mouseDoubleClickEvent(QMouseEvent* event)
 {
     if (event->button() == Qt::LeftButton
-        && subjectAt(event->position()).kind == Subject::Kind::None) {
+        && subjectAt(event->position()).kind == HitTarget::Kind::None) {
         if (m_zoom.factor > 1) {
             setZoom({});
         } else {
@@ -499,7 +499,7 @@ bool Topology::event(QEvent* event)
         }
         return true;
     }
-    if (event->type() == QEvent::Leave && m_hovered->kind != Subject::Kind::None) {
+    if (event->type() == QEvent::Leave && m_hovered->kind != HitTarget::Kind::None) {
         *m_hovered = {};
         refresh();
     }
@@ -610,7 +610,7 @@ void Topology::setHighlight(const render::Highlight& highlight)
     }
 }
 
-void Topology::setReplay(const std::optional<render::Replay>& replay)
+void Topology::setReplay(const std::optional<render::ReplayMoment>& replay)
 {
     if (std::exchange(*m_replay, replay) != replay) {
         refresh();
@@ -653,13 +653,13 @@ void Topology::setZoom(const render::Zoom& zoom)
 void Topology::zoomAround(QPointF at, double by)
 {
     if (by > 0) {
-        setZoom(m_zoom.around({at.x(), at.y()}, m_zoom.factor * by, m_area.width, m_area.height));
+        setZoom(m_zoom.zoomedAround({at.x(), at.y()}, m_zoom.factor * by, m_area.width, m_area.height));
     }
 }
 
 QPointF Topology::whole(QPointF seen) const
 {
-    return toQt(m_zoom.whole({seen.x(), seen.y()}, m_area.width, m_area.height));
+    return toQt(m_zoom.toPicture({seen.x(), seen.y()}, m_area.width, m_area.height));
 }
 
 void Topology::showLegend(bool shown)

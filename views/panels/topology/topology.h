@@ -50,7 +50,7 @@ public:
 
     /// What lights up while a text is read. An empty value ends it.
     void setHighlight(const render::Highlight& highlight);
-    void setReplay(const std::optional<render::Replay>& replay);
+    void setReplay(const std::optional<render::ReplayMoment>& replay);
     /// The state fields that cards hide while a question is open. An empty list shows all again.
     void setCovered(const std::vector<std::string>& fields);
     /// The size of cards and their type, from 0.5 to 4. Zero, the default: as large as the room
@@ -72,10 +72,10 @@ public:
     /// The context menus. The caller owns them.
     QMenu* nodeMenu(NodeId node);
     QMenu* linkMenu(NodeId from, NodeId to);
-    QMenu* messageMenu(const render::Subject& flight);
+    QMenu* messageMenu(const render::HitTarget& flight);
 
     /// The tooltip for an element, or for the ground between them.
-    [[nodiscard]] QString describe(const render::Subject& subject) const;
+    [[nodiscard]] QString describe(const render::HitTarget& subject) const;
 
     /// What a screen reader says of a node: the words on its card.
     [[nodiscard]] QString spoken(NodeId node) const;
@@ -127,13 +127,13 @@ private:
     void offer(QMenu& menu, faults::actions::MenuSection group, const faults::actions::MenuTarget& target);
     void offer(QMenu& menu, const QString& text, const std::string& line);
     QMenu* regionMenu(const trace::Region& region, QWidget* parent);
-    void openRegionMenu(const render::Subject& region, QPoint at);
+    void openRegionMenu(const render::HitTarget& region, QPoint at);
     [[nodiscard]] QString tipOf(const trace::Region& region) const;
     void openMenu(QMenu* menu, QPoint at);
     [[nodiscard]] std::string name(NodeId node) const;
     [[nodiscard]] QString shownName(NodeId node) const;
     [[nodiscard]] bool isCut(NodeId from, NodeId to) const;
-    [[nodiscard]] render::Subject subjectAt(QPointF at) const;
+    [[nodiscard]] render::HitTarget subjectAt(QPointF at) const;
     [[nodiscard]] render::TopologyOptions options() const;
 
     const common::theme::Theme& m_theme;
@@ -145,7 +145,7 @@ private:
     common::run::OfTrace<render::TopologyLayout> m_layout{m_run};
     std::map<NodeId, render::Point> m_positions;
     common::run::OfTrace<render::Highlight> m_highlight{m_run};
-    common::run::OfTrace<std::optional<render::Replay>> m_replay{m_run};
+    common::run::OfTrace<std::optional<render::ReplayMoment>> m_replay{m_run};
     std::vector<std::string> m_covered;
     double m_scale = 0;
     Parts m_parts = Parts::Both;
@@ -160,7 +160,7 @@ private:
     common::run::OfTrace<session::StatePtr> m_shownState{m_run};
     render::TopologyOptions m_shownOptions;
     NodeId m_announced{};
-    common::run::OfTrace<render::Subject> m_hovered{m_run};
+    common::run::OfTrace<render::HitTarget> m_hovered{m_run};
     Drag m_drag = Drag::None;
     NodeId m_dragged{};
     QPointF m_pressed;

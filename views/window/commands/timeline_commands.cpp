@@ -74,13 +74,13 @@ TimelineCommands::TimelineCommands(const WindowContext& shared, Actions& actions
     actions.add("zoomToFit", tr("Zoom to fit"), {}, [this] { m_canvas.fit(); });
     actions.add("stepsAxis", tr("Switch between steps and time"), {},
                 [this] { m_canvas.chooseSteps(!m_canvas.showsSteps()); });
-    const auto turn = [this](render::Clocks clocks) {
-        m_canvas.chooseClocks(m_canvas.clocks() == clocks ? render::Clocks::None : clocks);
+    const auto turn = [this](render::ClockKind clocks) {
+        m_canvas.chooseClocks(m_canvas.clocks() == clocks ? render::ClockKind::None : clocks);
     };
     actions.add("lamportClocks", tr("Show or hide Lamport clocks"), {},
-                [turn] { turn(render::Clocks::Lamport); });
+                [turn] { turn(render::ClockKind::Lamport); });
     actions.add("vectorClocks", tr("Show or hide vector clocks"), {},
-                [turn] { turn(render::Clocks::Vector); });
+                [turn] { turn(render::ClockKind::Vector); });
     actions.add("hideTypes", tr("Hide message types…"), {}, [this] { askTypes(); });
     actions.add("foldNodes", tr("Fold nodes into one lane…"), {}, [this] { askNodes(); });
     actions.add("foldQuiet", tr("Fold all quiet intervals"), {}, [this] { foldQuiet({}); });
@@ -120,7 +120,7 @@ void TimelineCommands::refresh()
 
 void TimelineCommands::fill(QMenu& menu, QPoint at)
 {
-    using Kind = render::Subject::Kind;
+    using Kind = render::HitTarget::Kind;
     const auto subject = m_canvas.subjectAt(at);
     const auto event = m_canvas.eventAt(at);
     const auto trace = m_shared.run.trace();
@@ -206,7 +206,7 @@ void TimelineCommands::askNodes()
 void TimelineCommands::foldQuiet(std::optional<Instant> around)
 {
     auto folds = render::quietIntervals(*m_shared.run.trace(), EventId(m_shared.run.events()));
-    const auto isWanted = [&](const render::Fold& fold) {
+    const auto isWanted = [&](const render::FoldedInterval& fold) {
         return !around || (fold.from <= *around && *around <= fold.to);
     };
     if (std::ranges::none_of(folds, isWanted)) {
@@ -214,9 +214,9 @@ void TimelineCommands::foldQuiet(std::optional<Instant> around)
                      "or role change."));
         return;
     }
-    std::erase_if(folds, [&](const render::Fold& fold) {
+    std::erase_if(folds, [&](const render::FoldedInterval& fold) {
         return !isWanted(fold)
-            && std::ranges::count(m_canvas.scale().folds, fold.from, &render::Fold::from) == 0;
+            && std::ranges::count(m_canvas.scale().folds, fold.from, &render::FoldedInterval::from) == 0;
     });
     m_canvas.foldTime(std::move(folds));
 }

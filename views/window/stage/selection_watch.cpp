@@ -40,9 +40,9 @@ bool SelectionWatch::eventFilter(QObject* watched, QEvent* event)
         if (const auto* nodes = qobject_cast<panels::topology::Topology*>(watched);
             nodes != nullptr && type == QEvent::MouseButtonRelease) {
             const auto at = static_cast<QMouseEvent*>(event)->position();
-            const auto hit = nodes->drawing().hit({at.x(), at.y()}, 5);
+            const auto hit = nodes->drawing().hitTest({at.x(), at.y()}, 5);
             // A click on the selected node selects it anew.
-            node = hit.kind == render::Subject::Kind::Node ? NodeId() : node;
+            node = hit.kind == render::HitTarget::Kind::Node ? NodeId() : node;
         }
         QTimer::singleShot(0, this, [this, node, at = m_cursor.event()] { compare(node, at); });
     }

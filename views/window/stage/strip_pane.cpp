@@ -69,9 +69,9 @@ void StripPane::readLanes()
     m_lanes.clear();
     for (const auto& item : shown->drawing.items) {
         const auto* box = std::get_if<render::RectItem>(&item.shape);
-        if (box != nullptr && item.subject.kind == render::Subject::Kind::Lane
+        if (box != nullptr && item.hitTarget.kind == render::HitTarget::Kind::Lane
             && box->rect.x < shown->scale.gutter) {
-            m_lanes.emplace_back(item.subject.node, box->rect.centre().y);
+            m_lanes.emplace_back(item.hitTarget.node, box->rect.centre().y);
         }
     }
 }
@@ -97,7 +97,7 @@ std::optional<StripPane::Target> StripPane::targetAt(QPointF at) const
     }
     const auto subject = m_canvas.subjectAt(at);
     for (const auto& bar : m_strip->runStrip()->bars) {
-        if (subject.kind == render::Subject::Kind::Fault && subject.event == bar.subject.event) {
+        if (subject.kind == render::HitTarget::Kind::Fault && subject.event == bar.hitTarget.event) {
             const double left = scale.x(bar.from);
             const double right = scale.x(bar.to.value_or(m_run.now()));
             return Target{at, bar, panels::strip::gripAt({left, 0, right - left, 0}, at.x())};
@@ -109,7 +109,7 @@ std::optional<StripPane::Target> StripPane::targetAt(QPointF at) const
 void StripPane::drag(const Target& target, const QMouseEvent& event)
 {
     const auto& scale = m_canvas.scale();
-    const auto step = roundStep(scale, panels::strip::mouseStep);
+    const auto step = roundTickInterval(scale, panels::strip::mouseStep);
     const auto first = scale.at(target.position.x());
     const auto last = scale.at(event.position().x());
     if (!target.bar.act) {

@@ -26,7 +26,7 @@ private:
     struct Target
     {
         QPointF position{};
-        render::ActBar bar{}; ///< without an act: a new fault of its node
+        render::FaultActBar bar{}; ///< without an act: a new fault of its node
         panels::strip::Grip grip = panels::strip::Grip::Whole;
     };
 

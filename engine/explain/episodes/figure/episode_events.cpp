@@ -226,9 +226,9 @@ private:
         const auto& payload = m_trace[m_episode.event].payload;
         const auto rule = payload ? payload->describe() : describe::Value{};
         const auto& about = m_trace.about();
-        const render::Scope scope(about, &rule);
+        const render::ValueFormatter scope(about, &rule);
         const auto fits = [&](const char* field, std::string_view value) {
-            return !scope.holds(field) || scope.text(field, {}) == value;
+            return !scope.holds(field) || scope.formatPath(field, {}) == value;
         };
         const auto sent = drop.cause ? m_trace[drop.cause].payload : nullptr;
         return scope.holds("action=drop") && fits("from", about.nameOf(drop.node))
@@ -290,7 +290,7 @@ private:
                 diagram.waits.push_back({*from + Duration(1), *to - Duration(1)});
             }
         }
-        std::ranges::sort(diagram.waits, {}, &render::SequenceEvents::Wait::from);
+        std::ranges::sort(diagram.waits, {}, &render::SequenceEvents::WaitInterval::from);
     }
 
     const trace::Trace& m_trace;

@@ -35,7 +35,7 @@ void addFaultsOfProtocol(render::SequenceDiagram& diagram, const RequestExplanat
     for (const auto& [node, span, text] : reported.faults) {
         if (span.to > request.request.submittedAt
             && std::ranges::count(diagram.lanes, node, &render::SequenceDiagram::Lane::node) > 0
-            && std::ranges::count(diagram.bars, node, &render::SequenceDiagram::Bar::node) == 0) {
+            && std::ranges::count(diagram.bars, node, &render::SequenceDiagram::StateBar::node) == 0) {
             diagram.bars.push_back({node, text, render::ColorRole::Bad, span.event,
                                    span.isOpen() ? EventId{} : trace::eventAt(trace, span.to)});
         }
@@ -110,7 +110,7 @@ Figure figureOf(const Episode& episode, const EpisodeFinder& finder, const trace
     }
     if (witness) {
         addFaultsOfProtocol(figure.diagram, *witness, trace, vocabulary);
-        figure.legend = render::fill(vocabulary.translate("Only request {} is drawn."),
+        figure.legend = render::fillPlaceholders(vocabulary.translate("Only request {} is drawn."),
                                   {analysis::requests::nameOf(witness->request.id, about)});
     }
     return withKeyOfGuesses(std::move(figure), vocabulary);

@@ -79,7 +79,7 @@ render::Drawing drawFigures(std::span<const Figure> figures, const FigureProvena
     const auto write = [&](const std::string& text, double size, ColorRole color, Typeface face,
                            double indent = 0) {
         // Other people's fonts may be wider.
-        for (auto& line : render::wrapped(measure, text, face, size, 0.94 * room - indent)) {
+        for (auto& line : render::wrapText(measure, text, face, size, 0.94 * room - indent)) {
             all.height += std::round(1.45 * size);
             all.add(
                 render::TextItem{{margin + indent, all.height}, std::move(line), color, size, face});

@@ -118,7 +118,7 @@ private:
         std::string all;
         for (const auto& text : texts) {
             for (const auto& line :
-                 render::wrapped(m_measure, text, render::Typeface::Ui, 17, room)) {
+                 render::wrapText(m_measure, text, render::Typeface::Ui, 17, room)) {
                 all += (all.empty() ? "" : "\n") + line;
             }
         }

@@ -14,7 +14,7 @@ FigureProvenance provenanceOf(const trace::About& about, const std::string& scen
     const bool repeats = parsed && !scenario.empty();
     std::vector<std::string> parts{
         repeats ? vocabulary.translate(parsed->title) : "", vocabulary.translate(about.card.title),
-        repeats ? render::fill(vocabulary.translate("seed {}"), {std::to_string(about.seed)}) : "",
+        repeats ? render::fillPlaceholders(vocabulary.translate("seed {}"), {std::to_string(about.seed)}) : "",
         "Lightcone " + version};
     std::erase(parts, "");
     return {fmt::to_string(fmt::join(parts, " · ")),

@@ -43,7 +43,7 @@ struct RequestExplanation
     EventId nextSimilar{}; ///< its Request event
 
     render::SequenceEvents diagramEvents{};
-    render::ShownRequest shown{};
+    render::FocusedRequest shown{};
     bool isComplete = true; ///< otherwise these two lack the middle of its events
     std::vector<EventId> stops{}; ///< of stepping within it, in order; never empty
 

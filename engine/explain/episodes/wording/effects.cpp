@@ -259,7 +259,7 @@ EpisodeText EpisodeFormatter::formatProtocolEpisode() const
         return {formatPattern(hasOneNode() ? "{node} is not polled" : "{node} are not polled")};
     }
     if (row == nullptr) {
-        return {m_vocabulary.named(episode.name())};
+        return {m_vocabulary.displayName(episode.name())};
     }
     const auto tone = meaningOf(*row, "tone");
     const auto many = meaningOf(*row, "many");

@@ -38,7 +38,7 @@ EpisodeText EpisodeFormatter::formatFault() const
         : EpisodeText{lifecycleTitle()};
     if (!m_episode.text.empty() && m_episode.text != trace::silentNote
         && (is(EpisodeType::Silence) || is(EpisodeType::Crash) || is(EpisodeType::Pause))) {
-        formatter.lines.push_back(is(EpisodeType::Silence) ? asSentence(render::noteOf(
+        formatter.lines.push_back(is(EpisodeType::Silence) ? asSentence(render::noteWithNodeName(
                                     m_about, hasOneNode() ? m_episode.nodes.front() : NodeId{},
                                     m_episode.text, formatPattern("{text}")))
                                                   : formatPattern("From its log: {text}"));
@@ -54,7 +54,7 @@ EpisodeText EpisodeFormatter::formatFault() const
             formatPattern(healed.size() == 1 ? "This also healed the link between {who}."
                                    : "This also healed {number} cut links.",
                 {{"who", joinNodeNames(std::array{healed.front().first, healed.front().second})},
-                 {"number", render::grouped(healed.size())}}));
+                 {"number", render::withThousandsSeparators(healed.size())}}));
     }
     formatter.tone = describe::Tone::Bad;
     return formatter;
@@ -240,7 +240,7 @@ EpisodeText EpisodeFormatter::formatDigest() const
     if (faults + recoveries > 0) {
         text.lines.push_back(formatPattern(
             "Faults: {faults}. Recoveries: {recoveries}.",
-            {{"faults", render::grouped(faults)}, {"recoveries", render::grouped(recoveries)}}));
+            {{"faults", render::withThousandsSeparators(faults)}, {"recoveries", render::withThousandsSeparators(recoveries)}}));
     }
     return text;
 }

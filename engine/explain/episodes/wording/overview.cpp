@@ -44,7 +44,7 @@ void showInOverview(const EpisodeLog& episodeLog, const trace::About& about, ren
         const bool isReported =
             trace::capabilitiesOf(about).seesStart || std::ranges::any_of(episodeLog.episodes, tellsIt);
         if (length >= std::chrono::seconds(1) || isReported) {
-            options.gaps.push_back(
+            options.outages.push_back(
                 {outage.from, outage.to, durationText(length, about, options.vocabulary)});
         }
     }

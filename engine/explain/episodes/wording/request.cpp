@@ -70,7 +70,7 @@ public:
                 formatPattern(m_explanation.sequel           ? "{number} more timed out after the same waits."
                         : m_explanation.similarCount == 1 ? "1 more request ended like this."
                                              : "{number} more requests ended like this.",
-                    {{"number", render::grouped(m_explanation.similarCount)}});
+                    {{"number", render::withThousandsSeparators(m_explanation.similarCount)}});
         }
         formatter.mainFault = m_explanation.faults.empty() ? "" : titleOf(m_explanation.faults.front().second);
         return formatter;
@@ -132,12 +132,12 @@ private:
         if (m_request.outcome == analysis::requests::Outcome::Unknown) {
             append(
                 text,
-                formatPattern(render::gotNoAnswer(m_trace, m_request.end)
+                formatPattern(render::isUnlabelledTimeout(m_trace, m_request.end)
                         ? "The client timed out, and does not know whether the request took effect."
                         : "The client does not know whether the request took effect."));
         }
         if (m_request.end && m_trace[m_request.end].payload
-            && !render::gotNoAnswer(m_trace, m_request.end)) {
+            && !render::isUnlabelledTimeout(m_trace, m_request.end)) {
             append(text,
                    formatPattern("The response was “{text}”.",
                        {{"text", render::labelOf(m_trace, m_request.end, m_vocabulary).text}}));
@@ -145,7 +145,7 @@ private:
         if (m_request.tries > 1) {
             append(text,
                    formatPattern("The client tried {number} times.",
-                       {{"number", render::grouped(m_request.tries)}}));
+                       {{"number", render::withThousandsSeparators(m_request.tries)}}));
         }
         if (m_explanation.baselineLatency > Duration::zero() && trace::capabilitiesOf(m_about).seesTimes) {
             append(text,
@@ -198,7 +198,7 @@ private:
             step ? render::rulesOfStep(m_trace, step) : std::vector<render::StepRule>();
         if (const auto* rule = mainRuleOf(rules)) {
             const auto reported = fillRuleTemplate(rule->row->told, m_trace, step, rule->values, {}, m_vocabulary);
-            if (reported.isWhole && !reported.text.empty()) {
+            if (reported.isComplete && !reported.text.empty()) {
                 part.links.push_back({reported.text, step});
             }
         }
@@ -262,14 +262,14 @@ private:
         std::uint64_t others = 0;
         for (const auto& [type, count] : stay.ahead) {
             if (groups.size() < maxGroups) {
-                groups.push_back(render::grouped(count) + " × "
+                groups.push_back(render::withThousandsSeparators(count) + " × "
                                  + (type.empty() ? formatPattern("timer") : type));
             } else {
                 others += count;
             }
         }
         if (others > 0) {
-            groups.push_back(formatPattern("{number} more", {{"number", render::grouped(others)}}));
+            groups.push_back(formatPattern("{number} more", {{"number", render::withThousandsSeparators(others)}}));
         }
         if (!groups.empty()) {
             append(text, formatPattern("Ahead in the queue: {list}.", {{"list", m_formatter.joinAsList(groups)}}));
@@ -333,7 +333,7 @@ private:
             const auto who = m_about.nameOf(node);
             append(text,
                    formatPattern(text.starts_with(who + " ") ? unnamed : named,
-                       {{"who", who}, {"number", render::grouped(group.sendCount)}}));
+                       {{"who", who}, {"number", render::withThousandsSeparators(group.sendCount)}}));
         };
         if (group.sendCount > 2) {
             add(group.main.cause->waits.back().node, "It made {number} attempts.",
@@ -395,7 +395,7 @@ private:
             append(text,
                    formatPattern(group.route.size() > 4 ? "The client tried {number} nodes."
                                                 : "The client tried {who}.",
-                       {{"number", render::grouped(group.route.size())},
+                       {{"number", render::withThousandsSeparators(group.route.size())},
                         {"who", m_formatter.joinNodeNames(group.route)}}));
         } else if (pauses && isClient(segment.node) && segment.length() > group.length() / 2) {
             append(text, m_formatter.asSentence(plain(segment)));

@@ -46,7 +46,7 @@ std::vector<std::string> EpisodeFormatter::textsOf(std::vector<Symptom> all, std
     }
     if (!all.empty()) {
         texts.back() = formatPattern("{text} (and {number} similar)",
-                           {{"text", texts.back()}, {"number", render::grouped(all.size())}});
+                           {{"text", texts.back()}, {"number", render::withThousandsSeparators(all.size())}});
     }
     return texts;
 }

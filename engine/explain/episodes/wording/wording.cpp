@@ -64,7 +64,7 @@ std::string EpisodeFormatter::placeholderValue(std::string_view name, const Plac
         return name == "node" ? joinNodeNames(episode.nodes) : m_about.nameOf(episode.formerLeader);
     }
     if (name == "count" || name == "amount") {
-        return render::grouped(name == "count" ? episode.count : episode.amount);
+        return render::withThousandsSeparators(name == "count" ? episode.count : episode.amount);
     }
     if (name == "peers" && !episode.groups.empty()) {
         return joinNodeNames(episode.groups.front());
@@ -90,7 +90,7 @@ std::string EpisodeFormatter::epochText(std::uint64_t epoch) const
 {
     const auto& state = m_about.card.state;
     const auto field = state ? state->fieldWith(describe::Facet::Epoch) : std::nullopt;
-    return m_vocabulary.named(field ? state->fields[*field].name : "term") + " " + std::to_string(epoch);
+    return m_vocabulary.displayName(field ? state->fields[*field].name : "term") + " " + std::to_string(epoch);
 }
 
 std::string EpisodeFormatter::asSentence(const std::string& title) const
@@ -112,7 +112,7 @@ std::string EpisodeFormatter::joinAsList(const std::vector<std::string>& all) co
     return all.size() <= maximum
         ? formatPattern("{list} and {last}", {{"list", list}, {"last", all.back()}})
         : formatPattern("{list} and {number} more",
-              {{"list", list}, {"number", render::grouped(all.size() - maximum + 1)}});
+              {{"list", list}, {"number", render::withThousandsSeparators(all.size() - maximum + 1)}});
 }
 
 std::string EpisodeFormatter::joinNodeNames(std::span<const NodeId> nodes) const
@@ -260,7 +260,7 @@ std::vector<std::string> formatClusterStatus(const EpisodeLog& episodeLog, const
     const auto count = [&](std::uint64_t number, const char* one, const char* several) {
         if (number > 0) {
             lines.push_back(
-                narrator.formatPattern(number == 1 ? one : several, {{"count", render::grouped(number)}}));
+                narrator.formatPattern(number == 1 ? one : several, {{"count", render::withThousandsSeparators(number)}}));
         }
     };
     if (present.hasLeaders && present.leaders.empty()) {

@@ -126,10 +126,10 @@ private:
                 m_corner.y + (at.y + 0.5) * m_cell.y - height / 2, width, height};
     }
 
-    [[nodiscard]] render::Subject subjectOf(std::size_t place) const
+    [[nodiscard]] render::HitTarget subjectOf(std::size_t place) const
     {
         const auto& step = m_tree->steps[place];
-        return {render::Subject::Kind::Event, step.event, step.node, {}, place};
+        return {render::HitTarget::Kind::Event, step.event, step.node, {}, place};
     }
 
     static ColorRole colorOf(Status is)
@@ -168,7 +168,7 @@ private:
         m_drawing.add(render::LineItem{turn, to, stroke, step.delivery == Delivery::Delivered}, subjectOf(place));
         const Point middle{(turn.x + to.x) / 2, (turn.y + to.y) / 2};
         if (step.delivery == Delivery::Lost) {
-            m_drawing.add(render::MarkItem{render::Mark::Death, middle, 12 * m_scale, ColorRole::Bad},
+            m_drawing.add(render::IconItem{render::IconKind::MessageLost, middle, 12 * m_scale, ColorRole::Bad},
                           subjectOf(place));
         }
         if (step.guess) {
@@ -244,7 +244,7 @@ private:
                   [&] {
                       m_drawing.add(render::LineItem{at, {at.x + 20, at.y}, strokeOf(delivery, guess)});
                       if (delivery == Delivery::Lost) {
-                          m_drawing.add(render::MarkItem{render::Mark::Death, {at.x + 10, at.y}});
+                          m_drawing.add(render::IconItem{render::IconKind::MessageLost, {at.x + 10, at.y}});
                       }
                   });
         };

@@ -21,7 +21,7 @@ std::vector<std::string> expectReadableFigure(const render::Drawing& drawing)
     std::vector<std::string> texts;
     for (const auto& item : drawing.items) {
         if (const auto* text = std::get_if<render::TextItem>(&item.shape)) {
-            const auto box = render::boxOf(render::SvgMeasure(), *text).grown(-1);
+            const auto box = render::textBounds(render::SvgMeasure(), *text).grown(-1);
             EXPECT_GE(text->size, 9.4) << text->text;
             EXPECT_TRUE(box.x >= 0 && box.x + box.width <= drawing.width
                         && box.y + box.height <= drawing.height)
@@ -85,7 +85,7 @@ TEST_P(FiguresOfEach, FitAPageInBothLanguages)
     const auto slowest =
         finder.explainRequest({.to = Instant::max(), .prefersFailed = true}, run.story.now);
     std::vector<Error> errors;
-    const auto chinese = render::Vocabulary::in(std::make_shared<const language::Phrases>(
+    const auto chinese = render::Vocabulary::forLanguage(std::make_shared<const language::Phrases>(
         language::phrasesOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios",
                             run.trace().about().card.id, "zh_CN", errors)));
     for (const auto& words : {render::Vocabulary(), chinese}) {
@@ -184,8 +184,8 @@ TEST(FigureOfEpisode, PrefersARequestThatMetNoOtherFault)
         "cluster partitioning clientTimeout=200ms clientPatience=500ms clients=42\n"
         "load loop=open rate=80/s arrivals=even keys=64\nat 1s pause s1\nat 2s crash r2\nrun 2s\n");
     const auto diagram = figuresOfRun(run).figuresByName("", "1s").value().front().diagram;
-    EXPECT_EQ(std::ranges::count(diagram.bars, "paused", &render::SequenceDiagram::Bar::text), 1);
-    EXPECT_EQ(std::ranges::count(diagram.bars, "crashed", &render::SequenceDiagram::Bar::text), 0);
+    EXPECT_EQ(std::ranges::count(diagram.bars, "paused", &render::SequenceDiagram::StateBar::text), 1);
+    EXPECT_EQ(std::ranges::count(diagram.bars, "crashed", &render::SequenceDiagram::StateBar::text), 0);
 }
 
 TEST(FigureOfEpisode, ShowsTheTimeBetweenTwoFaults)
@@ -210,7 +210,7 @@ TEST(FigureOfEpisode, AWaitGoesOnAfterTheElectionWithinIt)
 TEST(FigureOfEpisode, NoLineEndsBetweenANumberAndItsUnit)
 {
     EXPECT_THAT(
-        render::wrapped(render::SvgMeasure(), "2 sagas, 0.9 s.", render::Typeface::Ui, 12, 1),
+        render::wrapText(render::SvgMeasure(), "2 sagas, 0.9 s.", render::Typeface::Ui, 12, 1),
         testing::ElementsAre("2", "sagas,", "0.9 s."));
 }
 
@@ -232,7 +232,7 @@ TEST(FigureOfRequest, ARetryLeavesAfterTheFirstTryWasLost)
     std::map<EventId, render::LineItem> arrows;
     for (const auto& item : drawing.items) {
         if (const auto* line = std::get_if<render::LineItem>(&item.shape)) {
-            arrows[item.subject.event] = *line;
+            arrows[item.hitTarget.event] = *line;
         }
     }
     EXPECT_GT(arrows.at(EventId(90)).from.x, arrows.at(EventId(1)).to.x);

@@ -35,7 +35,7 @@ struct QueuedRun : render::FreeRun
         EXPECT_THAT(allTexts(nodes()), Contains(ContainsRegex(text)));
         EXPECT_THAT(allTexts(whole()), Contains(ContainsRegex("peak: " + text)));
         options.vocabulary =
-            render::Vocabulary::in(std::make_shared<const language::Phrases>(session::chinese("raft")));
+            render::Vocabulary::forLanguage(std::make_shared<const language::Phrases>(session::chinese("raft")));
         for (const auto& drawing : {nodes(), whole({.vocabulary = options.vocabulary})}) {
             EXPECT_THAT(diagnosticsOf(drawing, render::SvgMeasure()), IsEmpty());
             EXPECT_THAT(allTexts(drawing), Not(Contains(ContainsRegex("peak|CPU|link"))));

@@ -67,7 +67,7 @@ struct ReportedRun : render::FreeRun
     {
         state = recording.states->at(story.stops.back());
         options.now = state.now;
-        options.request = std::make_shared<render::ShownRequest>(story.shown);
+        options.request = std::make_shared<render::FocusedRequest>(story.shown);
         return board(which);
     }
 
@@ -132,7 +132,7 @@ TEST_P(RequestStories, HaveReadablePicturesInBothLanguages)
     for (auto at = Instant(2s); at < Instant(7s); at += 1s) {
         const auto story = run.tell({.from = at, .to = at + 1s});
         for (const bool inChinese : {false, true}) {
-            run.options.vocabulary = render::Vocabulary::in(inChinese ? chinese : nullptr);
+            run.options.vocabulary = render::Vocabulary::forLanguage(inChinese ? chinese : nullptr);
             SCOPED_TRACE(analysis::requests::nameOf(story.request.id, run.trace->about()));
             const auto diagram = sequenceDiagramOf(*run.trace, story.diagramEvents, run.options.vocabulary);
             const auto drawing = drawSequenceDiagram(diagram, {880, 330}, measure);
@@ -289,7 +289,7 @@ TEST(AStoryOfNewRun, NamesEachBackendThatTheBalancersStateHasOut)
         }
         const auto& refusal = story.failure->waits.at(0);
         const auto state = run.recording.states->at(refusal.step);
-        const render::Scope scope(run.trace->about(), *state.node(refusal.node));
+        const render::ValueFormatter scope(run.trace->about(), *state.node(refusal.node));
         const std::map<std::string, std::string> words{{"down", "had been marked down"},
                                                        {"ejected", "had been ejected"},
                                                        {"slowStart", "had just recovered"}};
@@ -577,7 +577,7 @@ TEST(ARequestsBoard, ShowsItsEntryAndSlotAfterLaterOnes)
         run.options.request.reset();
         EXPECT_THAT(allTexts(run.board(i)), Not(Contains("x=7")));
         run.options.request =
-            std::make_shared<render::ShownRequest>(run.tell({.name = "c1#1"}).shown);
+            std::make_shared<render::FocusedRequest>(run.tell({.name = "c1#1"}).shown);
         EXPECT_THAT(allTexts(run.board(i)), Contains(testing::AnyOf("x=7", "x")));
     }
 }

@@ -14,7 +14,7 @@ render::Vocabulary chineseWords(const std::string& protocol)
     auto phrases =
         language::phrasesOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios", protocol, "zh_CN", errors);
     EXPECT_TRUE(errors.empty());
-    return render::Vocabulary::in(std::make_shared<const language::Phrases>(std::move(phrases)));
+    return render::Vocabulary::forLanguage(std::make_shared<const language::Phrases>(std::move(phrases)));
 }
 
 std::set<std::string> matchesIn(const std::string& text, const std::regex& pattern)

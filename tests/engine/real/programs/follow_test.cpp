@@ -193,8 +193,8 @@ TEST(StoryPicture, TwentyFiveNodesFitThePanelOfASmallWindow)
         std::set<std::size_t> seen;
         for (int x = 0; x < 640; x += 4) {
             for (int y = 0; y < 240; y += 4) {
-                if (const auto subject = drawing.hit({x * 1.0, y * 1.0});
-                    subject.kind == render::Subject::Kind::Event) {
+                if (const auto subject = drawing.hitTest({x * 1.0, y * 1.0});
+                    subject.kind == render::HitTarget::Kind::Event) {
                     seen.insert(subject.count);
                 }
             }

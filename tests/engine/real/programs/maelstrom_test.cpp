@@ -242,7 +242,7 @@ TEST(AsMaelstrom, ACardShowsTheLastRead)
     options.width = 900;
     options.height = 600;
     std::string written;
-    const auto drawn = render::topology(result.trace->about(), state, result.trace.get(), options,
+    const auto drawn = render::drawTopology(result.trace->about(), state, result.trace.get(), options,
                                         render::SvgMeasure());
     for (const auto& item : drawn.items) {
         const auto* text = std::get_if<render::TextItem>(&item.shape);

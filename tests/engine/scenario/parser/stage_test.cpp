@@ -29,7 +29,7 @@ std::string stagedStory(const std::string& first, const std::string& after = {},
                         const std::string& with = {}, const std::string& last = {})
 {
     return stagedCluster
-        + render::fill("{}\nrun 10ms\nfire n1 election\nuntil all(leader == n1) within 1s\n"
+        + render::fillPlaceholders("{}\nrun 10ms\nfire n1 election\nuntil all(leader == n1) within 1s\n"
                        "say \"One.\"\n{}\nrequest put x 1\nuntil kind == send and size(msg.entries)"
                        " > 0 and anyKey == x within 1s\nsay \"Two.\"\nuntil all(store.x == 1) "
                        "within 1s\n{}\nexpect n1.up\nsay \"Three.\"\n{}\n",
@@ -61,9 +61,9 @@ public:
     {
         const auto state = recording.states->at(texts.at(text));
         render::TopologyOptions options{.width = 940, .height = 690, .now = state.now, .scale = 0};
-        options.vocabulary = options.vocabulary.staged(director.stagingAt(state.event));
+        options.vocabulary = options.vocabulary.withStaging(director.stagingAt(state.event));
         options.gauges = gaugesAt(text);
-        return render::allTexts(render::stage(
+        return render::allTexts(render::drawStage(
             recording.trace->about(), state, recording.trace.get(), options, render::SvgMeasure()));
     }
 
@@ -105,7 +105,7 @@ TEST(StageLines, TakeEffectWithTheTextBelowOrAfterTheTextAbove)
         const auto event = static_cast<std::int64_t>(story.texts[text].value) + more;
         return story.director.stagingAt(EventId(static_cast<std::uint64_t>(event)));
     };
-    EXPECT_TRUE(story.director.stagingAt({})->isAlone());
+    EXPECT_TRUE(story.director.stagingAt({})->hasSinglePicture());
     EXPECT_TRUE(at(0)->shows("timers"));
     EXPECT_FALSE(at(0, 1)->shows("timers"));
     EXPECT_EQ(at(0, 1), at(2, -1)) << "the pointer changes only with the staging";
@@ -161,7 +161,7 @@ TEST(StageLines, RenameFixedRolesAndTypesThatOnlyRefuse)
     EXPECT_THAT(renamed.drawnAt(0), Not(Contains("participant")));
     const auto& about = renamed.recording.trace->about();
     EXPECT_EQ(render::roleLabel(about, {.node = about.members.back().id},
-                                render::Vocabulary().staged(renamed.director.stagingAt({}))),
+                                render::Vocabulary().withStaging(renamed.director.stagingAt({}))),
               "bank");
     EXPECT_THAT(StagedStory(refusedTransfer("hide roles participant")).drawnAt(0),
                 testing::AllOf(Contains("coordinator"), Not(Contains("participant"))));
@@ -187,14 +187,14 @@ rename message AppendEntries "take {entries} in {term}")");
     EXPECT_THAT(german.drawnAt(1), testing::IsSupersetOf({"Rechner 2", "1 nimm x=1"}));
     EXPECT_THAT(stageTexts(parseScenario(text).value()),
                 ElementsAre("server {}", "boss", "round", "needs {}", "take {} in {}"));
-    const auto words = render::Vocabulary().staged(german.director.stagingAt({}));
+    const auto words = render::Vocabulary().withStaging(german.director.stagingAt({}));
     EXPECT_EQ(words.translate("n1 follows n2, not n21"), "Rechner 1 follows Rechner 2, not n21");
 }
 
 TEST(StageLines, RenameAWordOnlyOnce)
 {
     StagedStory story(stagedStory(R"(rename word "copy {}" "copy of {}")"));
-    const auto words = render::Vocabulary().staged(story.director.stagingAt({}));
+    const auto words = render::Vocabulary().withStaging(story.director.stagingAt({}));
     EXPECT_EQ(words.translate(words.translate("copy x=1")), "copy of x=1");
 }
 
@@ -203,7 +203,7 @@ TEST(StageLines, RenameAWordByItsTextOfRelease06)
     StagedStory story(stagedStory(R"(rename word "{} gives no answer" "{} is away")",
                                   R"(rename word "{} gives no answer")"));
     const auto drawnAt = [&](EventId event) {
-        return render::Vocabulary().staged(story.director.stagingAt(event)).translate("n2 is unresponsive");
+        return render::Vocabulary().withStaging(story.director.stagingAt(event)).translate("n2 is unresponsive");
     };
     EXPECT_EQ(drawnAt(story.texts.front()), "n2 is away");
     EXPECT_EQ(drawnAt(story.texts.back()), "n2 is unresponsive");
@@ -215,8 +215,8 @@ TEST(StageLines, KeepHiddenTermsOutOfTheLegend)
     const auto legendWith = [&](const render::StagingPtr& staging) {
         std::string all;
         for (const auto& entry :
-             render::legend(story.recording.trace->about(),
-                            {.terms = render::Vocabulary().staged(staging)}, render::SvgMeasure())) {
+             render::legendEntries(story.recording.trace->about(),
+                            {.terms = render::Vocabulary().withStaging(staging)}, render::SvgMeasure())) {
             all += entry.text + "\n";
         }
         return all;

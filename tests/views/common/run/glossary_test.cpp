@@ -75,8 +75,8 @@ TEST_F(GlossaryTest, TranslatesReasonsAndPictures)
     EXPECT_EQ(EventFormatter::content(about, timer), QStringLiteral("选举"));
     render::Vocabulary vocabulary;
     EventFormatter::translate(vocabulary, "raft");
-    EXPECT_EQ(vocabulary.named("preCandidate"), "预候选者");
-    EXPECT_EQ(vocabulary.named("ownField"), "own-field");
+    EXPECT_EQ(vocabulary.displayName("preCandidate"), "预候选者");
+    EXPECT_EQ(vocabulary.displayName("ownField"), "own-field");
     EXPECT_EQ(vocabulary.translate("something new"), "something new");
     EXPECT_EQ(Glossary::field("load_balancer", "queue"), QStringLiteral("队列"));
     EXPECT_EQ(Glossary::field("load_balancer", "queue.ownField"), QStringLiteral("queue.ownField"));

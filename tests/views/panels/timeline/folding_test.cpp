@@ -48,7 +48,7 @@ TEST(Folding, ANewRunKeepsOnlyTheChoiceForClients)
     folding.reset();
     EXPECT_TRUE(folding.hiddenTypes().empty());
     EXPECT_TRUE(folding.allowsAutomaticGroups());
-    EXPECT_EQ(folding.clients(), render::Clients::Apart);
+    EXPECT_EQ(folding.clients(), render::ClientLaneMode::Apart);
 }
 
 } // namespace

@@ -22,7 +22,7 @@ RenderedTimelinePtr stepsFrom(int first, int spacing)
         made->image.setPixel(x, 0, x < glideGutter ? 0 : first + (x - glideGutter) / spacing);
     }
     for (int i = -20; i < glideWidth / spacing + 20; ++i) {
-        axis.knots.push_back({EventId(first + i), Instant(Duration(first + i)),
+        axis.positions.push_back({EventId(first + i), Instant(Duration(first + i)),
                               static_cast<double>(glideGutter + i * spacing)});
     }
     made->scale = {.width = glideWidth, .height = 1, .gutter = glideGutter};

@@ -15,7 +15,7 @@
 namespace lightcone::panels::timeline {
 namespace {
 
-using render::Subject;
+using render::HitTarget;
 using testing_support::waitUntil;
 
 /// n3 misses a write, and then asks for votes in vain.
@@ -56,12 +56,12 @@ protected:
     }
 
     /// The label that stands for an event, or with none the first label of that kind.
-    [[nodiscard]] QPoint labelOf(Subject::Kind kind, EventId event = {}) const
+    [[nodiscard]] QPoint labelOf(HitTarget::Kind kind, EventId event = {}) const
     {
         for (const auto& item : canvas.prepared()->drawing.items) {
             const auto* text = std::get_if<render::TextItem>(&item.shape);
-            if (text != nullptr && item.subject.kind == kind
-                && (event ? item.subject.event == event : item.subject.count > 0)) {
+            if (text != nullptr && item.hitTarget.kind == kind
+                && (event ? item.hitTarget.event == event : item.hitTarget.count > 0)) {
                 return QPointF(text->at.x + 12, text->at.y - 4).toPoint();
             }
         }
@@ -102,7 +102,7 @@ TEST_F(StepsInTheWindow, AClickOnARefusalSelectsItsStepAndSaysWhy)
     const auto why = QString::fromStdString(render::reasonOf(*run.trace(), send)->text);
     goTo(send);
     const auto before = xOf(send);
-    const auto label = labelOf(Subject::Kind::Message, send);
+    const auto label = labelOf(HitTarget::Kind::Message, send);
     EXPECT_TRUE(canvas.describe(canvas.subjectAt(label)).contains("refused: " + why));
     QTest::mouseClick(&canvas, Qt::LeftButton, {}, label);
     settle();
@@ -141,10 +141,10 @@ TEST_F(StepsInTheWindow, PansAndUnfolds)
     EXPECT_NEAR(xOf(send), before + 60, 0.01);
     canvas.goToEnd();
     settle();
-    const auto hidden = canvas.subjectAt(labelOf(Subject::Kind::Fold));
-    QTest::mouseClick(&canvas, Qt::LeftButton, {}, labelOf(Subject::Kind::Fold));
+    const auto hidden = canvas.subjectAt(labelOf(HitTarget::Kind::Fold));
+    QTest::mouseClick(&canvas, Qt::LeftButton, {}, labelOf(HitTarget::Kind::Fold));
     settle();
-    EXPECT_TRUE(canvas.scale().steps->isKnot(EventId(hidden.event.value + 2)));
+    EXPECT_TRUE(canvas.scale().steps->hasOwnPosition(EventId(hidden.event.value + 2)));
 }
 
 TEST_F(StepsInTheWindow, ALessonShowsWhatItsExportShows)
@@ -156,9 +156,9 @@ TEST_F(StepsInTheWindow, ALessonShowsWhatItsExportShows)
     goTo(send);
     render::TimelineIndex index(run.trace());
     index.grow();
-    const render::RecentOptions recent{double(canvas.width()), double(canvas.height()), send,
+    const render::RecentStepsOptions recent{double(canvas.width()), double(canvas.height()), send,
                                        cursor.instant(), highlight};
-    const auto exported = render::recentSteps(index, recent, common::theme::FontMeasure(theme));
+    const auto exported = render::drawRecentSteps(index, recent, common::theme::FontMeasure(theme));
     EXPECT_EQ(allTexts(canvas.prepared()->drawing), allTexts(exported));
     EXPECT_FALSE(timeline.findChild<Minimap*>()->isVisible());
     const auto* filter = timeline.findChild<QLineEdit*>();

@@ -45,12 +45,12 @@ protected:
     }
 
     /// A point at which an item of that kind can be clicked.
-    QPoint find(render::Subject::Kind kind, EventId event = {})
+    QPoint find(render::HitTarget::Kind kind, EventId event = {})
     {
         const auto& drawing = canvas().prepared()->drawing;
         for (int y = 20; y < canvas().height(); y += 2) {
             for (int x = 60; x < canvas().width(); x += 2) {
-                const auto subject = drawing.hit({double(x), double(y)}, 2);
+                const auto subject = drawing.hitTest({double(x), double(y)}, 2);
                 if (subject.kind == kind && (!event || subject.event == event)) {
                     return {x, y};
                 }
@@ -113,7 +113,7 @@ TEST_F(Shown, AClickSelectsTheNearerEndOfAMessage)
     const auto& items = canvas().prepared()->drawing.items;
     std::optional<render::LineItem> arrow;
     for (const auto& item : items) {
-        if (item.subject.kind == render::Subject::Kind::Message && item.subject.event == send
+        if (item.hitTarget.kind == render::HitTarget::Kind::Message && item.hitTarget.event == send
             && std::holds_alternative<render::LineItem>(item.shape)) {
             arrow = std::get<render::LineItem>(item.shape);
         }
@@ -214,11 +214,11 @@ TEST_F(Shown, ConeDimsUnrelatedEvents)
 TEST_F(Shown, EverythingPointedAtIsDescribed)
 {
     for (const auto& item : canvas().prepared()->drawing.items) {
-        using Kind = render::Subject::Kind;
-        const auto kind = item.subject.kind;
+        using Kind = render::HitTarget::Kind;
+        const auto kind = item.hitTarget.kind;
         if (kind == Kind::Message || kind == Kind::Event || kind == Kind::Fault
             || kind == Kind::Operation || kind == Kind::Bundle || kind == Kind::Lane) {
-            EXPECT_FALSE(canvas().describe(item.subject).isEmpty());
+            EXPECT_FALSE(canvas().describe(item.hitTarget).isEmpty());
         }
     }
 }
@@ -291,12 +291,12 @@ TEST_F(Shown, ImpossibleOperationShowsItsCausalPast)
     settle();
     const auto dimmed = [&] {
         return std::ranges::count_if(canvas().prepared()->drawing.items,
-                                     [](const render::Item& item) { return item.dimmed; });
+                                     [](const render::DrawingItem& item) { return item.dimmed; });
     };
     EXPECT_EQ(dimmed(), 0);
-    const auto bar = find(render::Subject::Kind::Operation, request);
+    const auto bar = find(render::HitTarget::Kind::Operation, request);
     ASSERT_GE(bar.x(), 0);
-    const auto words = canvas().describe({render::Subject::Kind::Operation, request, clientId(1)});
+    const auto words = canvas().describe({render::HitTarget::Kind::Operation, request, clientId(1)});
     EXPECT_TRUE(words.contains("no order of the operations explains this response: get x gave 1"))
         << words.toStdString();
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, bar);
@@ -307,10 +307,10 @@ TEST_F(Shown, ImpossibleOperationShowsItsCausalPast)
     // Events that the reply depends on are highlighted, others are dark: the write of 2 is not in
     // its past.
     for (const auto& item : canvas().prepared()->drawing.items) {
-        if (item.subject.kind == render::Subject::Kind::Operation
+        if (item.hitTarget.kind == render::HitTarget::Kind::Operation
             && std::holds_alternative<render::RectItem>(item.shape)) {
-            const auto client = trace[item.subject.event].node;
-            EXPECT_EQ(item.dimmed, client == clientId(2)) << item.subject.event.value;
+            const auto client = trace[item.hitTarget.event].node;
+            EXPECT_EQ(item.dimmed, client == clientId(2)) << item.hitTarget.event.value;
         }
     }
 }
@@ -319,7 +319,7 @@ TEST_F(Shown, OperationsSayWhenTheyMayHaveTakenEffect)
 {
     testing_support::perform(run, testing_support::staleRead);
     const auto request = run.linearizability()->linearization->points.front().request;
-    const render::Subject subject{render::Subject::Kind::Operation, request};
+    const render::HitTarget subject{render::HitTarget::Kind::Operation, request};
     EXPECT_TRUE(canvas().describe(subject).contains("may have taken effect"));
 }
 
@@ -344,8 +344,8 @@ protected:
     [[nodiscard]] bool hasArrows()
     {
         return std::ranges::any_of(canvas().prepared()->drawing.items, [](const auto& item) {
-            return item.subject.kind == render::Subject::Kind::Message
-                || item.subject.kind == render::Subject::Kind::Bundle;
+            return item.hitTarget.kind == render::HitTarget::Kind::Message
+                || item.hitTarget.kind == render::HitTarget::Kind::Bundle;
         });
     }
 };
@@ -398,7 +398,7 @@ TEST_F(Overviewed, TheOverviewFollowsAGrowingRun)
 TEST_F(Overviewed, AClickSelectsAFaultAndADoubleClickShowsItsMessages)
 {
     press("overview");
-    const auto bar = find(render::Subject::Kind::Fault) + QPoint(40, 8);
+    const auto bar = find(render::HitTarget::Kind::Fault) + QPoint(40, 8);
     EXPECT_TRUE(canvas().describe(canvas().subjectAt(bar)).startsWith("n3 is down<br>4 s – 9 s"));
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, bar);
     EXPECT_EQ((*run.trace())[cursor.event()].kind, trace::Kind::Crash);

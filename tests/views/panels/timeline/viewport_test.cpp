@@ -77,7 +77,7 @@ TEST(Viewport, TheTimeAxisShowsTheIntervalOfTheSteps)
     auto rendered = viewport.scale();
     rendered.first = atMillisecond(300);
     rendered.steps = std::make_shared<render::StepAxis>(render::StepAxis{
-        .knots = {{EventId(1), atMillisecond(300), 50}, {EventId(2), atMillisecond(900), 1050}}});
+        .positions = {{EventId(1), atMillisecond(300), 50}, {EventId(2), atMillisecond(900), 1050}}});
     viewport.adoptStepAxis(rendered);
     viewport.convertToTimeAxis();
     EXPECT_FALSE(viewport.scale().steps);

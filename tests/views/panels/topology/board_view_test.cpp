@@ -34,7 +34,7 @@ protected:
     {
         for (const auto& item : view.board().board().drawing.items) {
             const auto* text = std::get_if<render::TextItem>(&item.shape);
-            if (text != nullptr && text->text == "x=1" && item.subject.node == node) {
+            if (text != nullptr && text->text == "x=1" && item.hitTarget.node == node) {
                 return QPointF(text->at.x, text->at.y - 4).toPoint();
             }
         }

@@ -15,7 +15,7 @@
 namespace lightcone::panels::topology {
 namespace {
 
-using render::Subject;
+using render::HitTarget;
 using testing::Contains;
 using testing::HasSubstr;
 using testing::Not;
@@ -65,8 +65,8 @@ protected:
         for (int step = 0; step < 30; ++step) {
             const double share = 0.2 + 0.02 * step;
             const QPoint at = from + (to - from) * share;
-            const auto subject = view->drawing().hit({double(at.x()), double(at.y())}, 5);
-            if (subject.kind == Subject::Kind::Link && subject.node == NodeId(a)
+            const auto subject = view->drawing().hitTest({double(at.x()), double(at.y())}, 5);
+            if (subject.kind == HitTarget::Kind::Link && subject.node == NodeId(a)
                 && subject.peer == NodeId(b)) {
                 return at;
             }
@@ -190,9 +190,9 @@ TEST_F(ShownTopology, AClickOnTheWallHeals)
     view->resize(900, 400);
     const auto& items = view->drawing().items;
     const auto wall =
-        std::ranges::find(items, Subject{Subject::Kind::Wall}, &render::Item::subject);
+        std::ranges::find(items, HitTarget{HitTarget::Kind::Wall}, &render::DrawingItem::hitTarget);
     ASSERT_NE(wall, items.end());
-    EXPECT_FALSE(view->describe(wall->subject).isEmpty());
+    EXPECT_FALSE(view->describe(wall->hitTarget).isEmpty());
     const auto at = std::get<render::PathItem>(wall->shape).points.at(1);
     QTest::mouseClick(view.get(), Qt::LeftButton, {}, QPointF(at.x, at.y).toPoint());
     EXPECT_THAT(session->log, Contains("act heal @7"));
@@ -269,7 +269,7 @@ TEST_F(ShownTopology, ACrashedNodeIsOfferedARestart)
 
 TEST_F(ShownTopology, MessageHasAMenu)
 {
-    Subject flight{Subject::Kind::Flight, EventId(6)};
+    HitTarget flight{HitTarget::Kind::Flight, EventId(6)};
     const std::unique_ptr<QMenu> menu(view->messageMenu(flight));
     for (const auto* line : {"deliver #6", "drop #6", "duplicate #6", "delay #6 10ms"}) {
         auto* each = action(*menu, line);
@@ -281,7 +281,7 @@ TEST_F(ShownTopology, MessageHasAMenu)
 
 TEST_F(ShownTopology, MessageMenuIncludesItsLink)
 {
-    Subject flight{Subject::Kind::Flight, EventId(6), NodeId(1), NodeId(2)};
+    HitTarget flight{HitTarget::Kind::Flight, EventId(6), NodeId(1), NodeId(2)};
     const std::unique_ptr<QMenu> menu(view->messageMenu(flight));
     auto* link = menu->actions().back()->menu();
     ASSERT_NE(link, nullptr);
@@ -328,7 +328,7 @@ TEST_F(ShownTopology, TheWheelZoomsAroundThePointerAndADoubleClickResets)
     turn(2);
     ASSERT_GT(view->zoom().factor, 1);
     QPoint ground(3, 3);
-    ASSERT_EQ(view->drawing().hit({3, 3}, 5).kind, Subject::Kind::None);
+    ASSERT_EQ(view->drawing().hitTest({3, 3}, 5).kind, HitTarget::Kind::None);
     QTest::mouseDClick(view.get(), Qt::LeftButton, {}, ground);
     EXPECT_EQ(view->zoom(), render::Zoom());
 }
@@ -367,7 +367,7 @@ TEST_F(ShownTopology, TheMiddleButtonMovesAnEnlargedPicture)
 TEST_F(ShownTopology, ATextLightsWhatItIsAboutAndAQuestionCoversItsAnswer)
 {
     const auto has = [&](const std::string& expected) {
-        return std::ranges::any_of(view->drawing().items, [&](const render::Item& item) {
+        return std::ranges::any_of(view->drawing().items, [&](const render::DrawingItem& item) {
             const auto* text = std::get_if<render::TextItem>(&item.shape);
             return text != nullptr && text->text == expected;
         });
@@ -423,8 +423,8 @@ TEST_F(ShownTopology, TabGoesFromNodeToNodeAndDeleteCrashes)
 TEST_F(ShownTopology, EverythingPointedAtIsDescribed)
 {
     for (const auto& item : view->drawing().items) {
-        if (item.subject.kind != Subject::Kind::None) {
-            EXPECT_FALSE(view->describe(item.subject).isEmpty());
+        if (item.hitTarget.kind != HitTarget::Kind::None) {
+            EXPECT_FALSE(view->describe(item.hitTarget).isEmpty());
         }
     }
 }

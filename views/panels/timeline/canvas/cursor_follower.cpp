@@ -34,7 +34,7 @@ void CursorFollower::follow(Interaction interaction)
     m_lastInstant = m_cursor.instant();
     const bool inspects = moved && !m_cursor.followsEnd() && !scrubs;
     if (const auto anomaly =
-            inspects ? render::anomalyView(*m_run.trace(), m_cursor.event()) : std::nullopt) {
+            inspects ? render::anomalyTimeRange(*m_run.trace(), m_cursor.event()) : std::nullopt) {
         m_navigator.showOnTimeAxis(anomaly->first, anomaly->second);
     } else if (m_mode.showsSteps()) {
         followSteps(moved || back, interaction);

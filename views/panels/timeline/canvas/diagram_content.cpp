@@ -46,7 +46,7 @@ render::Vocabulary DiagramContent::vocabulary() const
     render::Vocabulary translated{};
     common::run::EventFormatter::translate(translated,
                                     m_run.trace() ? m_run.trace()->about().card.id : std::string());
-    return translated.staged(m_run.staging());
+    return translated.withStaging(m_run.staging());
 }
 
 render::TimelineOptions DiagramContent::timelineOptions() const

@@ -28,8 +28,8 @@ public:
     /// Returns whether the highlights have changed.
     bool setHighlights(const render::Highlight& highlights);
 
-    [[nodiscard]] render::Clocks clocks() const { return m_clocks; }
-    void setClocks(render::Clocks clocks) { m_clocks = clocks; }
+    [[nodiscard]] render::ClockKind clocks() const { return m_clocks; }
+    void setClocks(render::ClockKind clocks) { m_clocks = clocks; }
 
     /// Whether the fault strip is below the diagram, so that the overview need not repeat it.
     [[nodiscard]] bool isAboveStrip() const { return m_isAboveStrip; }
@@ -63,7 +63,7 @@ private:
     std::optional<analysis::query::Query> m_filter;
     std::uint64_t m_filterVersion = 0;
     common::run::OfTrace<render::Highlight> m_highlights{m_run};
-    render::Clocks m_clocks = render::Clocks::None;
+    render::ClockKind m_clocks = render::ClockKind::None;
     bool m_isAboveStrip = false;
     trace::TracePtr m_previewTrace;
     std::shared_ptr<const explain::episodes::EpisodeLog> m_previewEpisodeLog;

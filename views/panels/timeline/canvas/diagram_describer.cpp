@@ -13,7 +13,7 @@
 namespace lightcone::panels::timeline {
 
 using common::run::EventFormatter;
-using render::Subject;
+using render::HitTarget;
 
 namespace {
 
@@ -165,7 +165,7 @@ QString DiagramDescriber::nameOf(NodeId node) const
     return QString::fromStdString(nodeInTip(m_run, node)).toHtmlEscaped();
 }
 
-QString DiagramDescriber::describeBundle(const Subject& subject) const
+QString DiagramDescriber::describeBundle(const HitTarget& subject) const
 {
     const auto& trace = *m_run.trace();
     const auto count = static_cast<int>(subject.count);
@@ -203,21 +203,21 @@ QString DiagramDescriber::describeLane(NodeId lane) const
     return QStringLiteral("<b>%1</b>").arg(nameOf(lane));
 }
 
-QString DiagramDescriber::describeOverview(const Subject& subject) const
+QString DiagramDescriber::describeOverview(const HitTarget& subject) const
 {
     const auto& tips = m_pictures.shown()->tips;
-    if (subject.kind == Subject::Kind::None || subject.count >= tips.size()) {
+    if (subject.kind == HitTarget::Kind::None || subject.count >= tips.size()) {
         return {};
     }
     const auto tip = QString::fromStdString(tips[subject.count])
                          .toHtmlEscaped()
                          .replace(QLatin1Char('\n'), QStringLiteral("<br>"));
-    return subject.kind == Subject::Kind::Lane
+    return subject.kind == HitTarget::Kind::Lane
         ? QStringLiteral("<b>%1</b>").arg(tip)
         : QStringLiteral("%1<br><i>%2</i>").arg(tip, tr("Double-click to see its messages"));
 }
 
-QString DiagramDescriber::tooltip(const Subject& subject) const
+QString DiagramDescriber::tooltip(const HitTarget& subject) const
 {
     if (!m_run.isOpen() || subject.event.value > m_run.events()) {
         return {};
@@ -227,23 +227,23 @@ QString DiagramDescriber::tooltip(const Subject& subject) const
     }
     const auto& trace = *m_run.trace();
     switch (subject.kind) {
-    case Subject::Kind::Message:
+    case HitTarget::Kind::Message:
         return describeMessage(subject.event, subject.last)
             + evidenceInTip(trace, subject.event,
                             subject.last.value <= m_run.events() ? subject.last : EventId{});
-    case Subject::Kind::Operation:
+    case HitTarget::Kind::Operation:
         return describeOperation(subject.event) + evidenceInTip(trace, subject.event);
-    case Subject::Kind::Event:
-    case Subject::Kind::Fault:
+    case HitTarget::Kind::Event:
+    case HitTarget::Kind::Fault:
         return describeEvent(subject.event) + describeReason(subject.event)
             + evidenceInTip(trace, subject.event);
-    case Subject::Kind::Bundle:
+    case HitTarget::Kind::Bundle:
         return describeBundle(subject);
-    case Subject::Kind::Fold:
+    case HitTarget::Kind::Fold:
         return m_mode.showsSteps() && subject.count == 0
             ? tr("Idle time: no events")
             : tr("Only routine messages here. Click to expand");
-    case Subject::Kind::Annotation:
+    case HitTarget::Kind::Annotation:
         for (const auto& each : trace.annotations().upTo(EventId(m_run.events()))) {
             if (each.event == subject.event && each.to == subject.last) {
                 return QStringLiteral("<p>%1</p><i>%2</i>")
@@ -252,7 +252,7 @@ QString DiagramDescriber::tooltip(const Subject& subject) const
             }
         }
         return {};
-    case Subject::Kind::Lane:
+    case HitTarget::Kind::Lane:
         return describeLane(subject.node);
     default:
         return {};

@@ -24,15 +24,15 @@ EventId firstEventAtOrAfter(const common::run::RunView& run, Instant instant)
     return EventId(lastEventAtOrBefore(run, instant - Duration(1)).value + 1);
 }
 
-EventId lastEventAtX(const common::run::RunView& run, const render::Scale& scale, double x)
+EventId lastEventAtX(const common::run::RunView& run, const render::TimeScale& scale, double x)
 {
     const auto last = lastEventAtOrBefore(run, scale.at(x));
     if (!scale.steps) {
         return last;
     }
     // On the step axis, the events of one instant have different positions.
-    const auto& knots = scale.steps->knots;
-    const auto next = std::ranges::upper_bound(knots, x, {}, &render::StepAxis::Knot::x);
+    const auto& knots = scale.steps->positions;
+    const auto next = std::ranges::upper_bound(knots, x, {}, &render::StepAxis::EventPosition::x);
     const auto end = next != knots.end() ? next->event : knots.back().event;
     return std::min(last, EventId(end.value - 1));
 }

@@ -15,7 +15,7 @@ namespace lightcone::panels::timeline {
 [[nodiscard]] EventId firstEventAtOrAfter(const common::run::RunView& run, Instant instant);
 
 /// Returns the last event at or left of x.
-[[nodiscard]] EventId lastEventAtX(const common::run::RunView& run, const render::Scale& scale,
+[[nodiscard]] EventId lastEventAtX(const common::run::RunView& run, const render::TimeScale& scale,
                                    double x);
 
 /// Returns the number of events in [first, last].

@@ -10,7 +10,7 @@
 
 namespace lightcone::panels::timeline {
 
-using render::Subject;
+using render::HitTarget;
 
 EventSelector::EventSelector(common::theme::Cursor& cursor, const common::run::RunView& run,
                              const Viewport& viewport, const ModeSelector& mode,
@@ -45,26 +45,26 @@ void EventSelector::moveCursorToX(double x)
     }
 }
 
-void EventSelector::select(const Subject& subject, QPointF at)
+void EventSelector::select(const HitTarget& subject, QPointF at)
 {
     selectRequest(subject, at.x());
     switch (subject.kind) {
-    case Subject::Kind::Message: {
+    case HitTarget::Kind::Message: {
         const auto step = stepWithReason(subject.event, subject.last);
         moveCursor(step ? step : m_hitTester.eventAt(at), NodeSelection::FromEvent);
         m_cursor.setMessage(subject.event);
         return;
     }
-    case Subject::Kind::Event:
-    case Subject::Kind::Annotation:
-    case Subject::Kind::Fault:
-    case Subject::Kind::Bundle:
+    case HitTarget::Kind::Event:
+    case HitTarget::Kind::Annotation:
+    case HitTarget::Kind::Fault:
+    case HitTarget::Kind::Bundle:
         moveCursor(subject.event, NodeSelection::FromEvent);
         return;
-    case Subject::Kind::Operation:
+    case HitTarget::Kind::Operation:
         moveCursor(eventOfOperation(subject.event), NodeSelection::FromEvent);
         return;
-    case Subject::Kind::Lane:
+    case HitTarget::Kind::Lane:
         if (subject.node != render::clientsLane) {
             m_cursor.setNode(subject.node);
         }
@@ -76,16 +76,16 @@ void EventSelector::select(const Subject& subject, QPointF at)
 }
 
 /// The strip of responses and a bundle of bars stand for many requests. Selects the worst of them.
-void EventSelector::selectRequest(const Subject& subject, double x)
+void EventSelector::selectRequest(const HitTarget& subject, double x)
 {
     constexpr double reach = 4;
     if (m_mode.isLesson() || !m_run.has(subject.event)) {
         return;
     }
     const auto& scale = m_viewport.scale();
-    const bool isBundle = subject.kind == Subject::Kind::Bundle
+    const bool isBundle = subject.kind == HitTarget::Kind::Bundle
         && (*m_run.trace())[subject.event].kind == trace::Kind::Request;
-    if (isBundle || (subject.kind == Subject::Kind::Operation && m_mode.showsOverview())) {
+    if (isBundle || (subject.kind == HitTarget::Kind::Operation && m_mode.showsOverview())) {
         // A label can stand beside the requests that it counts.
         const auto named = m_run.timeOf(subject.event);
         const auto near = scale.at(x + 3 * reach) - scale.at(x);
@@ -94,7 +94,7 @@ void EventSelector::selectRequest(const Subject& subject, double x)
             {.from = isBeside ? std::min(named, scale.at(x)) : scale.at(x - reach),
              .to = isBeside ? std::max(named + near, scale.at(x)) : scale.at(x + reach),
              .prefersFailed = true});
-    } else if (subject.kind == Subject::Kind::Operation) {
+    } else if (subject.kind == HitTarget::Kind::Operation) {
         m_run.selection().pick({subject.event});
     }
 }

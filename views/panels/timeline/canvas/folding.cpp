@@ -40,7 +40,7 @@ bool Folding::ungroup(NodeId lane, const RenderedTimeline* rendered)
 void Folding::toggleClients()
 {
     m_clients =
-        m_clients == render::Clients::Together ? render::Clients::Apart : render::Clients::Together;
+        m_clients == render::ClientLaneMode::Together ? render::ClientLaneMode::Apart : render::ClientLaneMode::Together;
 }
 
 void Folding::unfoldAll()

@@ -35,7 +35,7 @@ public:
     /// Dissolves the shown group whose first member is `lane`. Returns false if there is none.
     bool ungroup(NodeId lane, const RenderedTimeline* rendered);
 
-    [[nodiscard]] render::Clients clients() const { return m_clients; }
+    [[nodiscard]] render::ClientLaneMode clients() const { return m_clients; }
 
     /// Switches between one lane per client and a shared lane.
     void toggleClients();
@@ -50,7 +50,7 @@ private:
     render::MessageTypes m_hiddenTypes;
     Groups m_groups;
     bool m_groupsAutomatically = true; ///< until the user unfolds an automatic group
-    render::Clients m_clients = render::Clients::Together;
+    render::ClientLaneMode m_clients = render::ClientLaneMode::Together;
 };
 
 } // namespace lightcone::panels::timeline

@@ -12,14 +12,14 @@ namespace lightcone::panels::timeline {
 namespace {
 
 /// How far an event that both pictures show has moved; nothing if there is none.
-std::optional<double> shiftBetween(const render::Scale& from, const render::Scale& to)
+std::optional<double> shiftBetween(const render::TimeScale& from, const render::TimeScale& to)
 {
-    const auto& knots = from.steps->knots;
+    const auto& knots = from.steps->positions;
     // The newest events may still be rearranged, so one in the middle is asked first.
     for (const double share : {0.5, 0.7, 0.3, 0.9, 0.1}) {
-        const auto& knot = from.steps->knotAt(
+        const auto& knot = from.steps->positionAt(
             std::min(from.gutter + share * from.plotWidth(), knots.back().x - 1));
-        if (to.steps->isKnot(knot.event)) {
+        if (to.steps->hasOwnPosition(knot.event)) {
             return to.x(knot.event, knot.at) - knot.x;
         }
     }
@@ -28,15 +28,15 @@ std::optional<double> shiftBetween(const render::Scale& from, const render::Scal
 
 /// How far an earlier picture reaches beyond the left or right edge of the newest; 0 if it does not
 /// touch that edge. Layouts differ, so the two are joined at the event that is nearest to the edge.
-double reachBeyond(const render::Scale& newest, bool left, const RenderedTimelinePtr& earlier)
+double reachBeyond(const render::TimeScale& newest, bool left, const RenderedTimelinePtr& earlier)
 {
     if (!earlier) {
         return 0;
     }
-    const auto& knots = newest.steps->knots;
+    const auto& knots = newest.steps->positions;
     const auto first =
-        std::ranges::lower_bound(knots, newest.gutter, {}, &render::StepAxis::Knot::x);
-    const auto& seam = left && first != knots.end() ? *first : newest.steps->knotAt(newest.width);
+        std::ranges::lower_bound(knots, newest.gutter, {}, &render::StepAxis::EventPosition::x);
+    const auto& seam = left && first != knots.end() ? *first : newest.steps->positionAt(newest.width);
     const double away = earlier->scale.x(seam.event, seam.at) - seam.x;
     const double reach = left ? away : -away;
     return reach > 0 && reach < newest.plotWidth() ? reach : 0;
@@ -85,7 +85,7 @@ void Glide::go(const RenderedTimelinePtr& from, const RenderedTimeline& to)
 }
 
 /// Chooses the picture for the open edge. The newest lags no further than that one can fill.
-void Glide::fillEdge(const RenderedTimelinePtr& from, const render::Scale& newest)
+void Glide::fillEdge(const RenderedTimelinePtr& from, const render::TimeScale& newest)
 {
     const bool left = m_offset > 0;
     const auto reachOf = [&](const auto& earlier) { return reachBeyond(newest, left, earlier); };

@@ -37,7 +37,7 @@ signals:
     void rested();
 
 private:
-    void fillEdge(const RenderedTimelinePtr& from, const render::Scale& newest);
+    void fillEdge(const RenderedTimelinePtr& from, const render::TimeScale& newest);
     void tick();
 
     double m_offset = 0;

@@ -5,7 +5,7 @@
 
 namespace lightcone::panels::timeline {
 
-using render::Subject;
+using render::HitTarget;
 
 HitTester::HitTester(const common::run::RunView& run, const Viewport& viewport, const Glide& glide,
                      const ModeSelector& mode, const PictureStore& pictures)
@@ -17,7 +17,7 @@ HitTester::HitTester(const common::run::RunView& run, const Viewport& viewport, 
 {
 }
 
-Subject HitTester::subjectAt(QPointF at) const
+HitTarget HitTester::subjectAt(QPointF at) const
 {
     const auto& rendered = m_pictures.current();
     const auto& scale = m_viewport.scale();
@@ -25,20 +25,20 @@ Subject HitTester::subjectAt(QPointF at) const
         return {};
     }
     const double offset = at.x() < scale.gutter ? 0 : m_glide.offset();
-    return rendered->drawing.hit({at.x() - offset, at.y()}, 5);
+    return rendered->drawing.hitTest({at.x() - offset, at.y()}, 5);
 }
 
 EventId HitTester::eventAt(QPointF at) const
 {
     const auto subject = subjectAt(at);
-    if (subject.kind == Subject::Kind::Lane
+    if (subject.kind == HitTarget::Kind::Lane
         || std::max(subject.event, subject.last).value > m_run.events()) {
         return {};
     }
     const auto distance = [&](EventId id) {
         return std::abs(m_viewport.scale().x(id, (*m_run.trace())[id].at) - at.x());
     };
-    const bool atHead = subject.kind == Subject::Kind::Message && subject.last
+    const bool atHead = subject.kind == HitTarget::Kind::Message && subject.last
         && distance(subject.last) < distance(subject.event);
     return atHead ? subject.last : subject.event;
 }

@@ -15,7 +15,7 @@ public:
               const ModeSelector& mode, const PictureStore& pictures);
 
     /// Returns an empty subject while the picture does not match the viewport.
-    [[nodiscard]] render::Subject subjectAt(QPointF at) const;
+    [[nodiscard]] render::HitTarget subjectAt(QPointF at) const;
 
     /// Returns the event under the point, or none. Of a message, returns the nearer end.
     [[nodiscard]] EventId eventAt(QPointF at) const;

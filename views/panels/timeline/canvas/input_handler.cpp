@@ -12,7 +12,7 @@
 
 namespace lightcone::panels::timeline {
 
-using render::Subject;
+using render::HitTarget;
 
 InputHandler::InputHandler(QWidget& widget, common::theme::Cursor& cursor,
                            const common::run::RunView& run, Viewport& viewport,
@@ -85,7 +85,7 @@ void InputHandler::hover(QPointF at)
 {
     const auto kind = m_hitTester.subjectAt(at).kind;
     m_widget.setCursor(m_isPicking                       ? Qt::CrossCursor
-                           : kind == Subject::Kind::None ? Qt::ArrowCursor
+                           : kind == HitTarget::Kind::None ? Qt::ArrowCursor
                                                          : Qt::PointingHandCursor);
 }
 
@@ -113,7 +113,7 @@ void InputHandler::click(QPointF at)
     if (unfold(subject, at)) {
         return;
     }
-    if (subject.kind == Subject::Kind::Lane && subject.node == render::clientsLane
+    if (subject.kind == HitTarget::Kind::Lane && subject.node == render::clientsLane
         && at.x() < m_viewport.scale().gutter) {
         toggleClients();
     } else {
@@ -122,9 +122,9 @@ void InputHandler::click(QPointF at)
 }
 
 /// Opens folded time or a group of lanes. Returns whether the click was on either.
-bool InputHandler::unfold(const Subject& subject, QPointF at)
+bool InputHandler::unfold(const HitTarget& subject, QPointF at)
 {
-    if (subject.kind == Subject::Kind::Fold) {
+    if (subject.kind == HitTarget::Kind::Fold) {
         return m_navigator.unfoldTime(subject);
     }
     if (m_mode.showsOverview() || at.x() >= m_viewport.scale().gutter
@@ -147,7 +147,7 @@ void InputHandler::mouseDoubleClick(const QMouseEvent& event)
         return;
     }
     const auto subject = m_hitTester.subjectAt(event.position());
-    if (subject.kind == Subject::Kind::Annotation) {
+    if (subject.kind == HitTarget::Kind::Annotation) {
         emit annotationOpened(subject.event, subject.last);
         return;
     }
@@ -155,7 +155,7 @@ void InputHandler::mouseDoubleClick(const QMouseEvent& event)
     m_drag = Drag::None;
 }
 
-void InputHandler::zoomInOn(const Subject& subject, double x)
+void InputHandler::zoomInOn(const HitTarget& subject, double x)
 {
     if (m_mode.showsOverview()) {
         const auto& scale = m_viewport.scale();

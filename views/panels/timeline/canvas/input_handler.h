@@ -57,8 +57,8 @@ signals:
 private:
     void hover(QPointF at);
     void click(QPointF at);
-    bool unfold(const render::Subject& subject, QPointF at);
-    void zoomInOn(const render::Subject& subject, double x);
+    bool unfold(const render::HitTarget& subject, QPointF at);
+    void zoomInOn(const render::HitTarget& subject, double x);
     void toggleClients();
     bool selectionKey(const QKeyEvent& event);
     bool viewKey(int key);

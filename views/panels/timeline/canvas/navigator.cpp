@@ -24,7 +24,7 @@ Navigator::Navigator(const QWidget& widget, const common::theme::Cursor& cursor,
 }
 
 /// Ends a command. Steps ignore `target`, because their anchor decides what they show.
-void Navigator::moveTo(render::Scale target)
+void Navigator::moveTo(render::TimeScale target)
 {
     m_viewport.setKeepsWholeRun(false);
     if (m_mode.showsSteps()) {
@@ -256,14 +256,14 @@ void Navigator::chooseSteps(bool steps)
     refresh();
 }
 
-void Navigator::foldTime(std::vector<render::Fold> folds)
+void Navigator::foldTime(std::vector<render::FoldedInterval> folds)
 {
     m_mode.setSteps(false);
     m_mode.setOverview(false);
     moveTo(m_viewport.scaleWithFolds(std::move(folds), m_run.now()));
 }
 
-bool Navigator::unfoldTime(const render::Subject& fold)
+bool Navigator::unfoldTime(const render::HitTarget& fold)
 {
     if (!m_mode.showsSteps()) {
         auto folds = scale().folds;
@@ -356,7 +356,7 @@ void Navigator::adoptSteps(const RenderedTimelinePtr& previous, const RenderedTi
     }
 }
 
-render::Scale Navigator::wholeRunScale() const
+render::TimeScale Navigator::wholeRunScale() const
 {
     const auto end = std::max(m_run.now(), Instant(std::chrono::milliseconds(1)));
     return m_mode.showsOverview() ? common::run::wholeRunScale(m_run, scale())

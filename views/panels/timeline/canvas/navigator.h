@@ -45,10 +45,10 @@ public:
     void showStepsAround(EventId event);
     void chooseSteps(bool steps);
 
-    void foldTime(std::vector<render::Fold> folds);
+    void foldTime(std::vector<render::FoldedInterval> folds);
 
     /// Opens a fold of either axis. Returns false if the fold hides nothing.
-    bool unfoldTime(const render::Subject& fold);
+    bool unfoldTime(const render::HitTarget& fold);
 
     /// Ends a command that keeps the scale: stops keeping the whole run in view, and requests a
     /// picture.
@@ -88,13 +88,13 @@ signals:
     void shownChanged();
 
 private:
-    [[nodiscard]] const render::Scale& scale() const { return m_viewport.scale(); }
-    void moveTo(render::Scale target);
+    [[nodiscard]] const render::TimeScale& scale() const { return m_viewport.scale(); }
+    void moveTo(render::TimeScale target);
     void moveToInterval(Instant first, Instant last);
     void zoomSteps(double x, double factor);
     void zoomTime(double x, double factor);
     void zoomOverview(double x, double factor);
-    [[nodiscard]] render::Scale wholeRunScale() const;
+    [[nodiscard]] render::TimeScale wholeRunScale() const;
     [[nodiscard]] double messageResolution() const;
 
     const QWidget& m_widget;

@@ -31,7 +31,7 @@ void StepViewport::anchorAt(EventId event, double share)
 
 void StepViewport::anchorAtKnot(double x)
 {
-    const auto& knot = m_viewport.scale().steps->knotAt(x);
+    const auto& knot = m_viewport.scale().steps->positionAt(x);
     m_view->anchor = knot.event;
     m_view->x = knot.x;
 }
@@ -46,7 +46,7 @@ void StepViewport::hold()
     const auto& axis = m_viewport.scale().steps;
     if (!m_view->anchor && axis) {
         // The last knot may be the present, which is no event.
-        anchorAtKnot(std::min(m_viewport.xAt(0.5), axis->knots.back().x - 1));
+        anchorAtKnot(std::min(m_viewport.xAt(0.5), axis->positions.back().x - 1));
     }
 }
 

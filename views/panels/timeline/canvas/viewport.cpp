@@ -21,12 +21,12 @@ bool Viewport::isInPlot(double x) const
     return x >= m_scale.gutter && x <= m_scale.width;
 }
 
-void Viewport::setScale(render::Scale scale)
+void Viewport::setScale(render::TimeScale scale)
 {
     m_scale = std::move(scale);
 }
 
-void Viewport::setScaleWithinRun(render::Scale scale, Instant now)
+void Viewport::setScaleWithinRun(render::TimeScale scale, Instant now)
 {
     const auto end = std::max(now, Instant(Duration(1)));
     const auto margin = Duration(std::llround(scale.plotWidth() * scale.nanosecondsPerPixel * 0.9));
@@ -72,20 +72,20 @@ bool Viewport::setGutter(double gutter)
     return std::exchange(m_scale.gutter, gutter) != gutter;
 }
 
-render::Scale Viewport::scaleWithFolds(std::vector<render::Fold> folds, Instant now) const
+render::TimeScale Viewport::scaleWithFolds(std::vector<render::FoldedInterval> folds, Instant now) const
 {
     const auto first = std::max(m_scale.first, Instant{});
     const auto last = std::min(m_scale.last(), now);
     auto scale = m_scale;
     scale.folds = std::move(folds);
-    const bool hidesAll = std::ranges::any_of(scale.folds, [&](const render::Fold& fold) {
+    const bool hidesAll = std::ranges::any_of(scale.folds, [&](const render::FoldedInterval& fold) {
         return fold.from <= first && last <= fold.to;
     });
     return hidesAll || last <= first ? scale.panned(-scale.plotWidth() / 2)
                                      : scale.fitted(first, last);
 }
 
-void Viewport::adoptStepAxis(const render::Scale& rendered)
+void Viewport::adoptStepAxis(const render::TimeScale& rendered)
 {
     m_scale.steps = rendered.steps;
     if (rendered.steps) {

@@ -16,16 +16,16 @@ public:
     static constexpr double defaultResolution = 100'000;
     static constexpr double rulerHeight = 34;
 
-    [[nodiscard]] const render::Scale& scale() const { return m_scale; }
+    [[nodiscard]] const render::TimeScale& scale() const { return m_scale; }
     [[nodiscard]] double xAt(double share) const;
     [[nodiscard]] double shareAt(double x) const;
     [[nodiscard]] bool isInPlot(double x) const;
 
-    void setScale(render::Scale scale);
+    void setScale(render::TimeScale scale);
     void resetResolution() { m_scale.nanosecondsPerPixel = defaultResolution; }
 
     /// Sets the scale, but keeps a part of the run in view. The run ends at `now`.
-    void setScaleWithinRun(render::Scale scale, Instant now);
+    void setScaleWithinRun(render::TimeScale scale, Instant now);
 
     /// Shows the beginning of the run at the given resolution.
     void rewind(double resolution);
@@ -48,11 +48,11 @@ public:
 
     /// Returns a scale with the given folds that shows the same time, so that the unfolded time
     /// gets more room. The run ends at `now`.
-    [[nodiscard]] render::Scale scaleWithFolds(std::vector<render::Fold> folds, Instant now) const;
+    [[nodiscard]] render::TimeScale scaleWithFolds(std::vector<render::FoldedInterval> folds, Instant now) const;
     void clearFolds() { m_scale.folds.clear(); }
 
     /// Takes the step axis from the scale of a rendered picture, which may have none.
-    void adoptStepAxis(const render::Scale& rendered);
+    void adoptStepAxis(const render::TimeScale& rendered);
     void clearStepAxis() { m_scale.steps.reset(); }
 
     /// Replaces a step axis by a time axis that shows the same interval.
@@ -71,7 +71,7 @@ public:
     void revealLane(NodeId lane, const std::vector<NodeId>& lanes, double height);
 
 private:
-    render::Scale m_scale{.nanosecondsPerPixel = defaultResolution};
+    render::TimeScale m_scale{.nanosecondsPerPixel = defaultResolution};
     bool m_keepsWholeRun = false;
     double m_laneScroll = 0;
 };

@@ -189,7 +189,7 @@ protected:
 
 TEST_F(RedisPictures, FillTheBoardOfReplicas)
 {
-    const auto texts = textsOf(render::board(about, cluster, nullptr, options, measure).drawing);
+    const auto texts = textsOf(render::drawBoard(about, cluster, nullptr, options, measure).drawing);
     EXPECT_THAT(texts,
                 testing::IsSupersetOf({"differs", "up to date", "60 bytes behind", "old", "replica",
                                        "n1 has another history"}));
@@ -201,7 +201,7 @@ TEST_F(RedisPictures, DoubtWhatIsOldOrUnknown)
     cluster.nodes[1].state = redisSystem().withAge(statesOfASplit()[1], 3s);
     cluster.nodes[2].state = redisSystem().withAge(
         describe::toValue(State{.role = Role::Backup, .cluster = ClusterHealth::Unknown}), {});
-    const auto texts = textsOf(render::topology(about, cluster, nullptr, options, measure));
+    const auto texts = textsOf(render::drawTopology(about, cluster, nullptr, options, measure));
     EXPECT_THAT(texts, testing::Contains("primary").Times(1));
     EXPECT_THAT(texts, testing::Contains("primary?"));
     EXPECT_THAT(texts, testing::Contains(testing::StartsWith("polled 3")));
@@ -217,7 +217,7 @@ TEST_F(RedisPictures, NameOneOfThePingsThatACutHoldsBack)
                                    .payload = node::makePayloadOf<Message>(Ping{}),
                                    .held = true});
     }
-    const auto texts = textsOf(render::topology(about, cluster, nullptr, options, measure));
+    const auto texts = textsOf(render::drawTopology(about, cluster, nullptr, options, measure));
     EXPECT_THAT(texts, testing::Contains("ping").Times(1));
     EXPECT_THAT(texts, testing::IsSupersetOf({"Sentinel", "n2 is primary", "superseded"}));
 }

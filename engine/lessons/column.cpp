@@ -221,12 +221,12 @@ private:
         }
     }
 
-    void addTry(const scenario::parser::Try& tried)
+    void addTry(const scenario::parser::TrySuggestion& tried)
     {
         add(m_machine.isInTransition() ? Kind::Text : Kind::Earlier, translated(tried.text));
         if (!m_machine.isInTransition()) {
             const bool hasFailed = m_machine.hasTryFailed();
-            addOutcome(hasFailed ? std::string() : tried.then, !hasFailed);
+            addOutcome(hasFailed ? std::string() : tried.outcomeText, !hasFailed);
         }
     }
 

@@ -28,7 +28,7 @@ const analysis::metrics::MeasureDefinition* tableRowOf(MetricDefinition::Kind ki
     return index < rows.size() ? &analysis::metrics::definitionOf(rows.at(index)) : nullptr;
 }
 
-Result<MetricDefinition> measureOf(const scenario::parser::Figure& figure)
+Result<MetricDefinition> measureOf(const scenario::parser::ComparedMetric& figure)
 {
     auto words = scenario::parser::splitOutsideQuotes(figure.measure, ' ');
     const auto take = [&](std::string_view word) {
@@ -154,7 +154,7 @@ private:
     analysis::metrics::RunTotals m_totals;
 };
 
-Result<ChoiceMetrics> measureRun(const std::string& text, const scenario::parser::Control& control,
+Result<ChoiceMetrics> measureRun(const std::string& text, const scenario::parser::LessonControl& control,
                            const Progress& work)
 {
     const auto measures = metricDefinitionsOf(control);
@@ -162,7 +162,7 @@ Result<ChoiceMetrics> measureRun(const std::string& text, const scenario::parser
     auto parsed = span
         ? scenario::parser::parseScenario(fmt::format("{}run {}ns\n", text, span->count() + 1))
         : span.error();
-    const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
+    const auto plan = parsed ? preparePlan(std::move(*parsed)) : parsed.error();
     const auto recording = plan ? session::recordScenario(*plan, work) : plan.error();
     if (!recording) {
         return recording.error();
@@ -171,15 +171,15 @@ Result<ChoiceMetrics> measureRun(const std::string& text, const scenario::parser
     const auto lines = recording->run->report();
     for (std::size_t i = 0; i < lines.size(); ++i) {
         // Only an act or a wait that fails keeps the later lines from running.
-        if (lines[i].expects
+        if (lines[i].isExpectation
             || std::holds_alternative<scenario::parser::Ask>((*plan)->lines[i].line.statement)) {
             continue;
         }
-        if (lines[i].is == scenario::interpreter::LineReport::Is::Failed) {
+        if (lines[i].status == scenario::interpreter::LineReport::Status::Failed) {
             return fail(lines[i].verdict.sentence());
         }
         figures.missesAWait =
-            figures.missesAWait || lines[i].is == scenario::interpreter::LineReport::Is::NotChecked;
+            figures.missesAWait || lines[i].status == scenario::interpreter::LineReport::Status::NotChecked;
     }
     // The choice's lines were executed just before the span.
     const MetricReader reader(*recording,
@@ -197,14 +197,14 @@ Result<ChoiceMetrics> measureRun(const std::string& text, const scenario::parser
 }
 
 /// Whether one choice is better than another, for the lesson's seed and for nine of ten others.
-Result<void> checkClaim(const session::Recording& lesson, scenario::parser::Control control,
-                        const scenario::parser::Claim& ranking, const Progress& work)
+Result<void> checkClaim(const session::Recording& lesson, scenario::parser::LessonControl control,
+                        const scenario::parser::ExpectedRanking& ranking, const Progress& work)
 {
-    auto name = ranking.figure;
+    auto name = ranking.metric;
     std::erase(name, '"');
-    const auto own = std::ranges::find(control.figures, name, &scenario::parser::Figure::label);
-    control.figures = {own != control.figures.end() ? *own : scenario::parser::Figure{{}, name}};
-    const auto measure = measureOf(control.figures.front());
+    const auto own = std::ranges::find(control.metrics, name, &scenario::parser::ComparedMetric::label);
+    control.metrics = {own != control.metrics.end() ? *own : scenario::parser::ComparedMetric{{}, name}};
+    const auto measure = measureOf(control.metrics.front());
     if (!measure || measure->better == MetricDefinition::BetterDirection::Neither) {
         return fail(fmt::format("expected 'better: A than B in FIGURE' with {}, or the label of a "
                                 "figure that has 'less' or 'more'",
@@ -212,7 +212,7 @@ Result<void> checkClaim(const session::Recording& lesson, scenario::parser::Cont
     }
     const auto readingOf = [&](const std::string& value, int seed) -> Result<MetricValue> {
         const auto choice =
-            std::ranges::find(control.choices, value, &scenario::parser::Choice::value);
+            std::ranges::find(control.choices, value, &scenario::parser::ControlChoice::value);
         if (choice == control.choices.end()) {
             return fail(fmt::format("expected one of its choices, found '{}'", value));
         }
@@ -228,38 +228,38 @@ Result<void> checkClaim(const session::Recording& lesson, scenario::parser::Cont
     int held = 0;
     for (int seed = 0; seed <= claimSeeds; ++seed) {
         const auto better = readingOf(ranking.better, seed);
-        const auto worse = better ? readingOf(ranking.than, seed) : better;
+        const auto worse = better ? readingOf(ranking.worse, seed) : better;
         if (!worse) {
             return worse.error();
         }
         if (seed == 0 && !better->number) {
             return fail(
                 fmt::format("the run with {} has no {}: expected a load or requests to measure",
-                            ranking.better, ranking.figure));
+                            ranking.better, ranking.metric));
         }
         const bool holds = isBetter(*measure, *better, *worse);
         if (seed == 0 && !holds) {
             return fail(fmt::format("{} is not better than {} in {} with the lesson's seed",
-                                    ranking.better, ranking.than, ranking.figure));
+                                    ranking.better, ranking.worse, ranking.metric));
         }
         held += seed > 0 && holds ? 1 : 0;
     }
     if (held < claimSeeds - 1) {
         return fail(
             fmt::format("{} is better than {} in {} for {} of {} seeds, expected at least {}",
-                        ranking.better, ranking.than, ranking.figure, held, claimSeeds, claimSeeds - 1));
+                        ranking.better, ranking.worse, ranking.metric, held, claimSeeds, claimSeeds - 1));
     }
     return {};
 }
 
 } // namespace
 
-Result<std::vector<MetricDefinition>> metricDefinitionsOf(const scenario::parser::Control& control)
+Result<std::vector<MetricDefinition>> metricDefinitionsOf(const scenario::parser::LessonControl& control)
 {
-    static const std::vector<scenario::parser::Figure> usual{
+    static const std::vector<scenario::parser::ComparedMetric> usual{
         {"", "broken"}, {"", "p50"}, {"", "p99"}, {"", "done"}, {"", "failed"}};
     std::vector<MetricDefinition> measures;
-    for (const auto& figure : control.figures.empty() ? usual : control.figures) {
+    for (const auto& figure : control.metrics.empty() ? usual : control.metrics) {
         auto measure = measureOf(figure);
         if (!measure) {
             return measure.error();
@@ -275,7 +275,7 @@ std::string_view labelOf(MetricDefinition::Kind kind)
     return row != nullptr ? row->label : "Violations";
 }
 
-Result<Duration> measuringTimeOf(const scenario::parser::Control& control)
+Result<Duration> measuringTimeOf(const scenario::parser::LessonControl& control)
 {
     const auto span = control.span.empty() ? usualSpan : parseDuration(control.span);
     if (!span || *span < Duration{} || *span > longestSpan) {
@@ -296,7 +296,7 @@ bool isBetter(const MetricDefinition& measure, const MetricValue& value, const M
 }
 
 std::optional<std::size_t> firstTextOf(const scenario::parser::Scenario& lesson,
-                                       const scenario::parser::Control& control)
+                                       const scenario::parser::LessonControl& control)
 {
     std::optional<std::size_t> newest;
     for (const auto& line : lesson.lines) {
@@ -313,7 +313,7 @@ std::optional<std::size_t> firstTextOf(const scenario::parser::Scenario& lesson,
     return control.from.empty() ? newest : std::nullopt;
 }
 
-LessonVariation withChoice(LessonVariation variation, const scenario::parser::Control& control,
+LessonVariation withChoice(LessonVariation variation, const scenario::parser::LessonControl& control,
                      std::size_t choice)
 {
     const auto& value = control.choices.at(choice).value;
@@ -329,7 +329,7 @@ LessonVariation withChoice(LessonVariation variation, const scenario::parser::Co
 }
 
 ChoiceMetrics measureChoice(const scenario::parser::Scenario& lesson, const LessonEnd& end,
-                  const LessonVariation& before, const scenario::parser::Control& control,
+                  const LessonVariation& before, const scenario::parser::LessonControl& control,
                   std::size_t choice, const Progress& work)
 {
     auto figures =
@@ -338,7 +338,7 @@ ChoiceMetrics measureChoice(const scenario::parser::Scenario& lesson, const Less
 }
 
 Result<void> checkMetricSyntax(const scenario::parser::Scenario& lesson,
-                              const scenario::parser::Control& control)
+                              const scenario::parser::LessonControl& control)
 {
     if (!control.from.empty() && !firstTextOf(lesson, control)) {
         return fail(fmt::format("expected words of one of the lesson's texts after 'from:', found "
@@ -351,7 +351,7 @@ Result<void> checkMetricSyntax(const scenario::parser::Scenario& lesson,
 }
 
 Result<void> checkControl(const session::Recording& lesson,
-                          const scenario::parser::Control& control, const Progress& work)
+                          const scenario::parser::LessonControl& control, const Progress& work)
 {
     if (control.choices.size() < 2 || (control.setting.empty() && control.lines.empty())) {
         return fail(
@@ -365,7 +365,7 @@ Result<void> checkControl(const session::Recording& lesson,
             return fail(fmt::format("with {}: {}", control.choices[choice].value, figures.failure));
         }
     }
-    for (const auto& claim : control.claims) {
+    for (const auto& claim : control.rankings) {
         if (auto held = checkClaim(lesson, control, claim, work); !held) {
             return held;
         }

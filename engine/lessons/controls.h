@@ -41,35 +41,35 @@ struct ChoiceMetrics
 };
 
 /// The control's own figures, or else broken promises, latencies and answers.
-Result<std::vector<MetricDefinition>> metricDefinitionsOf(const scenario::parser::Control&);
+Result<std::vector<MetricDefinition>> metricDefinitionsOf(const scenario::parser::LessonControl&);
 
 /// Of a figure without a label of its own.
 std::string_view labelOf(MetricDefinition::Kind);
 
 /// How long a choice runs on while it is measured.
-Result<Duration> measuringTimeOf(const scenario::parser::Control&);
+Result<Duration> measuringTimeOf(const scenario::parser::LessonControl&);
 
 bool isBetter(const MetricDefinition&, const MetricValue&, const MetricValue& than);
 
 /// The number of the text, from 0, from which the control is offered. Nothing if no text has the
 /// words of its `from:`.
 std::optional<std::size_t> firstTextOf(const scenario::parser::Scenario&,
-                                       const scenario::parser::Control&);
+                                       const scenario::parser::LessonControl&);
 
 /// A setting counts from the beginning; lines are executed at the variation's end.
-LessonVariation withChoice(LessonVariation, const scenario::parser::Control&, std::size_t choice);
+LessonVariation withChoice(LessonVariation, const scenario::parser::LessonControl&, std::size_t choice);
 
 /// Runs a choice on for the control's span. A setting is measured over the whole run, and lines
 /// over the span alone.
 ChoiceMetrics measureChoice(const scenario::parser::Scenario& lesson, const LessonEnd&,
-                  const LessonVariation& before, const scenario::parser::Control&, std::size_t choice,
+                  const LessonVariation& before, const scenario::parser::LessonControl&, std::size_t choice,
                   const Progress& = {});
 
 /// What is wrong in `from:`, `figure:` and `span:` without a run.
-Result<void> checkMetricSyntax(const scenario::parser::Scenario&, const scenario::parser::Control&);
+Result<void> checkMetricSyntax(const scenario::parser::Scenario&, const scenario::parser::LessonControl&);
 
 /// Runs each choice after a recording of the whole lesson, and each claim for ten more seeds.
-Result<void> checkControl(const session::Recording& lesson, const scenario::parser::Control&,
+Result<void> checkControl(const session::Recording& lesson, const scenario::parser::LessonControl&,
                           const Progress& = {});
 
 } // namespace lightcone::lessons

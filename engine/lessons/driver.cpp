@@ -119,12 +119,12 @@ void LessonDriver::applySetting(const scenario::parser::Setting& setting)
 {
     const auto& controls = m_machine.offers().controls;
     const auto control =
-        std::ranges::find(controls, setting.key, &scenario::parser::Control::setting);
+        std::ranges::find(controls, setting.key, &scenario::parser::LessonControl::setting);
     if (control == controls.end()) {
         return;
     }
     const auto& choices = control->choices;
-    const auto choice = std::ranges::find(choices, setting.value, &scenario::parser::Choice::value);
+    const auto choice = std::ranges::find(choices, setting.value, &scenario::parser::ControlChoice::value);
     if (choice != choices.end()) {
         m_machine.choose(static_cast<std::size_t>(control - controls.begin()),
                          static_cast<std::size_t>(choice - choices.begin()));

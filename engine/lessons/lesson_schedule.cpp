@@ -67,7 +67,7 @@ ScheduledText presentTextOf(const LessonMachine& machine, const trace::Trace& tr
 
 /// Goes through the lesson as a reader does.
 std::vector<ScheduledText> textsOf(const session::Recording& recording,
-                              const scenario::parser::Narration& narration)
+                              const scenario::parser::ScenarioTranslation& narration)
 {
     LessonMachine machine;
     machine.setAnimated(false);
@@ -85,14 +85,14 @@ std::vector<ScheduledText> textsOf(const session::Recording& recording,
 } // namespace
 
 LessonSchedule scheduleOf(const session::Recording& recording,
-                          const scenario::parser::Narration& narration)
+                          const scenario::parser::ScenarioTranslation& narration)
 {
     LessonSchedule schedule;
     schedule.texts = textsOf(recording, narration);
     EventId from;
     const auto pass = [&](EventId to) {
         const auto pacing = stagedPacing(recording.trace, from, to);
-        schedule.longestWait = std::max(schedule.longestWait, pacing.longestStill());
+        schedule.longestWait = std::max(schedule.longestWait, pacing.longestStillTime());
         schedule.length += pacing.length();
         from = to;
     };

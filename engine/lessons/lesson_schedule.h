@@ -38,6 +38,6 @@ struct LessonSchedule
 };
 
 /// The recording must come from recordScenario() or a real system. The texts are translated.
-LessonSchedule scheduleOf(const session::Recording&, const scenario::parser::Narration& = {});
+LessonSchedule scheduleOf(const session::Recording&, const scenario::parser::ScenarioTranslation& = {});
 
 } // namespace lightcone::lessons

@@ -226,7 +226,7 @@ public:
     [[nodiscard]] double readingProgress() const;
     [[nodiscard]] const LessonTranslations& translations() const { return m_translations; }
 
-    [[nodiscard]] const scenario::parser::Offers& offers() const { return m_lesson->offers; }
+    [[nodiscard]] const scenario::parser::Exercises& offers() const { return m_lesson->exercises; }
     /// The typos in the offers that can be found without a run.
     [[nodiscard]] std::vector<scenario::parser::ExerciseDiagnostic> typos() const;
     /// Whether a control can be used now: from the text that speaks of it.

@@ -14,7 +14,7 @@ namespace {
 
 /// The choice that the `set` lines among these leave the control at.
 std::size_t choiceAfter(const std::vector<std::string>& lines,
-                        const scenario::parser::Control& control)
+                        const scenario::parser::LessonControl& control)
 {
     auto chosen = control.initial;
     for (const auto& line : lines) {
@@ -36,7 +36,7 @@ std::vector<scenario::parser::ExerciseDiagnostic> LessonMachine::typos() const
     if (offers().texts().empty()) {
         return offers().typos;
     }
-    const auto plan = scenario::parser::prepare(*m_lesson);
+    const auto plan = scenario::parser::preparePlan(*m_lesson);
     return plan ? typosInOffers(**plan) : offers().typos;
 }
 
@@ -60,7 +60,7 @@ void LessonMachine::startTry(std::size_t index)
     resetAttempt();
     m_attempt.mode = AttemptState::Mode::Try;
     m_attempt.tryIndex = index;
-    showVariant(lessonWithLines(*m_lesson, tried.lines, tried.then), m_translations.translate(tried.button),
+    showVariant(lessonWithLines(*m_lesson, tried.lines, tried.outcomeText), m_translations.translate(tried.button),
                 PendingVariant::FromWhereItParts);
 }
 
@@ -104,7 +104,7 @@ void LessonMachine::startTask(std::size_t index)
 void LessonMachine::resumeTask(std::size_t index, session::BranchId branch,
                                const std::vector<std::size_t>& chosen)
 {
-    const auto fits = [](std::size_t choice, const scenario::parser::Control& control) {
+    const auto fits = [](std::size_t choice, const scenario::parser::LessonControl& control) {
         return choice < control.choices.size();
     };
     if (!hasEnded() || index >= offers().tasks.size()
@@ -207,7 +207,7 @@ void LessonMachine::compareChoices()
 {
     const auto measure = [lesson = m_lesson, end = lessonEnd(), before = m_compared,
                           compared = m_attempt.comparison.value()](const Progress& progress) {
-        const auto& control = lesson->offers.controls[compared.control];
+        const auto& control = lesson->exercises.controls[compared.control];
         const auto of = [&](std::size_t choice) {
             return measureChoice(*lesson, end, before, control, choice, progress);
         };

@@ -18,7 +18,7 @@ Result<session::Recording> recordWith(const scenario::parser::Scenario& lesson,
 {
     const auto own = static_cast<std::size_t>(std::ranges::count(lessonWithLines(lesson, {}), '\n'));
     auto scenario = scenario::parser::parseScenario(lessonWithLines(lesson, lines));
-    const auto plan = scenario ? prepare(std::move(*scenario)) : scenario.error();
+    const auto plan = scenario ? preparePlan(std::move(*scenario)) : scenario.error();
     auto recording = plan ? session::recordScenario(*plan, work) : plan.error();
     if (!recording) {
         return fail(recording.error().message);
@@ -56,11 +56,11 @@ Result<void> checkSolutionSyntax(const scenario::parser::Plan& plan, std::vector
 }
 
 Result<void> checkControlSyntax(const scenario::parser::Plan& plan,
-                               const scenario::parser::Control& control)
+                               const scenario::parser::LessonControl& control)
 {
     for (const auto& choice : control.choices) {
         if (!control.setting.empty()) {
-            if (const auto other = prepare(plan.scenario, {{control.setting, choice.value}});
+            if (const auto other = preparePlan(plan.scenario, {{control.setting, choice.value}});
                 !other) {
                 return other.error();
             }
@@ -159,7 +159,7 @@ Result<TaskStatus> checkTaskAfterLines(const scenario::parser::Scenario& lesson,
 
 std::vector<scenario::parser::ExerciseDiagnostic> typosInOffers(const scenario::parser::Plan& plan)
 {
-    const auto& offers = plan.scenario.offers;
+    const auto& offers = plan.scenario.exercises;
     DiagnosticList diagnostics;
     for (const auto& each : offers.tries) {
         diagnostics.add(checkSyntax(plan, each.lines), each.line, "try", each.text);
@@ -192,18 +192,18 @@ std::vector<scenario::parser::ExerciseDiagnostic> diagnoseOffers(const scenario:
         return {{0, recording.error().message}};
     }
     DiagnosticList diagnostics;
-    for (const auto& each : lesson.offers.tries) {
+    for (const auto& each : lesson.exercises.tries) {
         if (!each.lines.empty()) {
             diagnostics.add(recordWith(lesson, each.lines, work), each.line, "try", each.text);
         }
     }
-    for (const auto& task : lesson.offers.tasks) {
+    for (const auto& task : lesson.exercises.tasks) {
         diagnostics.add(checkWaiting(lesson, task, work), task.line, "task", task.text);
         if (!task.solution.empty()) {
             diagnostics.add(checkSolution(lesson, task, work), task.solutionLine, "task", task.text);
         }
     }
-    for (const auto& control : lesson.offers.controls) {
+    for (const auto& control : lesson.exercises.controls) {
         diagnostics.add(checkControl(*recording, control, work), control.line, "control", control.label);
     }
     return diagnostics.with();

@@ -74,10 +74,10 @@ std::string narrationIn(const std::filesystem::path& file, std::string_view lang
             texts.insert(texts.end(), {ask->text, ask->because.value_or("")});
         }
     }
-    const auto reported = scenario::parser::Narration::beside(file, language);
+    const auto reported = scenario::parser::ScenarioTranslation::loadFor(file, language);
     std::string all;
     for (const auto& text : texts) {
-        all += text + " " + (reported && reported->knows(text) ? (*reported)(text) + " " : "");
+        all += text + " " + (reported && reported->hasTranslation(text) ? (*reported)(text) + " " : "");
     }
     return all;
 }

@@ -12,8 +12,8 @@
 namespace lightcone::lessons {
 namespace {
 
-std::string formatChoice(const AttemptFormatter& formatter, const scenario::parser::Control& control,
-                          const scenario::parser::Choice& choice)
+std::string formatChoice(const AttemptFormatter& formatter, const scenario::parser::LessonControl& control,
+                          const scenario::parser::ControlChoice& choice)
 {
     return translateAndFill(formatter.vocabulary, "{control}: {choice}",
                    {formatter.translate(control.label), formatter.translate(choice.label)});
@@ -102,7 +102,7 @@ ComparedMetric comparedFigure(const AttemptFormatter& formatter, const MetricDef
     return figure;
 }
 
-std::string formatMeasuringTime(const render::Vocabulary& vocabulary, const scenario::parser::Control& control)
+std::string formatMeasuringTime(const render::Vocabulary& vocabulary, const scenario::parser::LessonControl& control)
 {
     const auto read = measuringTimeOf(control);
     const auto span = read ? *read : Duration{};
@@ -186,7 +186,7 @@ std::optional<ComparedChoices> AttemptFormatter::comparison() const
     ComparedChoices compared{
         .title = formatChoice(*this, control, control.choices[choices[1]]),
         .names = {translate(control.choices[choices[0]].label), translate(control.choices[choices[1]].label)},
-        .isLessonsOwn = !control.figures.empty(),
+        .isLessonsOwn = !control.metrics.empty(),
         .notes = {formatMeasuringTime(vocabulary, control)}};
     const auto measures = metricDefinitionsOf(control);
     for (std::size_t i = 0; measures && i < measures->size(); ++i) {

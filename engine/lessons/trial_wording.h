@@ -37,7 +37,7 @@ struct ComparedChoices
 /// the names that the pictures show.
 struct AttemptFormatter
 {
-    const scenario::parser::Offers& offers;
+    const scenario::parser::Exercises& offers;
     const AttemptState& attempt;
     Translate translate; ///< for the lesson's texts
     render::Vocabulary vocabulary;

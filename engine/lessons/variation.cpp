@@ -27,14 +27,14 @@ bool isText(const scenario::parser::Line& line)
 
 bool isIntervention(const scenario::parser::Line& line)
 {
-    return line.when && line.when->kind == scenario::parser::When::Kind::Event;
+    return line.when && line.when->kind == scenario::parser::LineTiming::Kind::Event;
 }
 
 /// What becomes of a line of the lesson with other settings; empty: it is left out.
 std::string withOtherSettings(scenario::parser::Line line, Duration longestWait)
 {
     if (auto* until = std::get_if<scenario::parser::Until>(&line.statement)) {
-        until->mayMiss = true;
+        until->mayTimeOut = true;
         until->within = until->within.value_or(longestWait);
     } else if (!std::holds_alternative<scenario::parser::Act>(line.statement)
                && !std::holds_alternative<scenario::parser::Let>(line.statement)
@@ -90,16 +90,16 @@ std::string lessonUpTo(const scenario::parser::Scenario& lesson, const LessonEnd
 
 /// The choices of the lesson's controls in a cluster line, if they are not the lesson's.
 std::vector<scenario::parser::Setting> settingsChosenIn(const scenario::parser::Scenario& lesson,
-                                                        const scenario::parser::Cluster& cluster)
+                                                        const scenario::parser::ClusterLine& cluster)
 {
     auto settings = cluster.settings;
     std::erase_if(settings, [&](const scenario::parser::Setting& setting) {
         return std::ranges::count(lesson.cluster.settings, setting) > 0
-            || std::ranges::none_of(lesson.offers.controls,
-                                    [&](const scenario::parser::Control& control) {
+            || std::ranges::none_of(lesson.exercises.controls,
+                                    [&](const scenario::parser::LessonControl& control) {
                                         return control.setting == setting.key
                                             && std::ranges::count(control.choices, setting.value,
-                                                                  &scenario::parser::Choice::value)
+                                                                  &scenario::parser::ControlChoice::value)
                                             > 0;
                                     });
     });
@@ -112,11 +112,11 @@ std::vector<scenario::parser::Setting> changesIn(const scenario::parser::Scenari
                                                  std::vector<scenario::parser::Setting> settings)
 {
     const auto& own = lesson.cluster.settings;
-    const auto& controls = lesson.offers.controls;
+    const auto& controls = lesson.exercises.controls;
     std::erase_if(settings, [&](const scenario::parser::Setting& setting) {
         const auto named = std::ranges::find(own, setting.key, &scenario::parser::Setting::key);
         const auto control =
-            std::ranges::find(controls, setting.key, &scenario::parser::Control::setting);
+            std::ranges::find(controls, setting.key, &scenario::parser::LessonControl::setting);
         return named != own.end()
             ? named->value == setting.value
             : control != controls.end() && control->initial < control->choices.size()

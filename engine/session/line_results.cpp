@@ -27,10 +27,10 @@ LineResult questionResult(const Runner& run, const Answers& answers, std::size_t
     if (given != answers.end()) {
         result.userAnswer = given->second;
     }
-    if (state.is == scenario::interpreter::LineState::Is::Ahead
-        || state.is == scenario::interpreter::LineState::Is::Failed) {
+    if (state.status == scenario::interpreter::LineState::Status::NotReached
+        || state.status == scenario::interpreter::LineState::Status::Failed) {
         result.state =
-            state.is == scenario::interpreter::LineState::Is::Ahead ? State::Ahead : State::Failed;
+            state.status == scenario::interpreter::LineState::Status::NotReached ? State::Ahead : State::Failed;
         return result;
     }
     const bool isOpen = result.isDecidedByEvent && !state.decidedAt && !run.over();
@@ -70,15 +70,15 @@ std::vector<LineResult> linesOf(const Runner& run, const Answers& answers)
 
 std::optional<LineResult> resultOf(const scenario::interpreter::LineReport& line)
 {
-    using Is = scenario::interpreter::LineReport::Is;
+    using Is = scenario::interpreter::LineReport::Status;
     using State = LineResult::State;
-    if (!line.expects && line.is != Is::Failed) {
+    if (!line.isExpectation && line.status != Is::Failed) {
         return std::nullopt;
     }
-    const auto state = line.is == Is::Held ? State::Held
-        : line.is == Is::Failed            ? State::Failed
-        : line.is == Is::NotChecked         ? State::NotChecked
-        : line.is == Is::Waiting           ? State::Waiting
+    const auto state = line.status == Is::Passed ? State::Held
+        : line.status == Is::Failed            ? State::Failed
+        : line.status == Is::NotChecked         ? State::NotChecked
+        : line.status == Is::Waiting           ? State::Waiting
                                            : State::Ahead;
     return LineResult{.line = line.line,
                       .text = line.text,
@@ -88,13 +88,13 @@ std::optional<LineResult> resultOf(const scenario::interpreter::LineReport& line
 }
 
 void describeLines(const std::vector<scenario::interpreter::LineReport>& lines,
-                   const std::vector<scenario::interpreter::Remark>& remarks, EventId shown,
+                   const std::vector<scenario::interpreter::RunWarning>& remarks, EventId shown,
                    Snapshot& snapshot)
 {
     for (const auto& line : lines) {
         if (auto result =
                 resultOf(line.at > shown
-                             ? scenario::interpreter::LineReport{line.line, line.text, line.expects}
+                             ? scenario::interpreter::LineReport{line.line, line.text, line.isExpectation}
                              : line)) {
             snapshot.lessons.push_back(std::move(*result));
         }

@@ -22,6 +22,6 @@ std::optional<LineResult> resultOf(const scenario::interpreter::LineReport&);
 
 /// Adds these, and the remarks, as far as they were known at an event.
 void describeLines(const std::vector<scenario::interpreter::LineReport>&,
-                   const std::vector<scenario::interpreter::Remark>&, EventId shown, Snapshot&);
+                   const std::vector<scenario::interpreter::RunWarning>&, EventId shown, Snapshot&);
 
 } // namespace lightcone::session

@@ -161,7 +161,7 @@ struct Snapshot
     std::vector<Branch> branches{};
     std::vector<analysis::checkers::Check> checks{};
     std::vector<LineResult> lessons{};
-    std::vector<scenario::interpreter::Remark> remarks{};
+    std::vector<scenario::interpreter::RunWarning> remarks{};
     EventId opensAt{}; ///< where a saved session was left; none for any other run
     std::vector<LiveNode> nodes{}; ///< of a session that watches real nodes
     Following following{};

@@ -90,7 +90,7 @@ Source sourceOf(const SiteOptions& options, const std::filesystem::path& file)
 Result<std::vector<Listed>> lessonsOf(const SiteOptions& options)
 {
     const auto paths =
-        scenario::parser::Narration::beside(options.scenarios / "courses.txt", options.language);
+        scenario::parser::ScenarioTranslation::loadFor(options.scenarios / "courses.txt", options.language);
     if (!paths) {
         return paths.error();
     }
@@ -102,7 +102,7 @@ Result<std::vector<Listed>> lessonsOf(const SiteOptions& options)
             ? (*paths)(path.title)
             : formatter.translate(protocol != nullptr ? protocol->card().title : path.id);
         for (auto entry : path.lessons) {
-            auto narration = scenario::parser::Narration::beside(entry.file, options.language);
+            auto narration = scenario::parser::ScenarioTranslation::loadFor(entry.file, options.language);
             if (!narration) {
                 return narration.error();
             }
@@ -277,7 +277,7 @@ Result<void> writePlayground(const SiteOptions& options, const std::filesystem::
     const auto title = titleOfPlayground(options, protocol);
     auto parsed = scenario::parser::parseScenario(fmt::format(
         "# {}\ncluster {} seed=1 clients=3\nload rate=10/s keys=5\nrun 500ms\n", title, protocol));
-    const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
+    const auto plan = parsed ? preparePlan(std::move(*parsed)) : parsed.error();
     auto recording = plan ? session::recordScenario(*plan) : plan.error();
     if (!recording) {
         return recording.error();

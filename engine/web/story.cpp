@@ -171,7 +171,7 @@ std::optional<session::Recording> lessonBehind(const session::Recording& recordi
     bounded.cancelled = [&progress, left = last.value / 4096 + 256]() mutable {
         return left-- == 0 || progress.cancelled();
     };
-    const auto plan = scenario::parser::prepare(std::move(*scenario));
+    const auto plan = scenario::parser::preparePlan(std::move(*scenario));
     auto again = plan ? session::recordScenario(*plan, bounded) : plan.error();
     if (!again) {
         return std::nullopt;
@@ -195,16 +195,16 @@ void addClosing(Storyboard& storyboard, const scenario::parser::Scenario& scenar
             storyboard.suggestions.back().details.emplace_back(formatter.own(name), formatter.translate(text));
         }
     };
-    for (const auto& each : scenario.offers.tries) {
+    for (const auto& each : scenario.exercises.tries) {
         add(formatter.translate(each.text));
-        detail("What happens", each.then);
+        detail("What happens", each.outcomeText);
     }
-    for (const auto& task : scenario.offers.tasks) {
+    for (const auto& task : scenario.exercises.tasks) {
         add(formatter.own("Task: " + formatter.translate(task.text)));
         detail("Hint", task.hint);
         detail("Solution", solutions ? fmt::to_string(fmt::join(task.solution, "\n")) : "");
     }
-    for (const auto& control : scenario.offers.controls) {
+    for (const auto& control : scenario.exercises.controls) {
         std::vector<std::string> choices;
         for (const auto& choice : control.choices) {
             choices.push_back(formatter.translate(choice.label));

@@ -54,7 +54,7 @@ void explainBesidePeers(benchmark::State& state, std::string text, const std::st
     }
     const auto path =
         (std::filesystem::temp_directory_path() / "episodes_bench.lightcone").string();
-    const auto plan = prepare(scenario::parser::parseScenario(text).value()).value();
+    const auto plan = preparePlan(scenario::parser::parseScenario(text).value()).value();
     session::saveRecording(session::recordScenario(plan).value(), path).value();
     for ([[maybe_unused]] auto each : state) {
         const auto own = secondsOn(path, [&](const session::Recording& run, EventId last) {

@@ -15,7 +15,7 @@ void measure(const std::string& protocol, const std::string& mistake, Duration m
 {
     const auto parsed =
         scenario::parser::parseScenario(fmt::format("cluster {} mistake={}\n", protocol, mistake));
-    const auto plan = parsed ? prepare(*parsed) : parsed.error();
+    const auto plan = parsed ? preparePlan(*parsed) : parsed.error();
     if (!plan) {
         std::cout << mistake << ": " << plan.error().text() << '\n';
         return;

@@ -148,7 +148,7 @@ void readStates(benchmark::State& state)
         + std::to_string(state.range(0))
         + "\nload loop=open rate=80/s duration=2s keys=1000\nrun 3s\n";
     const auto plan =
-        scenario::parser::prepare(*scenario::parser::parseScenario(text, "many.scenario"));
+        scenario::parser::preparePlan(*scenario::parser::parseScenario(text, "many.scenario"));
     const auto recording = session::recordScenario(*plan).value();
     const EventId last(recording.trace->size());
     for (auto _ : state) {

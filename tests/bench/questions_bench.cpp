@@ -99,7 +99,7 @@ void askEverything()
     askForEvents(window);
     askForMoments(window);
     const auto plan =
-        prepare(scenario::parser::parseScenario(longRun).value(), {{"preVote", "false"}});
+        preparePlan(scenario::parser::parseScenario(longRun).value(), {{"preVote", "false"}});
     const auto other = session::RunSoFar::of(session::recordScenario(plan.value()).value());
     pages::compare::Compared both;
     timed(

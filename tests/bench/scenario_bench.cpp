@@ -18,7 +18,7 @@ void runLines(benchmark::State& state, const char* pattern)
     }
     text += "until replied\n";
     for ([[maybe_unused]] auto round : state) {
-        const auto plan = prepare(scenario::parser::parseScenario(text).value()).value();
+        const auto plan = preparePlan(scenario::parser::parseScenario(text).value()).value();
         const auto done = recordScenario(plan).value();
         benchmark::DoNotOptimize(unservedOf(*done.run, *done.trace));
         benchmark::DoNotOptimize(done.run->remarks());

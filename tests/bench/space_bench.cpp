@@ -57,7 +57,7 @@ void measureModel(bool reduced, unsigned threads)
 
 void measureProtocol(const std::string& id)
 {
-    const auto plan = prepare(scenario::parser::parseScenario("cluster " + id).value()).value();
+    const auto plan = preparePlan(scenario::parser::parseScenario("cluster " + id).value()).value();
     Search goal{.time = std::chrono::seconds(2),
                 .endsWithFirst = false,
                 .shrinks = false,

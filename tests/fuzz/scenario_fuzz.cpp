@@ -40,7 +40,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 {
     const std::string_view text(reinterpret_cast<const char*>(data), std::min(size, longestText));
     static const auto raft =
-        scenario::parser::prepare(*scenario::parser::parseScenario("cluster raft")).value();
+        scenario::parser::preparePlan(*scenario::parser::parseScenario("cluster raft")).value();
     check(text.ends_with(scenario::parser::completionsAfter(text, raft->about).prefix),
           "a completion of the text's end");
     const auto scenario = scenario::parser::parseScenario(text, "fuzz.scenario");
@@ -51,7 +51,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     for (const auto& line : scenario->lines) {
         checkLine(line);
     }
-    if (const auto plan = scenario::parser::prepare(*scenario); !plan) {
+    if (const auto plan = scenario::parser::preparePlan(*scenario); !plan) {
         checkPlace(plan.error(), text);
     }
     return 0;

@@ -124,7 +124,7 @@ private:
     {
         auto parsed = scenario::parser::parseScenario(text);
         const auto plan =
-            parsed ? scenario::parser::prepare(std::move(*parsed), settings) : parsed.error();
+            parsed ? scenario::parser::preparePlan(std::move(*parsed), settings) : parsed.error();
         if (!plan) {
             throw std::runtime_error(plan.error().text() + " in " + text.substr(0, 100));
         }

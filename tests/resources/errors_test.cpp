@@ -19,7 +19,7 @@ void expectChineseError(const Phrases& phrases, const std::string& text)
     static const std::regex quoted("“.*?”");
     static const std::regex english(R"(\b(expected|found|such as|an?|the|or|is) )");
     const auto parsed = scenario::parser::parseScenario(text);
-    const auto plan = parsed ? prepare(*parsed) : parsed.error();
+    const auto plan = parsed ? preparePlan(*parsed) : parsed.error();
     ASSERT_FALSE(plan) << text;
     const auto translation = phrases.find(plan.error().message);
     ASSERT_TRUE(translation) << text << "\nerrors.zh_CN.txt lacks: " << plan.error().message;

@@ -28,7 +28,7 @@ TEST(ScenarioManual, ItsExampleRuns)
     auto scenario = scenario::parser::parseScenario(text, "scenarios.md");
     ASSERT_TRUE(scenario) << scenario.error().text();
     EXPECT_EQ(scenario->title, "The leader crashes: who leads next?");
-    auto plan = scenario::parser::prepare(std::move(*scenario));
+    auto plan = scenario::parser::preparePlan(std::move(*scenario));
     ASSERT_TRUE(plan) << plan.error().text();
     const auto recording = recordScenario(*plan);
     ASSERT_TRUE(recording) << recording.error().text();
@@ -107,7 +107,7 @@ TEST(ScenarioManual, TheSettingsOfAWorkloadAreSettings)
         auto scenario =
             scenario::parser::parseScenario("cluster raft clients=4\nload " + before + setting);
         ASSERT_TRUE(scenario) << setting << ": " << scenario.error().text();
-        const auto plan = scenario::parser::prepare(std::move(*scenario));
+        const auto plan = scenario::parser::preparePlan(std::move(*scenario));
         EXPECT_TRUE(plan) << setting << ": " << plan.error().text();
         ++tried;
     }

@@ -23,7 +23,7 @@ TEST_P(AnyScenario, PassesAndReachesItsLastLine)
     const auto& lines = recording.run->lines();
     EXPECT_FALSE(lines.empty());
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        EXPECT_NE(lines[i].is, scenario::interpreter::LineState::Is::Ahead)
+        EXPECT_NE(lines[i].status, scenario::interpreter::LineState::Status::NotReached)
             << "never reached: " << recording.run->plan().lines[i].text;
     }
 }

@@ -26,9 +26,9 @@ TEST_P(ReportedLesson, HasAGoodPace)
 {
     const auto recording = performScenario(GetParam());
     const auto file = scenarioFolder() / (GetParam() + ".scenario");
-    const auto chinese = scenario::parser::Narration::beside(file, "zh_CN");
+    const auto chinese = scenario::parser::ScenarioTranslation::loadFor(file, "zh_CN");
     ASSERT_TRUE(chinese) << chinese.error().text();
-    for (const auto& narration : {scenario::parser::Narration(), *chinese}) {
+    for (const auto& narration : {scenario::parser::ScenarioTranslation(), *chinese}) {
         const auto schedule = lessons::scheduleOf(recording, narration);
         EXPECT_GE(schedule.texts.size(), 3U);
         EXPECT_LE(schedule.longestWait, seconds(3)) << "the picture stands still";

@@ -19,7 +19,7 @@ Texts textsOf(const scenario::parser::Scenario& scenario)
 {
     Texts texts{scenario.title, scenario.summary};
     texts.insert(texts.end(), scenario.learned.begin(), scenario.learned.end());
-    const auto offered = scenario.offers.texts();
+    const auto offered = scenario.exercises.texts();
     texts.insert(texts.end(), offered.begin(), offered.end());
     const auto staged = scenario::parser::stageTexts(scenario);
     texts.insert(texts.end(), staged.begin(), staged.end());
@@ -121,7 +121,7 @@ TEST_P(Translation, CoversEveryTextAndNothingElse)
 {
     const auto path = scenarioFolder() / GetParam();
     const auto narration =
-        scenario::parser::Narration::beside(path.string() + ".scenario", "zh_CN");
+        scenario::parser::ScenarioTranslation::loadFor(path.string() + ".scenario", "zh_CN");
     ASSERT_TRUE(narration) << narration.error().text();
     auto pairs = readPairs(translationOf(GetParam()));
     std::set<std::string> used;

@@ -53,7 +53,7 @@ TEST_P(SeededWords, AreTranslated)
             const auto text = randomScenario(card, mistake, seed);
             auto scenario = scenario::parser::parseScenario(text);
             ASSERT_TRUE(scenario) << scenario.error().text() << "\n" << text;
-            const auto plan = scenario::parser::prepare(std::move(*scenario));
+            const auto plan = scenario::parser::preparePlan(std::move(*scenario));
             if (!plan) {
                 continue; // A mistake can need other parameters.
             }

@@ -44,7 +44,7 @@ private:
 scenario::parser::PlanPtr preparedRecovery(const std::string& text)
 {
     const auto parsed = scenario::parser::parseScenario(text);
-    const auto plan = parsed ? scenario::parser::prepare(*parsed, {}) : parsed.error();
+    const auto plan = parsed ? scenario::parser::preparePlan(*parsed, {}) : parsed.error();
     if (!plan) {
         throw std::invalid_argument(plan.error().text() + "\n" + text);
     }

@@ -95,7 +95,7 @@ CheckedLog checkLog(NumberedRun numbered)
 /// One run may lack a word that the others have. If all refuse the query, it is wrong.
 void addExpectation(const LogExpectation& expectation, std::vector<CheckedLog>& logs)
 {
-    using When = scenario::parser::Expect::When;
+    using When = scenario::parser::Expect::Kind;
     std::optional<Error> refusal;
     bool checked = false;
     for (auto& log : logs) {
@@ -111,8 +111,8 @@ void addExpectation(const LogExpectation& expectation, std::vector<CheckedLog>& 
         refusal = refusal || !isRefused ? refusal : fail(verdict.text);
         // Only these end at an event that decides them.
         const bool hasEvent = verdict.isViolated()
-            ? expectation.expect.when == When::Always || expectation.expect.when == When::Never
-            : expectation.expect.when == When::Eventually;
+            ? expectation.expect.kind == When::Always || expectation.expect.kind == When::Never
+            : expectation.expect.kind == When::Eventually;
         log.expectations.push_back(
             {expectation.line,
              verdict.status(),

@@ -9,7 +9,7 @@
 namespace lightcone::cli {
 namespace {
 
-using When = scenario::parser::Expect::When;
+using When = scenario::parser::Expect::Kind;
 
 bool takeLeadingWord(std::string_view& text, std::string_view word)
 {
@@ -26,12 +26,12 @@ Result<LogExpectation> parseLogExpectation(std::string_view line)
     takeLeadingWord(line, "expect");
     line = line.substr(0, line.find_last_not_of(" \t") + 1);
     LogExpectation expectation{std::string(line)};
-    expectation.expect.when = takeLeadingWord(line, "always") ? When::Always
+    expectation.expect.kind = takeLeadingWord(line, "always") ? When::Always
         : takeLeadingWord(line, "never")                      ? When::Never
         : takeLeadingWord(line, "eventually")                 ? When::Eventually
                                                               : When::Now;
     const auto within = line.rfind(" within ");
-    if (expectation.expect.when == When::Eventually && within != line.npos
+    if (expectation.expect.kind == When::Eventually && within != line.npos
         && line.find('"', within) == line.npos) {
         const auto duration = parseDuration(line.substr(within + 8));
         if (!duration) {

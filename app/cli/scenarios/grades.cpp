@@ -74,9 +74,9 @@ std::string resultOf(const TaskGrade& grade)
 class GradeReport
 {
 public:
-    GradeReport(const scenario::parser::Plan& lesson, const scenario::parser::Narration& narration)
+    GradeReport(const scenario::parser::Plan& lesson, const scenario::parser::ScenarioTranslation& narration)
         : m_lesson(lesson)
-        , m_tasks(lesson.scenario.offers.tasks)
+        , m_tasks(lesson.scenario.exercises.tasks)
         , m_narration(narration)
     {
     }
@@ -222,7 +222,7 @@ private:
 
     const scenario::parser::Plan& m_lesson;
     const std::vector<scenario::parser::Task>& m_tasks;
-    const scenario::parser::Narration& m_narration;
+    const scenario::parser::ScenarioTranslation& m_narration;
 };
 
 int statusOfGrades(const Result<lessons::Grades>& grades)
@@ -245,9 +245,9 @@ void warnOfTypos(const scenario::parser::Plan& plan)
 }
 
 int gradeSessions(const scenario::parser::PlanPtr& lesson, const Arguments& paths, const Options& given,
-                  const scenario::parser::Narration& narration)
+                  const scenario::parser::ScenarioTranslation& narration)
 {
-    if (lesson->scenario.offers.tasks.empty() && lessons::questionsOf(*lesson).empty()) {
+    if (lesson->scenario.exercises.tasks.empty() && lessons::questionsOf(*lesson).empty()) {
         refuse("expected a comment '# task: …' or a question for --session", lesson->scenario.file);
     }
     const auto files = sessionFilesIn(paths, lesson->scenario.file);

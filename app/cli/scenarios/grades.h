@@ -8,7 +8,7 @@ namespace lightcone::cli {
 
 /// Grades saved sessions and folders of them, prints the result, and returns the exit status.
 int gradeSessions(const scenario::parser::PlanPtr& lesson, const Arguments& paths, const Options&,
-                  const scenario::parser::Narration&);
+                  const scenario::parser::ScenarioTranslation&);
 
 /// Prints a warning to stderr for each typo in the lesson's tries, tasks and controls.
 void warnOfTypos(const scenario::parser::Plan&);

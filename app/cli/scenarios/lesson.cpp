@@ -51,7 +51,7 @@ std::string_view word(ScheduledText::Kind kind)
 
 /// The scenario's texts in another language. A file without a translation is an error here: nobody
 /// would see why the texts are English.
-scenario::parser::Narration narrationOf(const std::string& file, const std::string& language)
+scenario::parser::ScenarioTranslation narrationOf(const std::string& file, const std::string& language)
 {
     if (language.empty() || language == "en") {
         return {};
@@ -61,7 +61,7 @@ scenario::parser::Narration narrationOf(const std::string& file, const std::stri
     if (std::error_code ignored; !std::filesystem::exists(path, ignored)) {
         refuse("--language: there is no translation " + path.string());
     }
-    return required(scenario::parser::Narration::beside(file, language));
+    return required(scenario::parser::ScenarioTranslation::loadFor(file, language));
 }
 
 boost::json::object toJson(const lessons::LessonSchedule& schedule)
@@ -91,7 +91,7 @@ void print(const lessons::LessonSchedule& schedule, const std::string& title)
 }
 
 void tell(const session::Recording& recording, const std::string& title, const Options& given,
-          const scenario::parser::Narration& narration)
+          const scenario::parser::ScenarioTranslation& narration)
 {
     const auto schedule = lessons::scheduleOf(recording, narration);
     if (given.has("json")) {
@@ -103,7 +103,7 @@ void tell(const session::Recording& recording, const std::string& title, const O
 
 /// Tells the recording that comes with the lesson, and starts no program.
 int tellRealLesson(const session::RealLesson& lesson, const Options& given,
-                   const scenario::parser::Narration& narration)
+                   const scenario::parser::ScenarioTranslation& narration)
 {
     const auto file = lesson.recording.string();
     const auto recording = required(session::openRecording(file));

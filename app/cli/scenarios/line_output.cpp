@@ -34,16 +34,16 @@ void printLines(const trace::Trace& trace,
                 const std::vector<scenario::interpreter::LineReport>& lines)
 {
     for (const auto& line : lines) {
-        const bool isUnchecked = line.is == scenario::interpreter::LineReport::Is::NotChecked;
+        const bool isUnchecked = line.status == scenario::interpreter::LineReport::Status::NotChecked;
         std::cout << fmt::format("  {:>12}  {:<8} {:<11} {}\n",
                                  line.at ? toText(trace[line.at].at) : "",
                                  line.at ? fmt::format("#{}", line.at.value) : "",
-                                 isUnchecked ? "not checked" : nameOf(line.is), line.text);
+                                 isUnchecked ? "not checked" : nameOf(line.status), line.text);
     }
 }
 
 void printRemarks(const std::string& file, const trace::Trace& trace,
-                  const std::vector<scenario::interpreter::Remark>& remarks)
+                  const std::vector<scenario::interpreter::RunWarning>& remarks)
 {
     for (const auto& remark : remarks) {
         std::cout << fmt::format("  note: {}: {}{}\n", fileAndLine(file, remark.line), remark.text,
@@ -65,7 +65,7 @@ failuresOf(const std::vector<scenario::interpreter::LineReport>& lines)
 {
     std::vector<analysis::checkers::Verdict> failures;
     for (const auto& line : lines) {
-        if (line.is == scenario::interpreter::LineReport::Is::Failed && line.line != 0) {
+        if (line.status == scenario::interpreter::LineReport::Status::Failed && line.line != 0) {
             failures.push_back(line.verdict);
         }
     }
@@ -78,14 +78,14 @@ boost::json::array jsonOfLines(const std::vector<scenario::interpreter::LineRepo
     for (const auto& line : lines) {
         all.push_back(boost::json::object{{"line", line.line},
                                           {"text", line.text},
-                                          {"outcome", nameOf(line.is)},
+                                          {"outcome", nameOf(line.status)},
                                           {"event", line.at.value},
                                           {"why", describe::asUtf8(line.verdict.sentence())}});
     }
     return all;
 }
 
-boost::json::array jsonOfRemarks(const std::vector<scenario::interpreter::Remark>& remarks)
+boost::json::array jsonOfRemarks(const std::vector<scenario::interpreter::RunWarning>& remarks)
 {
     boost::json::array all;
     for (const auto& remark : remarks) {

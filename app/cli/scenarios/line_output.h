@@ -21,7 +21,7 @@ std::string_view verdictLabel(analysis::checkers::VerdictStatus);
 
 void printLines(const trace::Trace&, const std::vector<scenario::interpreter::LineReport>&);
 void printRemarks(const std::string& file, const trace::Trace&,
-                  const std::vector<scenario::interpreter::Remark>&);
+                  const std::vector<scenario::interpreter::RunWarning>&);
 void printFailures(const std::string& file, const std::vector<analysis::checkers::Verdict>&);
 
 /// Of the lines that stand in the scenario.
@@ -29,7 +29,7 @@ std::vector<analysis::checkers::Verdict>
 failuresOf(const std::vector<scenario::interpreter::LineReport>&);
 
 boost::json::array jsonOfLines(const std::vector<scenario::interpreter::LineReport>&);
-boost::json::array jsonOfRemarks(const std::vector<scenario::interpreter::Remark>&);
+boost::json::array jsonOfRemarks(const std::vector<scenario::interpreter::RunWarning>&);
 boost::json::array jsonOfFailures(const std::vector<analysis::checkers::Verdict>&);
 
 } // namespace lightcone::cli

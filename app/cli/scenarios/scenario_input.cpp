@@ -19,10 +19,10 @@ constexpr Duration lengthOfNewRun = std::chrono::seconds(10);
 std::string newRunOf(const node::Card& card, const Overrides& overrides, Duration length)
 {
     const auto proposal =
-        scenario::parser::proposalFor({.protocol = card.id, .settings = overrides});
-    scenario::parser::Cluster cluster{.protocol = card.id, .settings = proposal.parameters};
+        scenario::parser::newRunDefaultsFor({.protocol = card.id, .settings = overrides});
+    scenario::parser::ClusterLine cluster{.protocol = card.id, .settings = proposal.parameters};
     auto& settings = cluster.settings;
-    settings.insert(settings.end(), proposal.world.begin(), proposal.world.end());
+    settings.insert(settings.end(), proposal.simulationSettings.begin(), proposal.simulationSettings.end());
     if (std::ranges::count(settings, "clients", &scenario::parser::Setting::key) == 0) {
         settings.push_back({"clients", std::to_string(proposal.clientsFor(proposal.rate))});
     }
@@ -81,7 +81,7 @@ scenario::parser::PlanPtr planFor(const Options& given, const std::string& word,
 {
     auto parsed = scenario::parser::parseScenario(scenarioTextFor(word, overrides, length), word);
     const auto plan =
-        parsed ? session::realigned(prepare(std::move(*parsed), overrides)) : parsed.error();
+        parsed ? session::realigned(preparePlan(std::move(*parsed), overrides)) : parsed.error();
     if (!plan) {
         refuseScenario(given, word, plan.error(), overrides);
     }

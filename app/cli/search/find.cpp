@@ -331,7 +331,7 @@ SearchedRun subjectOf(const std::string& file, const Options& given)
     const auto recording = required(session::openRecording(file));
     // A simulated run is repeated exactly, unless this build behaves otherwise.
     const auto parsed = scenario::parser::parseScenario(recording.trace->about().scenario, file);
-    const auto plan = parsed ? prepare(*parsed) : parsed.error();
+    const auto plan = parsed ? preparePlan(*parsed) : parsed.error();
     return SearchedRun{plan ? *plan : nullptr, recording.trace};
 }
 

@@ -182,12 +182,12 @@ void keepWhatTouches(ExplainedRange range, explain::episodes::EpisodeLog& episod
 }
 
 /// What `run` says about the lines of a scenario. Lost writes have no line, and are episodes.
-std::vector<scenario::interpreter::Remark> remarksOnLines(const session::Recording& recording)
+std::vector<scenario::interpreter::RunWarning> remarksOnLines(const session::Recording& recording)
 {
     auto remarks =
-        recording.run ? recording.run->remarks() : std::vector<scenario::interpreter::Remark>();
+        recording.run ? recording.run->remarks() : std::vector<scenario::interpreter::RunWarning>();
     std::erase_if(remarks,
-                  [](const scenario::interpreter::Remark& each) { return each.line == 0; });
+                  [](const scenario::interpreter::RunWarning& each) { return each.line == 0; });
     return remarks;
 }
 

@@ -20,7 +20,7 @@ constexpr Duration graceOfOtherRuns = std::chrono::seconds(2);
 Result<scenario::parser::PlanPtr> planOfLessonText(const std::string& text, const std::string& file)
 {
     auto parsed = scenario::parser::parseScenario(text, file);
-    return parsed ? prepare(std::move(*parsed)) : parsed.error();
+    return parsed ? preparePlan(std::move(*parsed)) : parsed.error();
 }
 
 /// A lesson needs a text to offer tasks. One at its beginning leaves the time of its end as it is.
@@ -95,7 +95,7 @@ Result<void> gradeBranch(LessonDriver& driver, const scenario::parser::Scenario&
     for (std::size_t i = 0; i < grades.size(); ++i) {
         auto grade = variation ? gradeAttempt(driver, i, *variation) : variation.error();
         if (!grade) {
-            return Error{grade.error().message, lesson.file, lesson.offers.tasks[i].line};
+            return Error{grade.error().message, lesson.file, lesson.exercises.tasks[i].line};
         }
         const bool solved = grade->outcome == TaskGrade::Outcome::Solved;
         const bool isShown = branch.solutionsShown.contains(i);
@@ -181,7 +181,7 @@ Result<Grades> grade(const scenario::parser::PlanPtr& lesson, std::string_view s
     }
     LessonDriver driver(*reported, work);
     driver.finish();
-    Grades grades{std::vector<TaskGrade>(lesson->scenario.offers.tasks.size()),
+    Grades grades{std::vector<TaskGrade>(lesson->scenario.exercises.tasks.size()),
                   questionsOf(*lesson)};
     bool belongs = false;
     for (const auto& branch : *branches) {

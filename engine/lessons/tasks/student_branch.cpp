@@ -159,8 +159,8 @@ bool playsLines(std::vector<Statement> added, bool onlyActs, const std::vector<s
 
 /// The student's copy of the lesson may have other solutions than the teacher's has by now.
 std::set<std::size_t> solutionsIn(const std::vector<Statement>& added, bool onlyActs,
-                                  const scenario::parser::Offers& teachers,
-                                  const scenario::parser::Offers& copy)
+                                  const scenario::parser::Exercises& teachers,
+                                  const scenario::parser::Exercises& copy)
 {
     const auto plays = [&](const scenario::parser::Task& task) {
         return playsLines(added, onlyActs, task.solution);
@@ -194,7 +194,7 @@ bool wasDefault(const std::string& protocolId, const std::string& key, const std
 } // namespace
 
 std::optional<std::vector<scenario::parser::Setting>>
-choicesIn(const scenario::parser::Cluster& cluster, const scenario::parser::Scenario& lesson)
+choicesIn(const scenario::parser::ClusterLine& cluster, const scenario::parser::Scenario& lesson)
 {
     std::map<std::string, std::pair<std::string, std::string>> values; // the lesson's, and its own
     for (const auto& setting : lesson.cluster.settings) {
@@ -207,16 +207,16 @@ choicesIn(const scenario::parser::Cluster& cluster, const scenario::parser::Scen
     for (const auto& each : values) {
         const auto& key = each.first;
         const auto& value = each.second.second;
-        const auto offersIt = [&](const scenario::parser::Control& control) {
+        const auto offersIt = [&](const scenario::parser::LessonControl& control) {
             return control.setting == key
-                && std::ranges::count(control.choices, value, &scenario::parser::Choice::value)
+                && std::ranges::count(control.choices, value, &scenario::parser::ControlChoice::value)
                 != 0;
         };
         if (value == each.second.first || key == node::releaseParameter
             || (value.empty() && wasDefault(cluster.protocol, key, each.second.first))) {
             continue;
         }
-        if (std::ranges::none_of(lesson.offers.controls, offersIt)) {
+        if (std::ranges::none_of(lesson.exercises.controls, offersIt)) {
             return std::nullopt;
         }
         choices.push_back({key, value});
@@ -252,12 +252,12 @@ std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch& bran
     if (!isChoice
         || variationIn(lesson.scenario, {}, *branch.simulation->trace(), {}, {}).continuesTryOrSolution) {
         read.solutionsShown =
-            solutionsIn(added, isChoice, lesson.scenario.offers, plan.scenario.offers);
-        const auto plays = [&](const scenario::parser::Try& each) {
+            solutionsIn(added, isChoice, lesson.scenario.exercises, plan.scenario.exercises);
+        const auto plays = [&](const scenario::parser::TrySuggestion& each) {
             return playsLines(added, isChoice, each.lines);
         };
-        read.continuesTry = std::ranges::any_of(lesson.scenario.offers.tries, plays)
-            || std::ranges::any_of(plan.scenario.offers.tries, plays);
+        read.continuesTry = std::ranges::any_of(lesson.scenario.exercises.tries, plays)
+            || std::ranges::any_of(plan.scenario.exercises.tries, plays);
     }
     if (!hasActed && !isChoice && !read.isOtherRun && read.variation.settings.empty()
         && read.solutionsShown.empty()) {

@@ -25,7 +25,7 @@ struct StudentBranch
 /// The settings that turn the lesson's cluster into this one. Nothing if it differs in a way that
 /// no control of the lesson offers.
 std::optional<std::vector<scenario::parser::Setting>>
-choicesIn(const scenario::parser::Cluster&, const scenario::parser::Scenario& lesson);
+choicesIn(const scenario::parser::ClusterLine&, const scenario::parser::Scenario& lesson);
 
 /// Nothing if the branch shows no solution, and the student has done nothing in it after the
 /// lesson's end.

@@ -9,7 +9,7 @@
 
 namespace lightcone::lessons {
 
-Result<TaskCondition> TaskCondition::create(const scenario::parser::Condition& written,
+Result<TaskCondition> TaskCondition::create(const scenario::parser::ConditionSpec& written,
                                         const trace::TracePtr& trace)
 {
     TaskCondition bound;

@@ -16,9 +16,9 @@ class TaskCondition
 {
 public:
     /// The error has the condition's line.
-    static Result<TaskCondition> create(const scenario::parser::Condition&, const trace::TracePtr&);
+    static Result<TaskCondition> create(const scenario::parser::ConditionSpec&, const trace::TracePtr&);
 
-    [[nodiscard]] const scenario::parser::Condition& parsed() const { return m_parsed; }
+    [[nodiscard]] const scenario::parser::ConditionSpec& parsed() const { return m_parsed; }
     [[nodiscard]] bool needsEvents() const { return m_filter.has_value(); }
     [[nodiscard]] bool needsHistory() const { return m_kind == Kind::NotLinearizable; }
     [[nodiscard]] bool needsSettings() const { return m_kind == Kind::OtherSettings; }
@@ -53,7 +53,7 @@ private:
     void trackMessages(EventId last, const analysis::query::ClusterView&);
     [[nodiscard]] bool isConnected(const trace::ClusterState&) const;
 
-    scenario::parser::Condition m_parsed;
+    scenario::parser::ConditionSpec m_parsed;
     trace::TracePtr m_trace;
     Kind m_kind = Kind::Query;
     std::optional<analysis::query::Query> m_query;
@@ -70,7 +70,7 @@ private:
 struct BoundTaskStep
 {
     std::vector<TaskCondition> conditions;
-    scenario::parser::Condition written; ///< its duration
+    scenario::parser::ConditionSpec written; ///< its duration
     Duration duration{};
 };
 

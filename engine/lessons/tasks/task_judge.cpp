@@ -16,7 +16,7 @@ namespace lightcone::lessons {
 namespace {
 
 Result<std::vector<TaskCondition>>
-boundConditions(const std::vector<scenario::parser::Condition>& all, const trace::TracePtr& trace)
+boundConditions(const std::vector<scenario::parser::ConditionSpec>& all, const trace::TracePtr& trace)
 {
     std::vector<TaskCondition> conditions;
     for (const auto& each : all) {
@@ -52,7 +52,7 @@ Result<BoundTaskStep> boundStep(const scenario::parser::TaskStep& step,
     return BoundTaskStep{std::move(*conditions), written, *duration};
 }
 
-Result<std::vector<std::string>> allowedVerbs(const scenario::parser::Condition& only)
+Result<std::vector<std::string>> allowedVerbs(const scenario::parser::ConditionSpec& only)
 {
     auto known = faults::actions::verbWords();
     known.insert(known.begin(), "set");
@@ -114,13 +114,13 @@ public:
             m_steps.push_back(std::move(*bound));
         }
         auto forbidden = boundConditions(task.forbidden, m_trace);
-        auto verbs = forbidden ? allowedVerbs(task.only) : forbidden.error();
+        auto verbs = forbidden ? allowedVerbs(task.allowedVerbs) : forbidden.error();
         if (!verbs) {
             return verbs.error();
         }
         m_forbidden = std::move(*forbidden);
         m_verbs = std::move(*verbs);
-        m_only = task.only;
+        m_only = task.allowedVerbs;
         m_status.steps = m_steps.size();
         say(m_steps.front().conditions.front().parsed());
         const auto keepsSettings = std::ranges::find_if(m_forbidden, &TaskCondition::needsSettings);
@@ -258,7 +258,7 @@ private:
     {
         if (!m_verbs.empty()
             && std::ranges::count(m_verbs, faults::actions::splitVerb(line).word) == 0) {
-            say({line, m_only.otherwise});
+            say({line, m_only.failureText});
             end(TaskStatus::State::Failed, id);
         }
     }
@@ -321,10 +321,10 @@ private:
         }
     }
 
-    void say(const scenario::parser::Condition& condition)
+    void say(const scenario::parser::ConditionSpec& condition)
     {
         m_status.part = condition.text;
-        m_status.reason = condition.otherwise;
+        m_status.reason = condition.failureText;
     }
 
     void end(TaskStatus::State state, EventId id)
@@ -344,7 +344,7 @@ private:
     std::vector<BoundTaskStep> m_steps;
     std::vector<TaskCondition> m_forbidden;
     std::vector<std::string> m_verbs;
-    scenario::parser::Condition m_only;
+    scenario::parser::ConditionSpec m_only;
     trace::ClusterState m_setup; ///< as of the newest change of a node's life or of the network
     TaskStatus m_status;
 };

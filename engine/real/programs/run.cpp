@@ -25,8 +25,8 @@ void playToTheEnd(ProgramHost& host, const std::function<bool()>& stopped)
 bool ProgramRunResult::passed() const
 {
     return began && problem.empty() && !hasUnexpectedViolation
-        && std::ranges::count(lines, scenario::interpreter::LineReport::Is::Failed,
-                              &scenario::interpreter::LineReport::is)
+        && std::ranges::count(lines, scenario::interpreter::LineReport::Status::Failed,
+                              &scenario::interpreter::LineReport::status)
         == 0;
 }
 

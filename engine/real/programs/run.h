@@ -30,7 +30,7 @@ struct ProgramRunResult
     std::uint64_t messages = 0; ///< between nodes, without copies
     std::uint64_t lost = 0;
     std::vector<scenario::interpreter::LineReport> lines{};
-    std::vector<scenario::interpreter::Remark> remarks{}; ///< on the lines
+    std::vector<scenario::interpreter::RunWarning> remarks{}; ///< on the lines
     bool hasUnexpectedViolation = false; ///< a rule is broken, and no line expects that
     RunMetrics metrics{};
 

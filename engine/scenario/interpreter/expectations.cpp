@@ -8,17 +8,17 @@
 namespace lightcone::scenario::interpreter {
 
 using analysis::checkers::Verdict;
-using When = parser::Expect::When;
+using When = parser::Expect::Kind;
 
-LineQuery& Script::queryOf(std::size_t line)
+LineQuery& Interpreter::queryOf(std::size_t line)
 {
     return m_queries.try_emplace(line, m_lines[line]).first->second;
 }
 
 /// In real time a query may get its answer later, so a problem counts only when its line ends.
-QueryResult Script::ask(std::size_t line, Port& port, std::optional<bool> explained)
+QueryResult Interpreter::evaluateQuery(std::size_t line, RunPort& port, std::optional<bool> explained)
 {
-    auto truth = queryOf(line).ask(port, explained);
+    auto truth = queryOf(line).evaluate(port, explained);
     if (m_options.realTime) {
         truth.problem.clear();
     }
@@ -26,7 +26,7 @@ QueryResult Script::ask(std::size_t line, Port& port, std::optional<bool> explai
 }
 
 /// Why a line that waits has not ended.
-Script::Reason Script::whyNotYet(std::size_t line, std::string what, Port& port)
+Interpreter::FailureReason Interpreter::whyNotYet(std::size_t line, std::string what, RunPort& port)
 {
     if (const auto* until = statementOf<parser::Until>(m_lines[line]);
         until != nullptr && !until->query) {
@@ -39,37 +39,37 @@ Script::Reason Script::whyNotYet(std::size_t line, std::string what, Port& port)
     return {std::move(what), query.whyNotYet(m_states[line].at, port), query.problem()};
 }
 
-void Script::startExpectation(std::size_t line, const parser::Expect& expect, Port& port)
+void Interpreter::startExpectation(std::size_t line, const parser::Expect& expect, RunPort& port)
 {
-    pass(LineState::Is::Waiting, port);
+    completeLine(LineState::Status::Waiting, port);
     const auto last = port.last();
-    if (expect.when == When::NoWriteLost) {
+    if (expect.kind == When::NoWriteLost) {
         conclude(line, port.checkLostWrites(), port);
-    } else if (expect.when == When::NoWriteErased) {
+    } else if (expect.kind == When::NoWriteErased) {
         conclude(line, port.checkErasedWrites(), port);
-    } else if (expect.when == When::Broken) {
+    } else if (expect.kind == When::Violated) {
         if (!m_options.realTime) {
             conclude(line, port.isBroken(m_lines[line]), {"does not hold"}, port);
         }
-    } else if (expect.when == When::Now) {
+    } else if (expect.kind == When::Now) {
         auto& query = queryOf(line);
-        query.begin(EventId(last.value - (last ? 1 : 0)));
-        auto truth = query.ask(port, false);
-        if (query.asksEvents(port)) {
+        query.startAfter(EventId(last.value - (last ? 1 : 0)));
+        auto truth = query.evaluate(port, false);
+        if (query.isEventQuery(port)) {
             truth.values = "it asks about events, and sees only the newest; 'expect eventually', "
                            "'always' and 'never' see the later ones";
         }
         conclude(line, truth.any, {"does not hold", truth.values, truth.problem}, port);
     } else {
-        queryOf(line).begin(last);
+        queryOf(line).startAfter(last);
         m_watches.push_back({line});
-        if (expect.when == When::Eventually) {
+        if (expect.kind == When::Eventually) {
             m_watches.back().deadline = endOfWait(port.now(), expect.within);
         }
     }
 }
 
-void Script::checkWatches(Port& port)
+void Interpreter::checkWatches(RunPort& port)
 {
     for (std::size_t i = 0; i < m_watches.size();) {
         const auto line = m_watches[i].line;
@@ -78,9 +78,9 @@ void Script::checkWatches(Port& port)
             continue;
         }
         const auto* expect = statementOf<parser::Expect>(m_lines[line]);
-        const auto when = expect != nullptr ? expect->when : When::Eventually;
+        const auto when = expect != nullptr ? expect->kind : When::Eventually;
         const auto truth =
-            when == When::Eventually ? ask(line, port) : ask(line, port, when == When::Never);
+            when == When::Eventually ? evaluateQuery(line, port) : evaluateQuery(line, port, when == When::Never);
         const bool broken =
             (when == When::Always && !truth.all) || (when == When::Never && truth.any);
         const bool kept = when == When::Eventually && truth.any;
@@ -90,7 +90,7 @@ void Script::checkWatches(Port& port)
         }
         m_watches.erase(m_watches.begin() + static_cast<std::ptrdiff_t>(i));
         if (expect == nullptr) {
-            decide(line, truth.first ? truth.first : port.newestChange(),
+            decideQuestion(line, truth.first ? truth.first : port.newestChange(),
                    {.problem = truth.problem}, port);
         } else {
             conclude(line, kept, {"was broken", truth.values, truth.problem}, port);
@@ -98,61 +98,61 @@ void Script::checkWatches(Port& port)
     }
 }
 
-void Script::passDeadline(std::size_t line, Port& port)
+void Interpreter::handleDeadline(std::size_t line, RunPort& port)
 {
     if (const auto* until = statementOf<parser::Until>(m_lines[line]);
-        until != nullptr && until->mayMiss) {
+        until != nullptr && until->mayTimeOut) {
         m_queries.erase(line);
-        pass(LineState::Is::NotChecked, port);
+        completeLine(LineState::Status::NotChecked, port);
         return;
     }
     auto reason = whyNotYet(line, "was not true in time", port);
-    if (std::erase_if(m_watches, [line](const Watch& each) { return each.line == line; }) == 0) {
-        if (!port.canGoOn()) {
+    if (std::erase_if(m_watches, [line](const WatchedQuery& each) { return each.line == line; }) == 0) {
+        if (!port.canContinue()) {
             reason.what = "can never become true: no further events are possible";
         }
         conclude(line, false, reason, port);
         skipRest();
     } else if (statementOf<parser::Ask>(m_lines[line]) != nullptr) {
-        decide(line, {}, reason, port);
+        decideQuestion(line, {}, reason, port);
     } else {
         conclude(line, false, reason, port);
     }
 }
 
 /// Records an expectation that has not failed. It has held only if something was examined.
-void Script::concludeUnbroken(std::size_t line, std::uint64_t examined, Port& port)
+void Interpreter::concludeWithoutFailure(std::size_t line, std::uint64_t examined, RunPort& port)
 {
     const std::uint8_t detail = examined > 0 ? 1 : trace::notCheckedDetail;
-    m_states[line] = {LineState::Is::Held,
+    m_states[line] = {LineState::Status::Passed,
                       port.record(trace::Kind::Expect, m_lines[line].text, detail, {})};
     m_states[line].examined = examined;
 }
 
 /// Records the result of an expectation. One that could not be judged fails the run too.
-void Script::conclude(std::size_t line, bool held, const Reason& reason, Port& port)
+void Interpreter::conclude(std::size_t line, bool held, const FailureReason& reason, RunPort& port)
 {
     const auto& planned = m_lines[line];
     const auto query = m_queries.extract(line);
     if (held && reason.problem.empty()) {
-        concludeUnbroken(line, query ? query.mapped().examined() : 1, port);
+        concludeWithoutFailure(line, query ? query.mapped().examined() : 1, port);
         return;
     }
     auto verdict = reason.problem.empty()
-        ? Verdict::violated(fmt::format("'{}' {}{}", planned.text, reason.what, port.when()))
+        ? Verdict::violated(fmt::format("'{}' {}{}", planned.text, reason.what, port.timeSuffix()))
         : Verdict::notChecked(
-            fmt::format("'{}' cannot be judged{}: {}", planned.text, port.when(), reason.problem));
+            fmt::format("'{}' cannot be judged{}: {}", planned.text, port.timeSuffix(), reason.problem));
     verdict.values = reason.problem.empty() ? reason.values : "";
     // A simulation finds the reason again when it is repeated.
     verdict.event = port.record(trace::Kind::Expect,
                                 m_options.realTime ? verdict.sentence() : planned.text, 0, {});
-    m_states[line] = {LineState::Is::Failed, verdict.event};
+    m_states[line] = {LineState::Status::Failed, verdict.event};
     fail(planned, std::move(verdict));
 }
 
 /// The same for a line that asks another judge. A suspect verdict, and one that had nothing to
 /// examine, fail nothing.
-void Script::conclude(std::size_t line, const Verdict& verdict, Port& port)
+void Interpreter::conclude(std::size_t line, const Verdict& verdict, RunPort& port)
 {
     if (verdict.isViolated()) {
         conclude(line, false, {"does not hold (" + verdict.text + ")"}, port);
@@ -163,9 +163,9 @@ void Script::conclude(std::size_t line, const Verdict& verdict, Port& port)
         return;
     }
     m_queries.erase(line);
-    concludeUnbroken(line, verdict.examined(), port);
+    concludeWithoutFailure(line, verdict.examined(), port);
     if (verdict.status() != analysis::checkers::VerdictStatus::Holds) {
-        remark({m_lines[line].line.position.line, m_states[line].at,
+        addWarning({m_lines[line].line.position.line, m_states[line].at,
                 fmt::format("'{}' is {}: {}", m_lines[line].text,
                             verdict.status() == analysis::checkers::VerdictStatus::Suspect
                                 ? "suspect"
@@ -174,20 +174,20 @@ void Script::conclude(std::size_t line, const Verdict& verdict, Port& port)
     }
 }
 
-void Script::startQuestion(std::size_t line, const parser::Ask& question, Port& port)
+void Interpreter::startQuestion(std::size_t line, const parser::Ask& question, RunPort& port)
 {
     auto about = port.focusOf(m_lines[line], m_stop.at);
     m_stop = {port.record(trace::Kind::Ask, question.text, 0, {})};
-    pass(LineState::Is::Done, port);
+    completeLine(LineState::Status::Done, port);
     m_states[line].about = std::move(about);
     m_asked = line;
     if (!question.when) {
         return;
     }
-    queryOf(line).begin(port.last());
-    if (!m_options.realTime && !queryOf(line).asksEvents(port)) {
-        if (const auto truth = ask(line, port, true); truth.any || !truth.problem.empty()) {
-            decide(line, {},
+    queryOf(line).startAfter(port.last());
+    if (!m_options.realTime && !queryOf(line).isEventQuery(port)) {
+        if (const auto truth = evaluateQuery(line, port, true); truth.any || !truth.problem.empty()) {
+            decideQuestion(line, {},
                    {"holds already when the question is asked,", truth.values, truth.problem},
                    port);
             return;
@@ -197,7 +197,7 @@ void Script::startQuestion(std::size_t line, const parser::Ask& question, Port& 
 }
 
 /// Records which event decided a question, or why none did.
-void Script::decide(std::size_t line, EventId by, const Reason& failed, Port& port)
+void Interpreter::decideQuestion(std::size_t line, EventId by, const FailureReason& failed, RunPort& port)
 {
     const auto& [why, values, problem] = failed;
     m_queries.erase(line);
@@ -205,7 +205,7 @@ void Script::decide(std::size_t line, EventId by, const Reason& failed, Port& po
     const bool decided = by && problem.empty();
     const auto event = port.record(trace::Kind::Expect, question.when->text, decided ? 1 : 0, by);
     auto& state = m_states[line];
-    state.is = decided ? LineState::Is::Held : LineState::Is::Failed;
+    state.status = decided ? LineState::Status::Passed : LineState::Status::Failed;
     state.decidedAt = decided ? by : EventId{};
     state.verdictAt = event;
     if (decided) {
@@ -215,7 +215,7 @@ void Script::decide(std::size_t line, EventId by, const Reason& failed, Port& po
     }
     auto text = fmt::format("nothing decides the question \"{}\": '{}' {}", question.text,
                             question.when->text,
-                            problem.empty() ? why + port.when() : "cannot be judged: " + problem);
+                            problem.empty() ? why + port.timeSuffix() : "cannot be judged: " + problem);
     auto verdict = problem.empty() ? Verdict::violated(std::move(text), event)
                                    : Verdict::notChecked(std::move(text), event);
     verdict.values = values;
@@ -223,10 +223,10 @@ void Script::decide(std::size_t line, EventId by, const Reason& failed, Port& po
 }
 
 /// Ends the wait for the events that decide questions, and returns the questions' lines.
-std::vector<std::size_t> Script::takeQuestions()
+std::vector<std::size_t> Interpreter::takeQuestions()
 {
     std::vector<std::size_t> lines;
-    std::erase_if(m_watches, [&](const Watch& watch) {
+    std::erase_if(m_watches, [&](const WatchedQuery& watch) {
         const bool isQuestion = statementOf<parser::Ask>(m_lines[watch.line]) != nullptr;
         if (isQuestion) {
             lines.push_back(watch.line);
@@ -236,14 +236,14 @@ std::vector<std::size_t> Script::takeQuestions()
     return lines;
 }
 
-void Script::failQuestions(Port& port)
+void Interpreter::failQuestions(RunPort& port)
 {
     for (const auto line : takeQuestions()) {
-        decide(line, {}, whyNotYet(line, "was not true when the run stopped", port), port);
+        decideQuestion(line, {}, whyNotYet(line, "was not true when the run stopped", port), port);
     }
 }
 
-void Script::finish(Port& port)
+void Interpreter::finish(RunPort& port)
 {
     checkWatches(port);
     failQuestions(port);
@@ -256,25 +256,25 @@ void Script::finish(Port& port)
     }
     for (std::size_t line = 0; m_options.realTime && line < m_lines.size(); ++line) {
         const auto* expect = statementOf<parser::Expect>(m_lines[line]);
-        if (expect != nullptr && expect->when == When::Broken) {
+        if (expect != nullptr && expect->kind == When::Violated) {
             conclude(line, port.isBroken(m_lines[line]), {"does not hold"}, port);
         }
     }
     m_next = m_lines.size();
 }
 
-bool Script::expectsBroken(std::string_view invariant) const
+bool Interpreter::expectsViolation(std::string_view invariant) const
 {
     return std::ranges::any_of(m_lines, [&](const parser::PlannedLine& line) {
         const auto* expect = statementOf<parser::Expect>(line);
-        return expect != nullptr && expect->when == When::Broken
+        return expect != nullptr && expect->kind == When::Violated
             && (expect->query.text.empty() || expect->query.text == invariant);
     });
 }
 
-std::vector<LineReport> Script::report(bool over) const
+std::vector<LineReport> Interpreter::report(bool over) const
 {
-    using Is = LineReport::Is;
+    using LineStatus = LineReport::Status;
     std::map<std::size_t, const Verdict*> failed;
     for (const auto& failure : m_failures) {
         failed.emplace(failure.line, &failure);
@@ -285,21 +285,21 @@ std::vector<LineReport> Script::report(bool over) const
         const auto& state = m_states[i];
         const auto* expect = statementOf<parser::Expect>(m_lines[i]);
         all.push_back(
-            {m_lines[i].line.position.line, m_lines[i].text, expect != nullptr, state.is, state.at});
+            {m_lines[i].line.position.line, m_lines[i].text, expect != nullptr, state.status, state.at});
         auto& line = all.back();
         if (const auto length = m_lines[i].line.length) {
             line.text += " for " + toScenarioText(*length);
         }
-        if (state.is == Is::Failed) {
+        if (state.status == LineStatus::Failed) {
             line.verdict = *failed.at(line.line);
-        } else if (state.is == Is::Held || (state.is == Is::Waiting && over)) {
+        } else if (state.status == LineStatus::Passed || (state.status == LineStatus::Waiting && over)) {
             const auto query = m_queries.find(i);
             const bool watches =
-                query != m_queries.end() && expect != nullptr && expect->when != When::Eventually;
-            line.verdict = state.is == Is::Held ? Verdict::holds(state.examined)
+                query != m_queries.end() && expect != nullptr && expect->kind != When::Eventually;
+            line.verdict = state.status == LineStatus::Passed ? Verdict::holds(state.examined)
                 : watches                       ? Verdict::holds(query->second.examined())
                           : Verdict::holds(0, "the run stopped before the expectation was decided");
-            line.is = line.verdict.isVacuous() ? Is::NotChecked : Is::Held;
+            line.status = line.verdict.isVacuous() ? LineStatus::NotChecked : LineStatus::Passed;
         }
     }
     return all;

@@ -10,10 +10,10 @@ namespace lightcone::scenario::interpreter {
 namespace {
 
 /// Stands at one event of a run that is over.
-class FinishedRun final : public Port
+class FinishedRunPort final : public RunPort
 {
 public:
-    explicit FinishedRun(const analysis::query::RecordedRun& past)
+    explicit FinishedRunPort(const analysis::query::RecordedRun& past)
         : m_past(past)
     {
     }
@@ -39,9 +39,9 @@ public:
         return *m_nodes;
     }
 
-    [[nodiscard]] std::string when() const override
+    [[nodiscard]] std::string timeSuffix() const override
     {
-        return trace::capabilitiesOf(m_past.trace->about()).seesTimes ? Port::when() : "";
+        return trace::capabilitiesOf(m_past.trace->about()).seesTimes ? RunPort::timeSuffix() : "";
     }
 
 private:
@@ -90,7 +90,7 @@ std::string_view unloggedFault(const analysis::query::Query& query,
 
 Result<LineReport> checkFinishedRun(parser::Expect expect, const analysis::query::RecordedRun& past)
 {
-    using When = parser::Expect::When;
+    using When = parser::Expect::Kind;
     const auto& trace = *past.trace;
     auto query = analysis::query::Query::parse(
         expect.query.text,
@@ -99,13 +99,13 @@ Result<LineReport> checkFinishedRun(parser::Expect expect, const analysis::query
         return query.error();
     }
     auto text = toText(parser::Statement(expect));
-    expect.when = expect.when == When::Now && query->usesEvents() ? When::Eventually : expect.when;
+    expect.kind = expect.kind == When::Now && query->usesEvents() ? When::Eventually : expect.kind;
     const std::array lines{parser::PlannedLine{{.statement = expect}, std::move(text), *query}};
-    Script script(lines, {.longestWait = Duration::max()});
-    FinishedRun run(past);
-    const auto isOpen = [&] { return script.lines().front().is == LineState::Is::Waiting; };
+    Interpreter script(lines, {.maxWait = Duration::max()});
+    FinishedRunPort run(past);
+    const auto isOpen = [&] { return script.lines().front().status == LineState::Status::Waiting; };
     const auto end = past.last ? trace[past.last].at : Instant{};
-    if (expect.when == When::Now) {
+    if (expect.kind == When::Now) {
         run.moveTo(past.last, end);
     }
     script.performLine(run);
@@ -115,7 +115,7 @@ Result<LineReport> checkFinishedRun(parser::Expect expect, const analysis::query
                 if (const auto deadline = script.deadline(run.now());
                     deadline && deadline->at < trace[id].at) {
                     run.moveTo(run.last(), deadline->at);
-                    script.passDeadline(deadline->line, run);
+                    script.handleDeadline(deadline->line, run);
                     return false;
                 }
                 run.moveTo(id, trace[id].at, &nodes);
@@ -130,10 +130,10 @@ Result<LineReport> checkFinishedRun(parser::Expect expect, const analysis::query
         script.finish(run);
     }
     auto report = std::move(script.report(true).front());
-    const bool claimsAbsence = report.is == LineReport::Is::Held
-        && (expect.when == When::Always || expect.when == When::Never);
+    const bool claimsAbsence = report.status == LineReport::Status::Passed
+        && (expect.kind == When::Always || expect.kind == When::Never);
     if (const auto fault = claimsAbsence ? unloggedFault(*query, past) : ""; !fault.empty()) {
-        report.is = LineReport::Is::NotChecked;
+        report.status = LineReport::Status::NotChecked;
         report.verdict = analysis::checkers::Verdict::holds(
             0, fmt::format("the files mention no {}, but a log need not mention one", fault));
     }

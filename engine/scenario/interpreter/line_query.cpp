@@ -21,7 +21,7 @@ const std::string& queryTextOf(const parser::PlannedLine& line)
 }
 
 /// A plan has checked the query with other nodes in place of the names.
-analysis::query::Query withNamedNodes(const analysis::query::Query& planned, const Port& port)
+analysis::query::Query withNamedNodes(const analysis::query::Query& planned, const RunPort& port)
 {
     const auto* naming = dynamic_cast<const NamingPort*>(&port);
     if (naming == nullptr || naming->namedNodes().empty()) {
@@ -44,7 +44,7 @@ LineQuery::LineQuery(const LineQuery& other)
 {
 }
 
-const analysis::query::Query* LineQuery::bound(Port& port)
+const analysis::query::Query* LineQuery::boundQuery(RunPort& port)
 {
     if (m_line->query) {
         // The names of `let` lines keep the nodes that they mean when this line begins.
@@ -65,7 +65,7 @@ const analysis::query::Query* LineQuery::bound(Port& port)
     return m_read ? &*m_read : nullptr;
 }
 
-analysis::query::EventFilter& LineQuery::filter(const analysis::query::Query& query, Port& port)
+analysis::query::EventFilter& LineQuery::filter(const analysis::query::Query& query, RunPort& port)
 {
     auto trace = port.trace();
     check(trace != nullptr, "a query about events is asked where there is a trace");
@@ -76,14 +76,14 @@ analysis::query::EventFilter& LineQuery::filter(const analysis::query::Query& qu
     return *m_filter;
 }
 
-void LineQuery::remember(Port& port)
+void LineQuery::observeStates(RunPort& port)
 {
     filter(*m_line->query, port).skipTo(port.last(), &port.nodes());
 }
 
-QueryResult LineQuery::ask(Port& port, std::optional<bool> explained)
+QueryResult LineQuery::evaluate(RunPort& port, std::optional<bool> explained)
 {
-    const auto* query = bound(port);
+    const auto* query = boundQuery(port);
     if (query == nullptr) {
         return {.problem = m_problem};
     }
@@ -122,9 +122,9 @@ QueryResult LineQuery::ask(Port& port, std::optional<bool> explained)
     return truth;
 }
 
-std::string LineQuery::whyNotYet(EventId since, Port& port)
+std::string LineQuery::whyNotYet(EventId since, RunPort& port)
 {
-    const auto* query = bound(port);
+    const auto* query = boundQuery(port);
     if (query == nullptr) {
         return {};
     }

@@ -37,19 +37,19 @@ public:
     void rebind(const parser::PlannedLine& line) { m_line = &line; }
 
     /// Only events after that one can fit.
-    void begin(EventId after) { m_lastChecked = after; }
+    void startAfter(EventId after) { m_lastChecked = after; }
 
     /// Evaluates it for the nodes, or for the events since the last call. The first answer that
     /// equals `explained` comes with its values.
-    QueryResult ask(Port&, std::optional<bool> explained);
+    QueryResult evaluate(RunPort&, std::optional<bool> explained);
 
     /// Shows it the nodes' states before its line runs.
-    void remember(Port&);
+    void observeStates(RunPort&);
 
     /// Why it has not become true since that event.
-    std::string whyNotYet(EventId since, Port&);
+    std::string whyNotYet(EventId since, RunPort&);
 
-    bool asksEvents(Port& port) { return bound(port) != nullptr && bound(port)->usesEvents(); }
+    bool isEventQuery(RunPort& port) { return boundQuery(port) != nullptr && boundQuery(port)->usesEvents(); }
     [[nodiscard]] std::uint64_t examined() const { return m_examined; }
 
     /// Why it could not be evaluated at some moment; empty if it always could.
@@ -57,8 +57,8 @@ public:
 
 private:
     /// nullptr while the run lacks one of its words.
-    const analysis::query::Query* bound(Port&);
-    analysis::query::EventFilter& filter(const analysis::query::Query&, Port&);
+    const analysis::query::Query* boundQuery(RunPort&);
+    analysis::query::EventFilter& filter(const analysis::query::Query&, RunPort&);
 
     const parser::PlannedLine* m_line;
     trace::TracePtr m_readFor; ///< the trace whose description m_read was read with

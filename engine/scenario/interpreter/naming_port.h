@@ -5,7 +5,7 @@
 namespace lightcone::scenario::interpreter {
 
 /// The port of a run in which `let` lines give nodes further names.
-class NamingPort : public Port
+class NamingPort : public RunPort
 {
 public:
     /// What nameNode() has named so far.

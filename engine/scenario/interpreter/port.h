@@ -15,13 +15,13 @@ namespace lightcone::scenario::interpreter {
 
 /// What a Script needs of a run. Each source of runs implements it. The defaults are those of a run
 /// that is over, on which nothing can be done.
-class Port
+class RunPort
 {
 public:
-    Port() = default;
-    Port(const Port&) = delete;
-    Port& operator=(const Port&) = delete;
-    virtual ~Port() = default;
+    RunPort() = default;
+    RunPort(const RunPort&) = delete;
+    RunPort& operator=(const RunPort&) = delete;
+    virtual ~RunPort() = default;
 
     // Looking
 
@@ -36,14 +36,14 @@ public:
     virtual const analysis::query::ClusterView& nodes() = 0;
 
     /// For sentences: " at 1.2 s".
-    [[nodiscard]] virtual std::string when() const { return " at " + toText(now()); }
+    [[nodiscard]] virtual std::string timeSuffix() const { return " at " + toText(now()); }
 
     /// The event that has changed the nodes' states since Script::observe() was called last.
     [[nodiscard]] virtual EventId newestChange() const { return last(); }
     [[nodiscard]] virtual std::size_t openRequests() const { return 0; }
 
     /// False if it is certain that no further event will happen.
-    [[nodiscard]] virtual bool canGoOn() const { return true; }
+    [[nodiscard]] virtual bool canContinue() const { return true; }
 
     /// What a text names, now. after: the text before it. nullptr if that is found later.
     virtual std::shared_ptr<const pacing::Focus> focusOf(const parser::PlannedLine&,

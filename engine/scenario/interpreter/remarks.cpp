@@ -24,27 +24,27 @@ std::string lateLineText(const parser::PlannedLine& line, Instant expected, Inst
                        toText(expected), toText(began));
 }
 
-void Script::remark(Remark added)
+void Interpreter::addWarning(RunWarning added)
 {
-    if (m_remarks.size() < maxWarnings) {
-        m_remarks.push_back(std::move(added));
+    if (m_warnings.size() < maxWarnings) {
+        m_warnings.push_back(std::move(added));
     } else {
-        ++m_moreRemarks;
+        ++m_omittedWarnings;
     }
 }
 
-void Script::remarkIfLate(std::size_t line, Instant expected, Instant earliest, Instant began,
+void Interpreter::warnIfLate(std::size_t line, Instant expected, Instant earliest, Instant began,
                           EventId at)
 {
     const auto& planned = m_lines[line];
     const bool late =
         m_options.realTime ? expected < earliest || began - expected > usualDelay : began > expected;
     if (planned.line.when && late) {
-        remark({planned.line.position.line, at, lateLineText(planned, expected, began)});
+        addWarning({planned.line.position.line, at, lateLineText(planned, expected, began)});
     }
 }
 
-Result<void> Script::act(const parser::PlannedLine& line, Port& port)
+Result<void> Interpreter::performAct(const parser::PlannedLine& line, RunPort& port)
 {
     if (const auto* let = statementOf<parser::Let>(line)) {
         return port.nameNode(*let);
@@ -64,7 +64,7 @@ Result<void> Script::act(const parser::PlannedLine& line, Port& port)
     }
     const auto number = line.line.position.line;
     if (!line.warning.empty()) {
-        remark({number, event, line.warning});
+        addWarning({number, event, line.warning});
     }
     if (const auto* added = std::get_if<parser::AddRule>(what);
         added != nullptr && network != nullptr && !network->rules().empty()) {
@@ -75,12 +75,12 @@ Result<void> Script::act(const parser::PlannedLine& line, Port& port)
                            {number, event, fmt::format("'{}' did nothing: {}", line.text, why)}});
     }
     if (removes) {
-        rulesRemoved(before, *network);
+        onRulesRemoved(before, *network);
     }
     return {};
 }
 
-void Script::rulesRemoved(const std::vector<ActiveRule>& before,
+void Interpreter::onRulesRemoved(const std::vector<ActiveRule>& before,
                           const faults::network::Network& network)
 {
     for (const auto& old : before) {
@@ -90,16 +90,16 @@ void Script::rulesRemoved(const std::vector<ActiveRule>& before,
             continue;
         }
         if (old.timesApplied == 0) {
-            remark(std::move(rule->ifIdle));
+            addWarning(std::move(rule->ifIdle));
         }
         m_rules.erase(rule);
     }
 }
 
-std::vector<Remark> Script::remarks(bool over, const faults::network::Network* network,
+std::vector<RunWarning> Interpreter::warnings(bool over, const faults::network::Network* network,
                                     EventId last) const
 {
-    auto all = m_remarks;
+    auto all = m_warnings;
     for (const auto& rule : m_rules) {
         // The scenario's end says nothing about a rule that somebody has just added by hand.
         if (rule.ifIdle.line == 0 || !over || network == nullptr) {
@@ -110,9 +110,9 @@ std::vector<Remark> Script::remarks(bool over, const faults::network::Network* n
             all.push_back(rule.ifIdle);
         }
     }
-    std::ranges::stable_sort(all, {}, &Remark::at);
-    if (m_moreRemarks != 0) {
-        all.push_back({0, last, fmt::format("further remarks omitted: {}", m_moreRemarks)});
+    std::ranges::stable_sort(all, {}, &RunWarning::at);
+    if (m_omittedWarnings != 0) {
+        all.push_back({0, last, fmt::format("further remarks omitted: {}", m_omittedWarnings)});
     }
     return all;
 }

@@ -21,7 +21,7 @@ std::string nameOfTarget(std::size_t line, std::size_t place)
 }
 
 /// The act of a line, with the names of the nodes that it has hit as far as they are known.
-parser::Act faultAsHit(const parser::PlannedLine& line, std::size_t index, const Port& port)
+parser::Act faultAsHit(const parser::PlannedLine& line, std::size_t index, const RunPort& port)
 {
     auto fault = std::get<parser::Act>(line.line.statement);
     if (const auto* naming = dynamic_cast<const NamingPort*>(&port)) {
@@ -119,7 +119,7 @@ std::vector<faults::actions::LinkAction> healsToTry(const faults::actions::LinkA
 
 } // namespace
 
-Result<void> rememberTargets(const parser::PlannedLine& line, std::size_t index, Port& port)
+Result<void> rememberTargets(const parser::PlannedLine& line, std::size_t index, RunPort& port)
 {
     const bool canName = dynamic_cast<const NamingPort*>(&port) != nullptr;
     auto fault = std::get<parser::Act>(line.line.statement);
@@ -137,7 +137,7 @@ Result<void> rememberTargets(const parser::PlannedLine& line, std::size_t index,
 }
 
 RepairStep nextRepairStep(std::span<const parser::PlannedLine> done, std::size_t index,
-                          const std::map<std::size_t, Instant>& ends, Port& port)
+                          const std::map<std::size_t, Instant>& ends, RunPort& port)
 {
     const auto& written = done[index].line;
     const auto lineOf = [&](const parser::Act& act) -> parser::PlannedLine {

@@ -10,7 +10,7 @@ namespace lightcone::scenario::interpreter {
 
 /// Call it before the fault: a role or a query may mean another node later. The error says that
 /// this run cannot keep the node in mind.
-Result<void> rememberTargets(const parser::PlannedLine&, std::size_t index, Port&);
+Result<void> rememberTargets(const parser::PlannedLine&, std::size_t index, RunPort&);
 
 struct RepairStep
 {
@@ -22,6 +22,6 @@ struct RepairStep
 /// plain repair would also heal another one. `done` are the lines that have run, and `ends` has
 /// the deadlines of those whose `for` has not ended.
 RepairStep nextRepairStep(std::span<const parser::PlannedLine> done, std::size_t index,
-                          const std::map<std::size_t, Instant>& ends, Port&);
+                          const std::map<std::size_t, Instant>& ends, RunPort&);
 
 } // namespace lightcone::scenario::interpreter

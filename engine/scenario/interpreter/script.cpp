@@ -39,7 +39,7 @@ const Watch* nextRepair(const std::vector<Watch>& watches,
 
 template <class Watch>
 RepairStep stepOfRepair(const Watch& due, const std::vector<Watch>& watches,
-                        std::span<const parser::PlannedLine> done, Port& port)
+                        std::span<const parser::PlannedLine> done, RunPort& port)
 {
     std::map<std::size_t, Instant> ends;
     for (const auto& watch : watches) {
@@ -52,7 +52,7 @@ RepairStep stepOfRepair(const Watch& due, const std::vector<Watch>& watches,
 
 } // namespace
 
-std::string_view nameOf(LineReport::Is is)
+std::string_view nameOf(LineReport::Status is)
 {
     constexpr std::array<std::string_view, 6> names{"not reached", "waiting", "done",
                                                     "held",        "failed",  "not judged"};
@@ -69,7 +69,7 @@ std::vector<parser::PlannedLine> unboundLines(const std::vector<parser::Line>& l
     return planned;
 }
 
-Script::Script(std::span<const parser::PlannedLine> lines, Options options)
+Interpreter::Interpreter(std::span<const parser::PlannedLine> lines, InterpreterOptions options)
     : m_lines(lines)
     , m_options(options)
     , m_states(lines.size())
@@ -82,27 +82,27 @@ Script::Script(std::span<const parser::PlannedLine> lines, Options options)
 }
 
 /// The time that the next line asks for. It may be past.
-Instant Script::requestedTime() const
+Instant Interpreter::requestedTime() const
 {
     const auto& when = m_lines[m_next].line.when;
     if (!when) {
         return m_arrived;
     }
-    return when->kind == parser::When::Kind::After ? laterBy(m_arrived, when->time)
+    return when->kind == parser::LineTiming::Kind::After ? laterBy(m_arrived, when->time)
                                                    : Instant(when->time);
 }
 
-bool Script::isReady(Instant now) const
+bool Interpreter::isReady(Instant now) const
 {
     return m_next < m_lines.size() && requestedTime() <= now;
 }
 
-Instant Script::endOfWait(Instant from, const std::optional<Duration>& within) const
+Instant Interpreter::endOfWait(Instant from, const std::optional<Duration>& within) const
 {
-    return laterBy(from, within.value_or(m_options.longestWait));
+    return laterBy(from, within.value_or(m_options.maxWait));
 }
 
-std::optional<Instant> Script::waitEnds(Instant now) const
+std::optional<Instant> Interpreter::waitEnds(Instant now) const
 {
     std::optional<Instant> end;
     if (!isReady(now)) {
@@ -116,7 +116,7 @@ std::optional<Instant> Script::waitEnds(Instant now) const
         : end;
 }
 
-const parser::PlannedLine* Script::dueLine(Instant now) const
+const parser::PlannedLine* Interpreter::dueLine(Instant now) const
 {
     if (const auto* repair = nextRepair(m_watches, m_lines);
         repair != nullptr && repair->deadline <= now) {
@@ -127,7 +127,7 @@ const parser::PlannedLine* Script::dueLine(Instant now) const
     return isDue ? &m_lines[m_next] : nullptr;
 }
 
-std::optional<Script::Deadline> Script::deadline(Instant now) const
+std::optional<Interpreter::Deadline> Interpreter::deadline(Instant now) const
 {
     std::optional<Deadline> first;
     if (const auto* until = isReady(now) ? statementOf<parser::Until>(m_lines[m_next]) : nullptr) {
@@ -142,25 +142,25 @@ std::optional<Script::Deadline> Script::deadline(Instant now) const
     return first;
 }
 
-bool Script::isDone() const
+bool Interpreter::isDone() const
 {
     return m_next >= m_lines.size()
-        && std::ranges::none_of(m_watches, [](const Watch& each) { return bool(each.deadline); });
+        && std::ranges::none_of(m_watches, [](const WatchedQuery& each) { return bool(each.deadline); });
 }
 
-void Script::observe(Port& port)
+void Interpreter::observe(RunPort& port)
 {
     checkWatches(port);
-    settle(port);
+    completeReadyLines(port);
     // These states are no longer available when those lines run.
     for (const auto line : m_askPastStates) {
-        if (line >= m_next && m_states[line].is == LineState::Is::Ahead) {
-            queryOf(line).remember(port);
+        if (line >= m_next && m_states[line].status == LineState::Status::NotReached) {
+            queryOf(line).observeStates(port);
         }
     }
 }
 
-void Script::settle(Port& port)
+void Interpreter::completeReadyLines(RunPort& port)
 {
     for (const auto now = port.now(); isReady(now);) {
         const auto* run = statementOf<parser::RunFor>(m_lines[m_next]);
@@ -169,16 +169,16 @@ void Script::settle(Port& port)
             return;
         }
         const bool hasQuery = until != nullptr && until->query;
-        if (m_states[m_next].is == LineState::Is::Ahead) {
-            m_states[m_next] = {LineState::Is::Waiting, port.last()};
+        if (m_states[m_next].status == LineState::Status::NotReached) {
+            m_states[m_next] = {LineState::Status::Waiting, port.last()};
             m_began = now;
-            remarkIfLate(m_next, requestedTime(), m_earliest, now, port.last());
+            warnIfLate(m_next, requestedTime(), m_earliest, now, port.last());
             if (hasQuery) {
-                queryOf(m_next).begin(port.last());
+                queryOf(m_next).startAfter(port.last());
             }
         }
         if (hasQuery) {
-            const auto truth = ask(m_next, port);
+            const auto truth = evaluateQuery(m_next, port);
             if (!truth.problem.empty()) {
                 conclude(m_next, false, {.problem = truth.problem}, port);
                 skipRest();
@@ -191,16 +191,16 @@ void Script::settle(Port& port)
         } else if (run != nullptr ? now < laterBy(m_began, run->time) : port.openRequests() != 0) {
             return;
         }
-        pass(LineState::Is::Held, port);
+        completeLine(LineState::Status::Passed, port);
         m_states[m_next - 1].examined = 1;
     }
 }
 
-void Script::pass(LineState::Is is, Port& port)
+void Interpreter::completeLine(LineState::Status is, RunPort& port)
 {
     const auto& line = m_lines[m_next];
     if (const auto& when = line.line.when) {
-        m_earliest = when->kind == parser::When::Kind::After
+        m_earliest = when->kind == parser::LineTiming::Kind::After
             ? laterBy(m_earliest, when->time)
             : std::max(m_earliest, Instant(when->time));
     }
@@ -212,22 +212,22 @@ void Script::pass(LineState::Is is, Port& port)
 }
 
 /// Skips the lines after one that has failed, because they rely on its result.
-void Script::skipRest()
+void Interpreter::skipRest()
 {
     m_next = m_lines.size();
     std::erase_if(m_watches, awaitsRepair(m_lines));
     takeQuestions();
 }
 
-bool Script::performLine(Port& port)
+bool Interpreter::performLine(RunPort& port)
 {
     if (const auto* repair = nextRepair(m_watches, m_lines);
         repair != nullptr && repair->deadline <= port.now()) {
         const auto fault = repair->line;
         const auto [ending, isLast] = stepOfRepair(*repair, m_watches, m_lines.first(m_next), port);
-        const auto done = ending ? act(*ending, port) : Result<void>();
+        const auto done = ending ? performAct(*ending, port) : Result<void>();
         if (!done) {
-            remark(
+            addWarning(
                 {ending->line.position.line, port.last(),
                  fmt::format("'{}' had nothing to end: {}", ending->text, done.error().message)});
         } else if (isLast) {
@@ -246,7 +246,7 @@ bool Script::performLine(Port& port)
     const auto earliest = m_earliest;
     const auto began = m_awaitedHistoryEnd ? m_began : port.now();
     const auto* expect = statementOf<parser::Expect>(line);
-    if (expect != nullptr && expect->when == parser::Expect::When::Linearizable) {
+    if (expect != nullptr && expect->kind == parser::Expect::Kind::Linearizable) {
         m_began = began;
         m_awaitedHistoryEnd = m_awaitedHistoryEnd.value_or(before);
         const auto verdict = port.checkLinearizability(*m_awaitedHistoryEnd);
@@ -254,46 +254,46 @@ bool Script::performLine(Port& port)
             return false;
         }
         m_awaitedHistoryEnd.reset();
-        pass(LineState::Is::Waiting, port);
+        completeLine(LineState::Status::Waiting, port);
         conclude(index, *verdict, port);
     } else if (expect != nullptr) {
         startExpectation(index, *expect, port);
     } else if (const auto* say = statementOf<parser::Say>(line)) {
         auto about = port.focusOf(line, m_stop.at);
-        tell(*say, port);
-        pass(LineState::Is::Done, port);
+        recordNarration(*say, port);
+        completeLine(LineState::Status::Done, port);
         m_states[index].about = std::move(about);
     } else if (const auto* question = statementOf<parser::Ask>(line)) {
         startQuestion(index, *question, port);
     } else if (statementOf<parser::Stop>(line) != nullptr) {
-        pass(LineState::Is::Done, port);
+        completeLine(LineState::Status::Done, port);
         m_next = m_lines.size();
         m_stopped = true;
         std::erase_if(m_watches, awaitsRepair(m_lines));
         failQuestions(port);
         port.stop();
-    } else if (const auto done = act(line, port); done) {
-        pass(LineState::Is::Done, port);
+    } else if (const auto done = performAct(line, port); done) {
+        completeLine(LineState::Status::Done, port);
         if (const auto length = line.line.length) {
             m_watches.push_back({index, laterBy(port.now(), *length)});
         }
     } else {
         auto why = "cannot " + line.text + ": " + done.error().message;
         const auto at = m_options.realTime ? port.record(trace::Kind::Expect, why, 0, {}) : before;
-        m_states[index] = {LineState::Is::Failed, at};
+        m_states[index] = {LineState::Status::Failed, at};
         fail(line, analysis::checkers::Verdict::violated(std::move(why), at));
         skipRest();
     }
-    remarkIfLate(index, expected, earliest, began, std::min(EventId(before.value + 1), port.last()));
+    warnIfLate(index, expected, earliest, began, std::min(EventId(before.value + 1), port.last()));
     return true;
 }
 
-void Script::tell(const parser::Say& say, Port& port)
+void Interpreter::recordNarration(const parser::Say& say, RunPort& port)
 {
     m_stop = {port.record(trace::Kind::Say, say.text, 0, {})};
 }
 
-void Script::serve(Port& port)
+void Interpreter::runDueLines(RunPort& port)
 {
     while (true) {
         observe(port);
@@ -305,13 +305,13 @@ void Script::serve(Port& port)
         if (!first || first->at > now) {
             return;
         }
-        passDeadline(first->line, port);
+        handleDeadline(first->line, port);
     }
 }
 
-Instant Script::due(Instant now) const
+Instant Interpreter::nextDue(Instant now) const
 {
-    const bool begins = isReady(now) && m_states[m_next].is == LineState::Is::Ahead && !m_awaitedHistoryEnd;
+    const bool begins = isReady(now) && m_states[m_next].status == LineState::Status::NotReached && !m_awaitedHistoryEnd;
     const auto first = deadline(now);
     const auto* repair = nextRepair(m_watches, m_lines);
     return begins || (repair != nullptr && repair->deadline <= now)
@@ -319,13 +319,13 @@ Instant Script::due(Instant now) const
         : std::min(waitEnds(now).value_or(Instant::max()), first ? first->at : Instant::max());
 }
 
-void Script::fail(const parser::PlannedLine& line, analysis::checkers::Verdict verdict)
+void Interpreter::fail(const parser::PlannedLine& line, analysis::checkers::Verdict verdict)
 {
     verdict.line = line.line.position.line;
     m_failures.push_back(std::move(verdict).forRule(line.text));
 }
 
-bool Script::canAdopt(std::span<const parser::PlannedLine> lines, Instant now) const
+bool Interpreter::canAdopt(std::span<const parser::PlannedLine> lines, Instant now) const
 {
     const auto looksBack = [](const auto& line) {
         return line.query && line.query->usesPastStates();
@@ -343,10 +343,10 @@ bool Script::canAdopt(std::span<const parser::PlannedLine> lines, Instant now) c
         return true;
     }
     const auto& when = lines[m_next].line.when;
-    return when && when->kind == parser::When::Kind::At && Instant(when->time) > now;
+    return when && when->kind == parser::LineTiming::Kind::At && Instant(when->time) > now;
 }
 
-void Script::adopt(std::span<const parser::PlannedLine> lines)
+void Interpreter::adopt(std::span<const parser::PlannedLine> lines)
 {
     if (m_next >= std::min(m_lines.size(), lines.size())
         || m_lines[m_next].line != lines[m_next].line) {
@@ -360,15 +360,15 @@ void Script::adopt(std::span<const parser::PlannedLine> lines)
     }
 }
 
-void Script::leave(EventId at)
+void Interpreter::skipRemainingLines(EventId at)
 {
     m_asked.reset();
     if (m_next < m_lines.size() || nextRepair(m_watches, m_lines) != nullptr) {
-        leave(ScriptEnd{at, m_next});
+        skipRemainingLines(ScriptEnd{at, m_next});
     }
 }
 
-void Script::leave(const ScriptEnd& end)
+void Interpreter::skipRemainingLines(const ScriptEnd& end)
 {
     m_end = end;
     std::erase_if(m_watches, awaitsRepair(m_lines));

@@ -18,8 +18,8 @@ namespace lightcone::scenario::interpreter {
 /// The state of one line. A question that an event decides is Done until then.
 struct LineState
 {
-    using Is = LineReport::Is;
-    Is is = Is::Ahead;
+    using Status = LineReport::Status;
+    Status status = Status::NotReached;
     EventId at{};
     EventId decidedAt{}; ///< for a question: the event that decided it
     EventId verdictAt{}; ///< for a question: the Expect event that says so
@@ -41,9 +41,9 @@ struct ScriptEnd
     std::size_t line = 0; ///< the first line that was not done
 };
 
-struct Options
+struct InterpreterOptions
 {
-    Duration longestWait = std::chrono::minutes(10); ///< of a line without `within`
+    Duration maxWait = std::chrono::minutes(10); ///< of a line without `within`
 
     /// The run does not wait for its lines. README.md lists what follows from that.
     bool realTime = false;
@@ -51,7 +51,7 @@ struct Options
 
 /// Executes the lines of a scenario on any source of runs. It is a value: a copy continues with a
 /// copy of the run. It reads no clock, and when a line runs depends only on the run's events.
-class Script
+class Interpreter
 {
 public:
     struct Deadline
@@ -61,7 +61,7 @@ public:
     };
 
     /// The lines must outlive it. A query that is not bound is read from its text.
-    explicit Script(std::span<const parser::PlannedLine>, Options = {});
+    explicit Interpreter(std::span<const parser::PlannedLine>, InterpreterOptions = {});
 
     // A driver calls observe() after new events, and the other functions in their time.
 
@@ -73,34 +73,34 @@ public:
     [[nodiscard]] std::optional<Deadline> deadline(Instant now) const;
 
     /// Judges the open queries, and settles.
-    void observe(Port&);
+    void observe(RunPort&);
 
     /// Completes lines that need no event: waits that are over, and conditions that hold.
-    void settle(Port&);
+    void completeReadyLines(RunPort&);
 
     /// False if the line waits for a judge; call it again later.
-    bool performLine(Port&);
-    void passDeadline(std::size_t line, Port&);
+    bool performLine(RunPort&);
+    void handleDeadline(std::size_t line, RunPort&);
 
     /// For a driver that has no order of its own to keep: does all that is due.
-    void serve(Port&);
+    void runDueLines(RunPort&);
 
     /// When serve() is due without a new event; Instant::max() if never.
-    [[nodiscard]] Instant due(Instant now) const;
+    [[nodiscard]] Instant nextDue(Instant now) const;
 
     /// The run has ended: concludes the lines that are still open.
-    void finish(Port&);
+    void finish(RunPort&);
 
     // Acts and texts that are no lines of the script
 
     /// Does an act, and keeps what there is to say about it.
-    Result<void> act(const parser::PlannedLine&, Port&);
+    Result<void> performAct(const parser::PlannedLine&, RunPort&);
 
     /// Rules have gone in another way. before: the network's rules until then.
-    void rulesRemoved(const std::vector<faults::network::Network::ActiveRule>& before,
+    void onRulesRemoved(const std::vector<faults::network::Network::ActiveRule>& before,
                       const faults::network::Network&);
-    void tell(const parser::Say&, Port&);
-    void remark(Remark);
+    void recordNarration(const parser::Say&, RunPort&);
+    void addWarning(RunWarning);
 
     /// Fails the run for a line.
     void fail(const parser::PlannedLine&, analysis::checkers::Verdict);
@@ -108,10 +108,10 @@ public:
 
     /// Skips all lines that are left. Expectations that have begun are still judged, so the run is
     /// that of the scenario without those lines.
-    void leave(EventId at);
+    void skipRemainingLines(EventId at);
 
     /// Repeats what another run of the same events did.
-    void leave(const ScriptEnd&);
+    void skipRemainingLines(const ScriptEnd&);
 
     /// Whether these lines would have done the same as its own up to `now`.
     [[nodiscard]] bool canAdopt(std::span<const parser::PlannedLine>, Instant now) const;
@@ -135,28 +135,28 @@ public:
     }
 
     /// By event. A rule that is still in force is idle only if the run is over.
-    [[nodiscard]] std::vector<Remark> remarks(bool over, const faults::network::Network*,
+    [[nodiscard]] std::vector<RunWarning> warnings(bool over, const faults::network::Network*,
                                               EventId last) const;
 
     /// Whether a line expects that invariant to break.
-    [[nodiscard]] bool expectsBroken(std::string_view invariant) const;
+    [[nodiscard]] bool expectsViolation(std::string_view invariant) const;
 
     /// The line with the newest question, until a later line is executed.
-    [[nodiscard]] std::optional<std::size_t> asked() const { return m_asked; }
-    void answered() { m_asked.reset(); }
+    [[nodiscard]] std::optional<std::size_t> openQuestion() const { return m_asked; }
+    void closeQuestion() { m_asked.reset(); }
     [[nodiscard]] const LessonStop& newestStop() const { return m_stop; }
     [[nodiscard]] const std::optional<ScriptEnd>& end() const { return m_end; }
 
 private:
     /// A query that is evaluated after every step.
-    struct Watch
+    struct WatchedQuery
     {
         std::size_t line;
         std::optional<Instant> deadline{};
     };
 
     /// Why a line failed.
-    struct Reason
+    struct FailureReason
     {
         std::string what{}; ///< "does not hold"
         std::string values{}; ///< as in Verdict
@@ -167,42 +167,42 @@ private:
     struct AddedRule
     {
         std::uint32_t id = 0;
-        Remark ifIdle;
+        RunWarning ifIdle;
     };
 
     [[nodiscard]] Instant requestedTime() const;
     [[nodiscard]] bool isReady(Instant now) const;
     [[nodiscard]] Instant endOfWait(Instant from, const std::optional<Duration>& within) const;
-    void pass(LineState::Is, Port&);
+    void completeLine(LineState::Status, RunPort&);
     void skipRest();
 
     // expectations.cpp
     LineQuery& queryOf(std::size_t line);
-    QueryResult ask(std::size_t line, Port&, std::optional<bool> explained = {});
-    Reason whyNotYet(std::size_t line, std::string what, Port&);
-    void startExpectation(std::size_t line, const parser::Expect&, Port&);
-    void checkWatches(Port&);
-    void concludeUnbroken(std::size_t line, std::uint64_t examined, Port&);
-    void conclude(std::size_t line, bool held, const Reason&, Port&);
-    void conclude(std::size_t line, const analysis::checkers::Verdict&, Port&);
-    void startQuestion(std::size_t line, const parser::Ask&, Port&);
-    void decide(std::size_t line, EventId by, const Reason&, Port&);
+    QueryResult evaluateQuery(std::size_t line, RunPort&, std::optional<bool> explained = {});
+    FailureReason whyNotYet(std::size_t line, std::string what, RunPort&);
+    void startExpectation(std::size_t line, const parser::Expect&, RunPort&);
+    void checkWatches(RunPort&);
+    void concludeWithoutFailure(std::size_t line, std::uint64_t examined, RunPort&);
+    void conclude(std::size_t line, bool held, const FailureReason&, RunPort&);
+    void conclude(std::size_t line, const analysis::checkers::Verdict&, RunPort&);
+    void startQuestion(std::size_t line, const parser::Ask&, RunPort&);
+    void decideQuestion(std::size_t line, EventId by, const FailureReason&, RunPort&);
     std::vector<std::size_t> takeQuestions();
-    void failQuestions(Port&);
+    void failQuestions(RunPort&);
 
     // remarks.cpp
-    void remarkIfLate(std::size_t line, Instant expected, Instant earliest, Instant began,
+    void warnIfLate(std::size_t line, Instant expected, Instant earliest, Instant began,
                       EventId at);
 
     std::span<const parser::PlannedLine> m_lines;
-    Options m_options;
+    InterpreterOptions m_options;
     std::vector<LineState> m_states;
     std::size_t m_next = 0;
     Instant m_arrived{}; ///< when the previous line was done
     Instant m_earliest{}; ///< the earliest time for that, by the times of the lines alone
     Instant m_began{}; ///< when the current line began to wait
     std::optional<EventId> m_awaitedHistoryEnd; ///< the end of the history whose verdict is awaited
-    std::vector<Watch> m_watches;
+    std::vector<WatchedQuery> m_watches;
     std::map<std::size_t, LineQuery> m_queries; ///< of the lines that are open, or that look back
     std::vector<std::size_t> m_askPastStates; ///< the lines that ask what was "preceded by" a state
     std::vector<analysis::checkers::Verdict> m_failures;
@@ -210,8 +210,8 @@ private:
     bool m_stopped = false;
     LessonStop m_stop;
     std::optional<ScriptEnd> m_end;
-    std::vector<Remark> m_remarks; ///< the first ones
-    std::size_t m_moreRemarks = 0; ///< how many others there are
+    std::vector<RunWarning> m_warnings; ///< the first ones
+    std::size_t m_omittedWarnings = 0; ///< how many others there are
     std::vector<AddedRule> m_rules;
 };
 

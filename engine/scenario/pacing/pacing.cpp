@@ -72,7 +72,7 @@ double streamFactor(const trace::Trace& trace, EventId last, Instant now)
 }
 
 /// The time in which a message is on its way.
-struct Flight
+struct FlightInterval
 {
     Instant begin{};
     Instant end{};
@@ -80,10 +80,10 @@ struct Flight
 };
 
 /// All messages between two events.
-struct Traffic
+struct TrafficSummary
 {
-    std::vector<Flight> busy{}; ///< when any message is on its way; in order and apart
-    std::vector<Flight> followed{}; ///< messages that the viewer follows, by their beginning
+    std::vector<FlightInterval> busy{}; ///< when any message is on its way; in order and apart
+    std::vector<FlightInterval> followed{}; ///< messages that the viewer follows, by their beginning
     double typical = 0; ///< the median time of a message on its way
     Instant lastFollowed{}; ///< when the newest message left that was no routine
     bool hasNew = false; ///< a message of a new kind is on its way after the last event
@@ -107,7 +107,7 @@ public:
     {
     }
 
-    Traffic read(const Pacing::IsSeen& isSeen = {})
+    TrafficSummary read(const Pacing::IsVisible& isSeen = {})
     {
         const auto counts = [&isSeen](EventId message) { return !isSeen || isSeen(message); };
         trace::forEach(m_trace, EventId(m_from.value + 1), m_to,
@@ -144,7 +144,7 @@ private:
     static constexpr Instant notArrived = Instant::min();
 
     /// Messages of one kind, counted by the steps that sent them: a broadcast counts once.
-    struct Seen
+    struct KindCount
     {
         std::uint32_t steps = 0;
         EventId last{};
@@ -234,7 +234,7 @@ private:
         }
     }
 
-    void follow(const Flight& flight)
+    void follow(const FlightInterval& flight)
     {
         if (flight.begin < flight.end && m_traffic.followed.size() < maxFollowed) {
             m_traffic.followed.push_back(flight);
@@ -249,16 +249,16 @@ private:
     std::optional<Instant> m_next;
     std::vector<Instant> m_arrivals; ///< by Send event
     std::vector<std::pair<EventId, Instant>> m_carried{}; ///< sent before m_from, and their ends
-    std::map<std::pair<std::uint8_t, std::uint16_t>, Seen> m_seen{};
+    std::map<std::pair<std::uint8_t, std::uint16_t>, KindCount> m_seen{};
     std::vector<Duration> m_times{}; ///< how long each message was on its way
-    Traffic m_traffic{};
+    TrafficSummary m_traffic{};
 };
 
 /// A part of the way, before its length is final.
-struct Piece
+struct RawSegment
 {
-    enum class What : std::uint8_t { Followed, Busy, Idle };
-    What what = What::Idle;
+    enum class Kind : std::uint8_t { Followed, Busy, Idle };
+    Kind kind = Kind::Idle;
     Instant from{};
     Instant to{};
     double length = 0; ///< wall clock
@@ -268,7 +268,7 @@ struct Piece
 class Segmenter
 {
 public:
-    explicit Segmenter(Traffic traffic)
+    explicit Segmenter(TrafficSummary traffic)
         : m_traffic(std::move(traffic))
         , m_quick(quickFlight / std::max(m_traffic.typical, 1.0))
     {
@@ -279,7 +279,7 @@ public:
         std::ranges::sort(m_edges);
     }
 
-    std::vector<Piece> cut(Instant from, Instant to)
+    std::vector<RawSegment> cut(Instant from, Instant to)
     {
         for (const auto& busy : m_traffic.busy) {
             idle(from, std::min(busy.begin, to));
@@ -308,7 +308,7 @@ private:
         const bool isLong = same > shortestIdle;
         m_longIdles += isLong ? 1 : 0;
         const double allowed = isLong ? std::max(longestIdle / m_longIdles, shortestIdle) : same;
-        m_pieces.push_back({Piece::What::Idle, from, to, std::min(same, allowed)});
+        m_pieces.push_back({RawSegment::Kind::Idle, from, to, std::min(same, allowed)});
     }
 
     void moving(Instant from, Instant to)
@@ -319,9 +319,9 @@ private:
                 slowness = std::max(slowness, flight.slowness);
             }
         }
-        const auto what = slowness > 0 ? Piece::What::Followed : Piece::What::Busy;
+        const auto what = slowness > 0 ? RawSegment::Kind::Followed : RawSegment::Kind::Busy;
         slowness = slowness > 0 ? slowness : m_quick;
-        if (!m_pieces.empty() && m_pieces.back().what == what && what == Piece::What::Busy
+        if (!m_pieces.empty() && m_pieces.back().kind == what && what == RawSegment::Kind::Busy
             && m_pieces.back().to == from) {
             m_pieces.back().to = to;
             m_pieces.back().length += slowness * count(to - from);
@@ -330,23 +330,23 @@ private:
         m_pieces.push_back({what, from, to, slowness * count(to - from)});
     }
 
-    Traffic m_traffic;
+    TrafficSummary m_traffic;
     double m_quick; ///< the slowness of messages that nobody follows
     std::vector<Instant> m_edges{};
-    std::vector<Piece> m_pieces{};
+    std::vector<RawSegment> m_pieces{};
     double m_longIdles = 0;
 };
 
 /// Shortens all pieces to fit the viewing time. A stream of messages reduces the time that is left
 /// for new messages.
-void shorten(std::vector<Piece>& pieces)
+void shorten(std::vector<RawSegment>& pieces)
 {
     double forNew = 0;
     double forRest = 0;
     double streaming = 0;
     for (const auto& piece : pieces) {
-        (piece.what == Piece::What::Followed ? forNew : forRest) += piece.length;
-        streaming += piece.what == Piece::What::Busy ? piece.length : 0;
+        (piece.kind == RawSegment::Kind::Followed ? forNew : forRest) += piece.length;
+        streaming += piece.kind == RawSegment::Kind::Busy ? piece.length : 0;
     }
     const double stream = std::min(streaming / wholeStream, 1.0);
     const double maxForRest = maxPauseTime + (maxStreamTime - maxPauseTime) * stream;
@@ -354,7 +354,7 @@ void shorten(std::vector<Piece>& pieces)
     const double scaleNew = forNew > maxTotalTime - rest ? (maxTotalTime - rest) / forNew : 1;
     const double scaleRest = forRest > rest ? rest / forRest : 1;
     for (auto& piece : pieces) {
-        piece.length *= piece.what == Piece::What::Followed ? scaleNew : scaleRest;
+        piece.length *= piece.kind == RawSegment::Kind::Followed ? scaleNew : scaleRest;
     }
 }
 
@@ -371,7 +371,7 @@ Pacing::Pacing(trace::TracePtr trace, EventId from, EventId to)
 {
 }
 
-Pacing::Pacing(trace::TracePtr trace, EventId from, EventId to, const IsSeen& isSeen)
+Pacing::Pacing(trace::TracePtr trace, EventId from, EventId to, const IsVisible& isSeen)
     : m_trace(std::move(trace))
     , m_from(from)
     , m_to(std::max(from, to))
@@ -387,7 +387,7 @@ Pacing::Pacing(trace::TracePtr trace, EventId from, EventId to, const IsSeen& is
     Duration still{};
     for (const auto& piece : pieces) {
         const auto length = std::max(rounded(piece.length), Duration(1));
-        const bool idle = piece.what == Piece::What::Idle;
+        const bool idle = piece.kind == RawSegment::Kind::Idle;
         m_segments.push_back({elapsed, length, piece.from, piece.to, idle});
         elapsed += length;
         still = idle ? still + length : Duration::zero();
@@ -395,12 +395,12 @@ Pacing::Pacing(trace::TracePtr trace, EventId from, EventId to, const IsSeen& is
     }
 }
 
-double factorAt(const trace::Trace& trace, EventId last, Instant next)
+double speedFactorAt(const trace::Trace& trace, EventId last, Instant next)
 {
     const auto begin = last ? trace[last].at : Instant{};
     next = std::max(next, begin + Duration(1));
     const EventId from(last.value - std::min(last.value, eventsLookedAt));
-    auto traffic = last ? TrafficReader(trace, from, last, next).read() : Traffic();
+    auto traffic = last ? TrafficReader(trace, from, last, next).read() : TrafficSummary();
     const auto since = std::min(traffic.lastFollowed, begin);
     // A new kind of message is followed even within a stream.
     const double minimum = traffic.hasNew ? 0 : streamFactor(trace, last, next);
@@ -427,7 +427,7 @@ Instant replayedUntil(const std::vector<trace::TracePtr>& traces, Instant now, I
                 last.value < trace->size() ? (*trace)[EventId(last.value + 1)].at : end;
             // The clocks of real nodes differ, so an event may be older than the one before it.
             until = std::min(until, std::max(next, now + Duration(1)));
-            factor = std::min(factor, factorAt(*trace, last, next));
+            factor = std::min(factor, speedFactorAt(*trace, last, next));
         }
         const double needed = count(until - now) / factor;
         if (needed > left) {
@@ -495,7 +495,7 @@ std::optional<Duration> Pacing::skippedAt(Duration elapsed) const
     return interval->to - interval->from;
 }
 
-Duration Pacing::longestStill() const
+Duration Pacing::longestStillTime() const
 {
     return m_longestStill;
 }

@@ -21,10 +21,10 @@ public:
     Pacing(trace::TracePtr, EventId from, EventId to);
 
     /// Whether the reader sees the message of a Send or Duplicate. An empty function: all of them.
-    using IsSeen = std::function<bool(EventId)>;
+    using IsVisible = std::function<bool(EventId)>;
 
     /// The time in which only unseen messages travel passes like idle time.
-    Pacing(trace::TracePtr, EventId from, EventId to, const IsSeen&);
+    Pacing(trace::TracePtr, EventId from, EventId to, const IsVisible&);
 
     /// The wall clock's time for all of it; zero if nothing is to be seen.
     [[nodiscard]] Duration length() const;
@@ -40,7 +40,7 @@ public:
     [[nodiscard]] std::optional<Duration> skippedAt(Duration elapsed) const;
 
     /// The longest time in which the picture stands still.
-    [[nodiscard]] Duration longestStill() const;
+    [[nodiscard]] Duration longestStillTime() const;
 
     /// When the run's time is reached; the inverse of instantAt().
     [[nodiscard]] Duration elapsedAt(Instant) const;
@@ -69,7 +69,7 @@ private:
 /// The same pace for a run whose future is not known: the run's time for each second of the wall
 /// clock between the event `last` and the instant `next`, at which something happens again. It
 /// looks at the newest events only.
-double factorAt(const trace::Trace&, EventId last, Instant next);
+double speedFactorAt(const trace::Trace&, EventId last, Instant next);
 
 /// Plays recorded runs together at that pace; the run that needs most time decides. Returns the
 /// instant that is shown after `wall` has passed, from `now` up to `end`.

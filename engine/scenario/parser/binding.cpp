@@ -16,20 +16,20 @@ using faults::actions::Verb;
 
 /// The condition that a node must meet for a verb. A role or query selects the first node that
 /// meets it.
-enum class Fit : std::uint8_t { Up, Crashed, NotStarted, Paused };
+enum class RequiredLife : std::uint8_t { Up, Crashed, NotStarted, Paused };
 
-enum class Allowed : std::uint8_t { Members, Clients, All };
+enum class AllowedNodes : std::uint8_t { Members, Clients, All };
 
-bool fits(trace::Life life, Fit fit)
+bool fits(trace::Life life, RequiredLife fit)
 {
     switch (fit) {
-    case Fit::Up:
+    case RequiredLife::Up:
         return life == trace::Life::Up || life == trace::Life::Paused;
-    case Fit::Crashed:
+    case RequiredLife::Crashed:
         return life == trace::Life::Crashed;
-    case Fit::NotStarted:
+    case RequiredLife::NotStarted:
         return life == trace::Life::NotStarted;
-    case Fit::Paused:
+    case RequiredLife::Paused:
         return life == trace::Life::Paused;
     }
     return false;
@@ -58,10 +58,10 @@ sim::Action plainAction([[maybe_unused]] Verb verb, [[maybe_unused]] Members... 
 }
 
 /// Binds one act. Errors are thrown and caught in actionOf().
-class Binder
+class ActBinder
 {
 public:
-    explicit Binder(const BindingContext& bearings)
+    explicit ActBinder(const BindingContext& bearings)
         : m_plan(*bearings.plan)
         , m_card(m_plan.protocol != nullptr ? m_plan.protocol->card() : m_plan.about.card)
         , m_members(m_plan.setup ? m_plan.setup->members : m_plan.about.members)
@@ -76,10 +76,10 @@ public:
         if (regionOf(act.node) != nullptr && act.verb != Verb::Start) {
             return sim::OnRegion{act.verb, act.node.source.text};
         }
-        const auto fit = act.verb == Verb::Restart ? Fit::Crashed
-            : act.verb == Verb::Start              ? Fit::NotStarted
-            : act.verb == Verb::Resume             ? Fit::Paused
-                                                   : Fit::Up;
+        const auto fit = act.verb == Verb::Restart ? RequiredLife::Crashed
+            : act.verb == Verb::Start              ? RequiredLife::NotStarted
+            : act.verb == Verb::Resume             ? RequiredLife::Paused
+                                                   : RequiredLife::Up;
         return plainAction(act.verb, member(act.node, fit));
     }
 
@@ -245,7 +245,7 @@ public:
         if (!body) {
             throw body.error();
         }
-        const auto client = act.from ? resolve(*act.from, Fit::Up, Allowed::Clients) : clientId(1);
+        const auto client = act.from ? resolve(*act.from, RequiredLife::Up, AllowedNodes::Clients) : clientId(1);
         return sim::Request{client, *body, act.to ? member(*act.to) : NodeId{}};
     }
 
@@ -265,7 +265,7 @@ public:
 
     [[nodiscard]] NodeId any(const NodeReference& who) const
     {
-        return resolve(who, Fit::Up, Allowed::All);
+        return resolve(who, RequiredLife::Up, AllowedNodes::All);
     }
 
 private:
@@ -284,20 +284,20 @@ private:
         return who && !who->query ? findRegion(m_plan.about.regions, who->source.text) : nullptr;
     }
 
-    [[nodiscard]] NodeId member(const NodeReference& who, Fit fit = Fit::Up) const
+    [[nodiscard]] NodeId member(const NodeReference& who, RequiredLife fit = RequiredLife::Up) const
     {
-        return resolve(who, fit, Allowed::Members);
+        return resolve(who, fit, AllowedNodes::Members);
     }
-    [[nodiscard]] NodeId resolve(const NodeReference& who, Fit fit, Allowed allowed) const
+    [[nodiscard]] NodeId resolve(const NodeReference& who, RequiredLife fit, AllowedNodes allowed) const
     {
         if (who.query) {
             return byQuery(who, fit);
         }
         if (const auto named = m_plan.about.names().find(who.source.text)) {
-            if (allowed == Allowed::Members && isClient(*named)) {
+            if (allowed == AllowedNodes::Members && isClient(*named)) {
                 wrong(who.source.position(), "'" + who.source.text + "' is a client: expected a node");
             }
-            if (allowed == Allowed::Clients && !isClient(*named)) {
+            if (allowed == AllowedNodes::Clients && !isClient(*named)) {
                 wrong(who.source.position(), "'" + who.source.text + "' is a node: expected a client");
             }
             return *named;
@@ -308,13 +308,13 @@ private:
         return byRole(who, fit, allowed);
     }
 
-    [[nodiscard]] bool isEligible(std::size_t node, Fit fit) const
+    [[nodiscard]] bool isEligible(std::size_t node, RequiredLife fit) const
     {
         return fits(m_cluster->life(node), fit)
             && std::ranges::count(m_except, m_cluster->id(node)) == 0;
     }
 
-    [[nodiscard]] NodeId byQuery(const NodeReference& who, Fit fit) const
+    [[nodiscard]] NodeId byQuery(const NodeReference& who, RequiredLife fit) const
     {
         const auto query = analysis::query::Query::parse(
             who.source.text,
@@ -341,21 +341,21 @@ private:
         wrong(who.source.position(), "no node matches (" + who.source.text + ") now");
     }
 
-    [[nodiscard]] NodeId byRole(const NodeReference& who, Fit fit, Allowed allowed) const
+    [[nodiscard]] NodeId byRole(const NodeReference& who, RequiredLife fit, AllowedNodes allowed) const
     {
         const auto& word = who.source.text;
         const auto* role = stateField(describe::Facet::Role);
         std::vector<std::string> known;
-        if (allowed != Allowed::Clients) {
+        if (allowed != AllowedNodes::Clients) {
             for (const auto& member : m_members) {
                 known.push_back(member.name);
             }
         }
-        if (allowed != Allowed::Members) {
+        if (allowed != AllowedNodes::Members) {
             known.insert(known.end(), m_plan.about.clients.begin(), m_plan.about.clients.end());
         }
         bool isRole = false;
-        if (role != nullptr && allowed != Allowed::Clients) {
+        if (role != nullptr && allowed != AllowedNodes::Clients) {
             for (const auto& each : role->shape->enumerators) {
                 known.push_back(each.name);
                 isRole = isRole || each.name == word;
@@ -378,7 +378,7 @@ private:
     }
 
     [[nodiscard]] NodeId withRole(const NodeReference& who, const describe::FieldShape* role,
-                                  Fit fit) const
+                                  RequiredLife fit) const
     {
         const auto& word = who.source.text;
         const auto* epoch = stateField(describe::Facet::Epoch);
@@ -481,7 +481,7 @@ private:
 Result<sim::Action> actionOf(const Act& act, const BindingContext& bearings)
 {
     try {
-        return std::visit(Binder(bearings), act);
+        return std::visit(ActBinder(bearings), act);
     } catch (const Error& error) {
         return error;
     }
@@ -490,7 +490,7 @@ Result<sim::Action> actionOf(const Act& act, const BindingContext& bearings)
 Result<NodeId> nodeOf(const NodeReference& who, const BindingContext& bearings)
 {
     try {
-        return Binder(bearings).any(who);
+        return ActBinder(bearings).any(who);
     } catch (const Error& error) {
         return error;
     }

@@ -44,10 +44,10 @@ struct LoadContext
 };
 
 /// Reads the settings of one line. Errors are thrown; the caller catches them.
-class Reader
+class LoadSettingsReader
 {
 public:
-    Reader(const LoadContext& context, const std::vector<Setting>& settings)
+    LoadSettingsReader(const LoadContext& context, const std::vector<Setting>& settings)
         : m_context(context)
         , m_settings(settings)
     {
@@ -218,7 +218,7 @@ private:
     LoadModel m_model;
 };
 
-sim::Load simulated(const Reader& reader, const Dice& dice)
+sim::Load simulated(const LoadSettingsReader& reader, const Dice& dice)
 {
     const auto& model = reader.model();
     sim::Load load;
@@ -237,7 +237,7 @@ sim::Load simulated(const Reader& reader, const Dice& dice)
     return load;
 }
 
-node::LoadPlan real(const Reader& reader, const std::string& keyPrefix)
+node::LoadPlan real(const LoadSettingsReader& reader, const std::string& keyPrefix)
 {
     const auto& model = reader.model();
     if (model.open && !model.rate) {
@@ -267,7 +267,7 @@ Result<sim::Action> loadOf(const Load& load, const Plan& plan)
     try {
         const auto names = plan.about.names();
         const LoadContext context{*plan.protocol, names, plan.settings.clients};
-        return sim::Action(simulated(Reader(context, load.settings), Dice(plan.settings.seed)));
+        return sim::Action(simulated(LoadSettingsReader(context, load.settings), Dice(plan.settings.seed)));
     } catch (const Error& error) {
         return error;
     }
@@ -279,7 +279,7 @@ Result<node::LoadPlan> liveLoadOf(const std::vector<Setting>& settings,
 {
     try {
         const LoadContext context{protocol, names, {}};
-        return real(Reader(context, settings), keyPrefix);
+        return real(LoadSettingsReader(context, settings), keyPrefix);
     } catch (const Error& error) {
         return fail(error.message);
     }

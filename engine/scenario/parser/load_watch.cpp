@@ -8,7 +8,7 @@
 
 namespace lightcone::scenario::parser {
 
-void LoadWatch::grow(const trace::Trace& trace, EventId last)
+void LoadTracker::update(const trace::Trace& trace, EventId last)
 {
     if (m_read > last) {
         *this = {};
@@ -29,7 +29,7 @@ void LoadWatch::grow(const trace::Trace& trace, EventId last)
     m_read = last;
 }
 
-std::optional<double> LoadWatch::rate() const
+std::optional<double> LoadTracker::rate() const
 {
     const auto given = std::ranges::find(m_load.settings, "rate", &Setting::key);
     if (m_end != Instant::max() || given == m_load.settings.end()) {
@@ -39,7 +39,7 @@ std::optional<double> LoadWatch::rate() const
     return number && *number > 0 ? std::optional(*number) : std::nullopt;
 }
 
-std::string LoadWatch::lineWithRate(int requestsASecond) const
+std::string LoadTracker::lineWithRate(int requestsASecond) const
 {
     auto load = m_load;
     for (auto& setting : load.settings) {
@@ -50,7 +50,7 @@ std::string LoadWatch::lineWithRate(int requestsASecond) const
     return faults::actions::toText(load);
 }
 
-std::optional<std::string> openingLoadOf(const trace::Trace& trace)
+std::optional<std::string> initialLoadLine(const trace::Trace& trace)
 {
     for (EventId id(1); id.value <= trace.size() && trace[id].at == Instant{}; ++id.value) {
         const auto act = faults::actions::parseActEvent(trace[id]);

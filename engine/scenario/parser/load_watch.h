@@ -10,11 +10,11 @@
 namespace lightcone::scenario::parser {
 
 /// Follows the `load` acts of one trace, and reads each event once.
-class LoadWatch
+class LoadTracker
 {
 public:
     /// An earlier event than before begins again.
-    void grow(const trace::Trace&, EventId last);
+    void update(const trace::Trace&, EventId last);
 
     /// When the newest load ends; nothing without one.
     [[nodiscard]] std::optional<Instant> end() const { return m_end; }
@@ -35,6 +35,6 @@ private:
 std::vector<std::string> trafficSwitchLines(bool hasTraffic);
 
 /// The line of the endless load with which the run began, as a new run does.
-std::optional<std::string> openingLoadOf(const trace::Trace&);
+std::optional<std::string> initialLoadLine(const trace::Trace&);
 
 } // namespace lightcone::scenario::parser

@@ -10,17 +10,17 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-struct StrayMark
+struct StrayPunctuation
 {
     std::string_view mark;
     std::string_view name;
 };
 
 constexpr std::array strayMarks{
-    StrayMark{",", "comma"},        StrayMark{"，", "comma"},       StrayMark{"、", "comma"},
-    StrayMark{";", "semicolon"},    StrayMark{"；", "semicolon"},   StrayMark{":", "colon"},
-    StrayMark{"：", "colon"},       StrayMark{"'", "single quote"}, StrayMark{"‘", "single quote"},
-    StrayMark{"’", "single quote"}, StrayMark{"`", "backtick"},
+    StrayPunctuation{",", "comma"},        StrayPunctuation{"，", "comma"},       StrayPunctuation{"、", "comma"},
+    StrayPunctuation{";", "semicolon"},    StrayPunctuation{"；", "semicolon"},   StrayPunctuation{":", "colon"},
+    StrayPunctuation{"：", "colon"},       StrayPunctuation{"'", "single quote"}, StrayPunctuation{"‘", "single quote"},
+    StrayPunctuation{"’", "single quote"}, StrayPunctuation{"`", "backtick"},
 };
 
 std::string strayMarkOf(std::string_view word)
@@ -68,7 +68,7 @@ std::string strayMarkOf(const describe::Value& value, const std::string& unquote
 std::string strayMarkOf(const SourceText& words, const Plan& plan)
 {
     const auto unquoted = outsideQuotes(words.text);
-    const auto occurs = [&](const StrayMark& each) {
+    const auto occurs = [&](const StrayPunctuation& each) {
         return unquoted.find(each.mark) != std::string::npos;
     };
     if (plan.protocol == nullptr || std::ranges::none_of(strayMarks, occurs)) {
@@ -98,7 +98,7 @@ std::string strayMarkOfMix(const std::string& mix, const Plan& plan)
 
 } // namespace
 
-std::string strayMarkIn(const Act& act, const Plan& plan)
+std::string punctuationWarning(const Act& act, const Plan& plan)
 {
     if (const auto* request = std::get_if<Request>(&act)) {
         return strayMarkOf(request->body, plan);
@@ -110,7 +110,7 @@ std::string strayMarkIn(const Act& act, const Plan& plan)
     return {};
 }
 
-std::string strayMarkIn(const Cluster& cluster)
+std::string punctuationWarning(const ClusterLine& cluster)
 {
     for (const auto& setting : cluster.settings) {
         // A setting from the command line has no written form.

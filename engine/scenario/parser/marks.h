@@ -10,9 +10,9 @@
 namespace lightcone::scenario::parser {
 
 /// A sentence about the first such word in the requests of an act; empty if there is none.
-std::string strayMarkIn(const Act&, const Plan&);
+std::string punctuationWarning(const Act&, const Plan&);
 
 /// The same for the texts of a cluster line.
-std::string strayMarkIn(const Cluster&);
+std::string punctuationWarning(const ClusterLine&);
 
 } // namespace lightcone::scenario::parser

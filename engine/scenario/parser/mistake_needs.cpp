@@ -52,7 +52,7 @@ bool isUnmet(const NeededSetting& need, const Plan& plan)
 
 } // namespace
 
-const node::MistakeCard* mistakeOf(const Plan& plan)
+const node::MistakeCard* injectedBugOf(const Plan& plan)
 {
     if (plan.protocol == nullptr) {
         return nullptr;
@@ -64,20 +64,20 @@ const node::MistakeCard* mistakeOf(const Plan& plan)
     return found == cards.end() ? nullptr : &*found;
 }
 
-std::vector<Setting> settingsForMistake(const Cluster& cluster, Needs needs, Protocols known)
+std::vector<Setting> settingsForBug(const ClusterLine& cluster, BugSettings needs, Protocols known)
 {
     const auto planWith = [&](const std::vector<Setting>& settings) {
         Scenario bare;
         bare.cluster = cluster;
-        return prepare(std::move(bare), settings, known);
+        return preparePlan(std::move(bare), settings, known);
     };
     const auto plan = planWith({});
-    const auto* mistake = plan ? mistakeOf(**plan) : nullptr;
+    const auto* mistake = plan ? injectedBugOf(**plan) : nullptr;
     if (mistake == nullptr) {
         return {};
     }
     auto expected = mistake->settings;
-    expected += needs == Needs::Helpful ? " " + mistake->helpfulSettings : "";
+    expected += needs == BugSettings::Helpful ? " " + mistake->helpfulSettings : "";
     std::vector<Setting> added;
     for (const auto& [setting, excluded] : neededSettingsIn(expected)) {
         const bool written = std::ranges::count(cluster.settings, setting.key, &Setting::key) > 0;
@@ -90,12 +90,12 @@ std::vector<Setting> settingsForMistake(const Cluster& cluster, Needs needs, Pro
         }
     }
     // Where the written settings keep the mistake from acting, further ones are of no use.
-    return whyMistakeCannotAct(*planWith(added).value()) ? std::vector<Setting>{} : added;
+    return whyBugCannotTrigger(*planWith(added).value()) ? std::vector<Setting>{} : added;
 }
 
-std::optional<std::string> whyMistakeCannotAct(const Plan& plan)
+std::optional<std::string> whyBugCannotTrigger(const Plan& plan)
 {
-    const auto* mistake = mistakeOf(plan);
+    const auto* mistake = injectedBugOf(plan);
     if (mistake == nullptr) {
         return std::nullopt;
     }

@@ -96,7 +96,7 @@ Result<analysis::query::Query> queryWithNames(std::string_view text, const Named
     return read;
 }
 
-NodeReference withNode(NodeReference who, const NamedNodes& named, const trace::About& about)
+NodeReference withNameResolved(NodeReference who, const NamedNodes& named, const trace::About& about)
 {
     auto& text = who.source.text;
     if (!who.query || named.empty()) {
@@ -147,26 +147,26 @@ std::vector<NodeReference*> referencesIn(Act& act)
     return all;
 }
 
-Act withNodes(Act act, const NamedNodes& named, const trace::About& about)
+Act withNamesResolved(Act act, const NamedNodes& named, const trace::About& about)
 {
     for (auto* who : referencesIn(act)) {
-        *who = withNode(*who, named, about);
+        *who = withNameResolved(*who, named, about);
     }
     return act;
 }
 
-Result<NodeId> nodeToName(const Let& let, const NamedNodes& named, BindingContext context)
+Result<NodeId> resolveLet(const Let& let, const NamedNodes& named, BindingContext context)
 {
     std::vector<NodeId> except;
     for (const auto& who : let.except) {
-        const auto other = nodeOf(withNode(who, named, context.plan->about), context);
+        const auto other = nodeOf(withNameResolved(who, named, context.plan->about), context);
         if (!other) {
             return other.error();
         }
         except.push_back(*other);
     }
     context.except = except;
-    return nodeOf(withNode(let.node, named, context.plan->about), context);
+    return nodeOf(withNameResolved(let.node, named, context.plan->about), context);
 }
 
 } // namespace lightcone::scenario::parser

@@ -8,8 +8,8 @@ namespace lightcone::scenario::parser {
 std::vector<NodeReference*> referencesIn(Act&);
 
 /// With each of these names replaced, also in queries.
-Act withNodes(Act, const NamedNodes&, const trace::About&);
-NodeReference withNode(NodeReference, const NamedNodes&, const trace::About&);
+Act withNamesResolved(Act, const NamedNodes&, const trace::About&);
+NodeReference withNameResolved(NodeReference, const NamedNodes&, const trace::About&);
 
 /// Reads a query in which these names stand for their nodes. A field or another word of the
 /// language wins over a name, and so does any meaning that the query has without the names.
@@ -17,6 +17,6 @@ Result<analysis::query::Query> queryWithNames(std::string_view text, const Named
                                               const trace::About&, analysis::query::Scope);
 
 /// The node that a `let` line means; see nodeOf().
-Result<NodeId> nodeToName(const Let&, const NamedNodes&, BindingContext);
+Result<NodeId> resolveLet(const Let&, const NamedNodes&, BindingContext);
 
 } // namespace lightcone::scenario::parser

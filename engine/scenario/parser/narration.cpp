@@ -6,7 +6,7 @@
 
 namespace lightcone::scenario::parser {
 
-Result<Narration> Narration::beside(const std::filesystem::path& scenario,
+Result<ScenarioTranslation> ScenarioTranslation::loadFor(const std::filesystem::path& scenario,
                                     std::string_view language)
 {
     auto path = scenario;
@@ -14,26 +14,26 @@ Result<Narration> Narration::beside(const std::filesystem::path& scenario,
     return parse(language::readText(path), path.string());
 }
 
-Result<Narration> Narration::parse(std::string_view text, const std::string& file)
+Result<ScenarioTranslation> ScenarioTranslation::parse(std::string_view text, const std::string& file)
 {
     auto pairs = language::parsePairs(text, file);
     if (!pairs) {
         return pairs.error();
     }
-    Narration narration;
+    ScenarioTranslation narration;
     for (auto& pair : *pairs) {
         narration.m_texts.emplace(std::move(pair.text), std::move(pair.translation));
     }
     return narration;
 }
 
-std::string Narration::operator()(std::string_view text) const
+std::string ScenarioTranslation::operator()(std::string_view text) const
 {
     const auto found = m_texts.find(text);
     return found == m_texts.end() ? std::string(text) : found->second;
 }
 
-bool Narration::knows(std::string_view text) const
+bool ScenarioTranslation::hasTranslation(std::string_view text) const
 {
     return m_texts.contains(text);
 }

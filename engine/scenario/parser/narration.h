@@ -11,19 +11,19 @@ namespace lightcone::scenario::parser {
 
 /// The translation of a scenario's texts, from the file `<name>.<language>.txt` beside it. Without
 /// that file, texts stay as they are.
-class Narration
+class ScenarioTranslation
 {
 public:
-    Narration() = default;
+    ScenarioTranslation() = default;
 
     /// The error names the wrong line. A missing file is not an error.
-    static Result<Narration> beside(const std::filesystem::path& scenario,
+    static Result<ScenarioTranslation> loadFor(const std::filesystem::path& scenario,
                                     std::string_view language);
-    static Result<Narration> parse(std::string_view text, const std::string& file = {});
+    static Result<ScenarioTranslation> parse(std::string_view text, const std::string& file = {});
 
     /// The translation of a text of the scenario, or the text itself.
     [[nodiscard]] std::string operator()(std::string_view text) const;
-    [[nodiscard]] bool knows(std::string_view text) const;
+    [[nodiscard]] bool hasTranslation(std::string_view text) const;
 
 private:
     std::map<std::string, std::string, std::less<>> m_texts;

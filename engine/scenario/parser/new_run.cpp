@@ -14,19 +14,19 @@ namespace {
 using namespace std::chrono_literals;
 
 /// Without the settings that it cannot have yet, such as a strategy that needs what is proposed.
-PlanPtr draftOf(const Cluster& cluster)
+PlanPtr draftOf(const ClusterLine& cluster)
 {
     Scenario draft;
     draft.cluster = cluster;
-    auto plan = prepare(draft);
+    auto plan = preparePlan(draft);
     if (!plan) {
         draft.cluster.settings.clear();
         for (const auto& setting : cluster.settings) {
-            if (prepare(draft, {setting})) {
+            if (preparePlan(draft, {setting})) {
                 draft.cluster.settings.push_back(setting);
             }
         }
-        plan = prepare(draft);
+        plan = preparePlan(draft);
     }
     return plan ? *plan : nullptr;
 }
@@ -93,13 +93,13 @@ std::vector<Setting> proposedParameters(const trace::About& about, bool isFar)
 
 } // namespace
 
-std::uint32_t Proposal::clientsFor(std::uint32_t requestsASecond) const
+std::uint32_t NewRunDefaults::clientsFor(std::uint32_t requestsASecond) const
 {
     const double hanging = requestsASecond * std::chrono::duration<double>(timeout).count();
     return static_cast<std::uint32_t>(std::clamp(hanging + 2, 1.0, 1000.0));
 }
 
-std::string Proposal::loadLine(std::uint32_t requestsASecond) const
+std::string NewRunDefaults::loadLine(std::uint32_t requestsASecond) const
 {
     return fmt::format("load loop=open rate={}/s {}", requestsASecond, load);
 }
@@ -117,7 +117,7 @@ std::vector<Setting> measuredLimitsFor(const node::Card& card)
     return limits;
 }
 
-Proposal proposalFor(const Cluster& cluster)
+NewRunDefaults newRunDefaultsFor(const ClusterLine& cluster)
 {
     const auto plan = draftOf(cluster);
     if (!plan) {
@@ -127,7 +127,7 @@ Proposal proposalFor(const Cluster& cluster)
     const bool isFar = std::ranges::any_of(about.regions, [](const trace::Region& region) {
         return std::ranges::max(region.latencies) >= 20ms;
     });
-    Proposal proposal{.parameters = proposedParameters(about, isFar),
+    NewRunDefaults proposal{.parameters = proposedParameters(about, isFar),
                       .timeout = plan->settings.clientPatience};
     const auto& rows = about.card.pictures.traffic;
     const auto row = std::ranges::find_if(rows, [&](const node::TrafficCard& each) {
@@ -138,16 +138,16 @@ Proposal proposalFor(const Cluster& cluster)
         proposal.load = row->load;
         proposal.rate = isFar ? std::max(row->rate / 4, 5U) : row->rate;
         if (const auto parsed = parseScenario("cluster any " + row->settings)) {
-            proposal.world = parsed->cluster.settings;
+            proposal.simulationSettings = parsed->cluster.settings;
         }
     }
-    std::ranges::move(measuredLimitsFor(about.card), std::back_inserter(proposal.world));
-    for (auto* settings : {&proposal.parameters, &proposal.world}) {
+    std::ranges::move(measuredLimitsFor(about.card), std::back_inserter(proposal.simulationSettings));
+    for (auto* settings : {&proposal.parameters, &proposal.simulationSettings}) {
         std::erase_if(*settings, [&](const Setting& each) {
             return std::ranges::count(cluster.settings, each.key, &Setting::key) > 0;
         });
     }
-    for (auto& setting : proposal.world) {
+    for (auto& setting : proposal.simulationSettings) {
         const bool isTimeout = setting.key == "clientPatience";
         if (const auto near = parseDuration(setting.value);
             near && (isTimeout || setting.key == "clientTimeout")) {

@@ -10,11 +10,11 @@
 namespace lightcone::scenario::parser {
 
 /// What a protocol's card proposes for a new run. No default of a scenario depends on it.
-struct Proposal
+struct NewRunDefaults
 {
     /// Those that the cluster does not set itself. Between distant regions, time-outs are longer.
     std::vector<Setting> parameters{};
-    std::vector<Setting> world{}; ///< likewise, for the traffic and the limits of nodes
+    std::vector<Setting> simulationSettings{}; ///< likewise, for the traffic and the limits of nodes
 
     std::string description{}; ///< what the clients do, not translated
     std::string load = "keys=5";
@@ -31,6 +31,6 @@ struct Proposal
 std::vector<Setting> measuredLimitsFor(const node::Card&);
 
 /// The cluster may be wrong or incomplete.
-Proposal proposalFor(const Cluster&);
+NewRunDefaults newRunDefaultsFor(const ClusterLine&);
 
 } // namespace lightcone::scenario::parser

@@ -11,14 +11,14 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-std::string partOf(const OpeningEntry& entry, std::string_view key)
+std::string partOf(const HeaderEntry& entry, std::string_view key)
 {
-    const auto found = std::ranges::find(entry.parts, key, &OpeningEntry::key);
+    const auto found = std::ranges::find(entry.parts, key, &HeaderEntry::key);
     return found != entry.parts.end() ? found->text : std::string();
 }
 
 /// The lines of all parts with that key.
-std::vector<std::string> linesIn(const OpeningEntry& entry, std::string_view key)
+std::vector<std::string> linesIn(const HeaderEntry& entry, std::string_view key)
 {
     std::vector<std::string> lines;
     for (const auto& part : entry.parts) {
@@ -36,7 +36,7 @@ std::string withoutQuotes(const std::string& word)
 }
 
 /// `roundRobin "Round robin" | random*`
-void readChoices(Control& control, std::string_view text)
+void readChoices(LessonControl& control, std::string_view text)
 {
     for (const auto& choice : splitOutsideQuotes(text, '|')) {
         auto words = splitOutsideQuotes(choice, ' ');
@@ -54,7 +54,7 @@ void readChoices(Control& control, std::string_view text)
     control.initial = control.initial < control.choices.size() ? control.initial : 0;
 }
 
-Figure figureIn(const std::string& text)
+ComparedMetric figureIn(const std::string& text)
 {
     const auto close = text.starts_with('"') ? text.find('"', 1) : std::string::npos;
     if (close == std::string::npos) {
@@ -64,22 +64,22 @@ Figure figureIn(const std::string& text)
     return {text.substr(1, close - 1), text.substr(measure)};
 }
 
-Control controlIn(const OpeningEntry& entry)
+LessonControl controlIn(const HeaderEntry& entry)
 {
-    Control control{entry.text, partOf(entry, "set"), linesIn(entry, "do")};
+    LessonControl control{entry.text, partOf(entry, "set"), linesIn(entry, "do")};
     control.isSlider = !partOf(entry, "slider").empty();
     readChoices(control, partOf(entry, control.isSlider ? "slider" : "switch"));
     for (const auto& claim : linesIn(entry, "better")) {
         auto words = splitOutsideQuotes(claim, ' ');
         words.resize(5); // A than B in FIGURE
-        control.claims.push_back({withoutQuotes(words[0]), withoutQuotes(words[2]), words[4]});
+        control.rankings.push_back({withoutQuotes(words[0]), withoutQuotes(words[2]), words[4]});
     }
     control.from = withoutQuotes(partOf(entry, "from"));
     control.span = partOf(entry, "span");
     control.line = entry.line;
     for (const auto& part : entry.parts) {
         if (part.key == "figure") {
-            control.figures.push_back(figureIn(part.text));
+            control.metrics.push_back(figureIn(part.text));
         }
     }
     return control;
@@ -94,7 +94,7 @@ public:
     {
     }
 
-    Task read(const OpeningEntry& entry)
+    Task read(const HeaderEntry& entry)
     {
         m_task = {.text = entry.text,
                   .hint = partOf(entry, "hint"),
@@ -121,12 +121,12 @@ private:
     {
         const auto* below = &step.duration;
         for (auto each = step.conditions.rbegin(); each != step.conditions.rend(); ++each) {
-            each->otherwise = each->otherwise.empty() ? below->otherwise : each->otherwise;
+            each->failureText = each->failureText.empty() ? below->failureText : each->failureText;
             below = &*each;
         }
     }
 
-    void take(const OpeningEntry& part)
+    void take(const HeaderEntry& part)
     {
         auto* above = std::exchange(m_above, nullptr);
         const auto& key = part.key;
@@ -134,10 +134,10 @@ private:
             takeGoal(part);
         } else if (key == "never") {
             fill(m_task.forbidden.emplace_back(), part);
-        } else if (key == "only" && m_task.only.text.empty()) {
-            fill(m_task.only, part);
+        } else if (key == "only" && m_task.allowedVerbs.text.empty()) {
+            fill(m_task.allowedVerbs, part);
         } else if (key == "else" && above != nullptr) {
-            above->otherwise = part.text;
+            above->failureText = part.text;
         } else if (key == "else") {
             m_typos.push_back({part.line, "expected 'else:' right below a condition"});
         } else if (key == "button") {
@@ -152,7 +152,7 @@ private:
         }
     }
 
-    void takeGoal(const OpeningEntry& part)
+    void takeGoal(const HeaderEntry& part)
     {
         auto& steps = m_task.steps;
         if (part.key != "goal" && steps.empty()) {
@@ -166,7 +166,7 @@ private:
         }
     }
 
-    void fill(Condition& condition, const OpeningEntry& part)
+    void fill(ConditionSpec& condition, const HeaderEntry& part)
     {
         condition = {part.text, {}, part.line};
         m_above = &condition;
@@ -174,10 +174,10 @@ private:
 
     std::vector<ExerciseDiagnostic>& m_typos;
     Task m_task;
-    Condition* m_above = nullptr; ///< valid until the next part
+    ConditionSpec* m_above = nullptr; ///< valid until the next part
 };
 
-bool mayRepeat(const OpeningEntry& entry, std::string_view part)
+bool mayRepeat(const HeaderEntry& entry, std::string_view part)
 {
     constexpr std::array<std::string_view, 8> anywhere{"do",  "solution", "better", "figure",
                                                        "and", "never",    "else",   "for"};
@@ -186,11 +186,11 @@ bool mayRepeat(const OpeningEntry& entry, std::string_view part)
 }
 
 /// Parts that are unknown, empty, or there twice.
-void findTypos(const OpeningEntry& entry, std::vector<ExerciseDiagnostic>& typos)
+void findTypos(const HeaderEntry& entry, std::vector<ExerciseDiagnostic>& typos)
 {
     const auto known = partsOfEntry(entry.key);
     for (const auto& part : entry.parts) {
-        const auto& first = *std::ranges::find(entry.parts, part.key, &OpeningEntry::key);
+        const auto& first = *std::ranges::find(entry.parts, part.key, &HeaderEntry::key);
         if (std::ranges::count(known, part.key) == 0) {
             typos.push_back({part.line,
                              fmt::format("a {} has no part '{}'; {}", entry.key, part.key,
@@ -208,12 +208,12 @@ void findTypos(const OpeningEntry& entry, std::vector<ExerciseDiagnostic>& typos
 
 void addTextsOf(const Task& task, std::vector<std::string>& all)
 {
-    all.insert(all.end(), {task.text, task.hint, task.only.otherwise});
+    all.insert(all.end(), {task.text, task.hint, task.allowedVerbs.failureText});
     for (const auto& step : task.steps) {
-        std::ranges::transform(step.conditions, std::back_inserter(all), &Condition::otherwise);
-        all.push_back(step.duration.otherwise);
+        std::ranges::transform(step.conditions, std::back_inserter(all), &ConditionSpec::failureText);
+        all.push_back(step.duration.failureText);
     }
-    std::ranges::transform(task.forbidden, std::back_inserter(all), &Condition::otherwise);
+    std::ranges::transform(task.forbidden, std::back_inserter(all), &ConditionSpec::failureText);
     std::ranges::transform(task.buttons, std::back_inserter(all), &TaskButton::label);
 }
 
@@ -244,7 +244,7 @@ std::vector<std::string> splitOutsideQuotes(std::string_view text, char separato
     return parts;
 }
 
-std::vector<std::string> linesOfChoice(const Control& control, const std::string& value)
+std::vector<std::string> linesOfChoice(const LessonControl& control, const std::string& value)
 {
     auto lines = control.lines;
     for (auto& line : lines) {
@@ -271,9 +271,9 @@ std::vector<std::string> partsOfEntry(std::string_view key)
     return {};
 }
 
-Offers offersIn(const std::vector<OpeningEntry>& entries)
+Exercises parseExercises(const std::vector<HeaderEntry>& entries)
 {
-    Offers offers;
+    Exercises offers;
     for (const auto& entry : entries) {
         findTypos(entry, offers.typos);
         if (entry.key == "try") {
@@ -289,18 +289,18 @@ Offers offersIn(const std::vector<OpeningEntry>& entries)
     return offers;
 }
 
-std::vector<std::string> Offers::texts() const
+std::vector<std::string> Exercises::texts() const
 {
     std::vector<std::string> all;
     for (const auto& each : tries) {
-        all.insert(all.end(), {each.text, each.button, each.then});
+        all.insert(all.end(), {each.text, each.button, each.outcomeText});
     }
     for (const auto& task : tasks) {
         addTextsOf(task, all);
     }
     for (const auto& control : controls) {
         all.push_back(control.label);
-        std::ranges::transform(control.figures, std::back_inserter(all), &Figure::label);
+        std::ranges::transform(control.metrics, std::back_inserter(all), &ComparedMetric::label);
         for (const auto& choice : control.choices) {
             all.push_back(choice.label != choice.value ? choice.label : std::string());
         }

@@ -19,7 +19,7 @@ constexpr std::array<std::string_view, 5> openingKeys{"learned", "try", "task", 
                                                       "topics"};
 
 /// "key: text"; no key if the line has no colon.
-OpeningEntry entryIn(const CommentLine& line)
+HeaderEntry entryIn(const CommentLine& line)
 {
     const auto colon = line.text.find(':');
     if (colon == std::string::npos) {
@@ -66,12 +66,12 @@ public:
     }
 
     std::string summary;
-    std::vector<OpeningEntry> entries;
+    std::vector<HeaderEntry> entries;
     std::vector<ExerciseDiagnostic> typos;
 
 private:
     /// A line of the summary that was meant as an entry, or as a part of the entry above it.
-    void noteStrayLine(const OpeningEntry& line, const std::string& keyBelow)
+    void noteStrayLine(const HeaderEntry& line, const std::string& keyBelow)
     {
         const std::vector<std::string> offers{"try", "task", "control"};
         const auto* meant = closestMatch(line.key, offers);
@@ -107,7 +107,7 @@ private:
         return line.indent <= m_partIndent || (isKnown && open.parts.back().key != "hint");
     }
 
-    void addToEntry(const CommentLine& line, OpeningEntry entry)
+    void addToEntry(const CommentLine& line, HeaderEntry entry)
     {
         auto& open = entries.back();
         if (beginsPart(line, entry.key)) {
@@ -130,7 +130,7 @@ private:
 };
 
 /// The entries of all comments, as if the opening had no title and no end.
-std::vector<OpeningEntry> entriesAnywhere(std::vector<CommentLine> lines,
+std::vector<HeaderEntry> entriesAnywhere(std::vector<CommentLine> lines,
                                           const std::vector<CommentLine>& later)
 {
     lines.insert(lines.begin(), CommentLine());
@@ -148,7 +148,7 @@ std::vector<ExerciseDiagnostic> misplacedOffers(const std::vector<CommentLine>& 
     std::vector<ExerciseDiagnostic> diagnostics;
     for (const auto& entry : entriesAnywhere(lines, later)) {
         const auto known = partsOfEntry(entry.key);
-        const auto part = std::ranges::find_if(entry.parts, [&](const OpeningEntry& each) {
+        const auto part = std::ranges::find_if(entry.parts, [&](const HeaderEntry& each) {
             return (each.line > end || entry.line == title)
                 && std::ranges::count(known, each.key) != 0;
         });
@@ -166,10 +166,10 @@ std::vector<ExerciseDiagnostic> misplacedOffers(const std::vector<CommentLine>& 
 
 } // namespace
 
-Opening readOpening(const std::vector<CommentLine>& lines, const std::vector<CommentLine>& later)
+ScenarioHeader parseHeader(const std::vector<CommentLine>& lines, const std::vector<CommentLine>& later)
 {
     EntryReader read(lines);
-    Opening opening;
+    ScenarioHeader opening;
     opening.title = lines.empty() ? std::string() : lines.front().text;
     opening.summary = std::move(read.summary);
     for (const auto& entry : read.entries) {
@@ -180,8 +180,8 @@ Opening readOpening(const std::vector<CommentLine>& lines, const std::vector<Com
                               std::back_inserter(opening.topics));
         }
     }
-    opening.offers = offersIn(read.entries);
-    auto& typos = opening.offers.typos;
+    opening.exercises = parseExercises(read.entries);
+    auto& typos = opening.exercises.typos;
     std::ranges::move(read.typos, std::back_inserter(typos));
     std::ranges::move(misplacedOffers(lines, later), std::back_inserter(typos));
     std::ranges::stable_sort(typos, {}, &ExerciseDiagnostic::line);
@@ -192,7 +192,7 @@ std::string withoutSolutions(std::string_view text)
 {
     const auto read = faults::actions::splitLogicalLines(text);
     const auto entries =
-        read ? entriesAnywhere(read->headerComments, read->laterComments) : std::vector<OpeningEntry>();
+        read ? entriesAnywhere(read->headerComments, read->laterComments) : std::vector<HeaderEntry>();
     std::set<std::size_t> gone;
     for (const auto& entry : entries) {
         const auto known = partsOfEntry(entry.key);

@@ -13,18 +13,18 @@ namespace lightcone::scenario::parser {
 using faults::actions::CommentLine;
 
 /// What the comment lines at the beginning of a scenario say.
-struct Opening
+struct ScenarioHeader
 {
     std::string title; ///< the first line
     std::string summary; ///< the lines below it
     std::vector<std::string> learned; ///< the lines "learned: …"
     std::vector<std::string> toTry; ///< the lines "try: …"
     std::vector<std::string> topics; ///< the line "topics: …; …"
-    Offers offers;
+    Exercises exercises;
 };
 
 /// A line that is indented deeper than "learned:", "try:" or such a word above it continues that
 /// text, or is one of its parts. An offer among the `later` comments counts only as a typo.
-Opening readOpening(const std::vector<CommentLine>&, const std::vector<CommentLine>& later = {});
+ScenarioHeader parseHeader(const std::vector<CommentLine>&, const std::vector<CommentLine>& later = {});
 
 } // namespace lightcone::scenario::parser

@@ -120,23 +120,23 @@ void readDecision(WordReader& words, Ask& ask)
 }
 
 /// Reads one thing that a text is about: nodes, events, or the link between two nodes.
-Subject subject(WordReader& words)
+FocusTarget subject(WordReader& words)
 {
     const bool isLink = words.peek() == "link" && words.remaining() > 1;
     if (isLink) {
         words.take("link");
     }
-    Subject subject{words.readNodeReference()};
+    FocusTarget target{words.readNodeReference()};
     if (words.takeIf("->") || isLink) {
-        subject.to = words.readNodeReference();
+        target.to = words.readNodeReference();
     }
-    return subject;
+    return target;
 }
 
 /// Reads what follows "about", up to this word or the end of the line.
-std::vector<Subject> subjects(WordReader& words, std::string_view end)
+std::vector<FocusTarget> subjects(WordReader& words, std::string_view end)
 {
-    std::vector<Subject> all;
+    std::vector<FocusTarget> all;
     do {
         all.push_back(subject(words));
     } while (!words.atEnd() && words.peek() != end);
@@ -198,7 +198,7 @@ Statement until(WordReader& words)
 {
     Until until;
     until.within = within(words);
-    until.mayMiss = words.remaining() > 1 && words.takeIf("perhaps");
+    until.mayTimeOut = words.remaining() > 1 && words.takeIf("perhaps");
     if (words.remaining() == 1 && words.peek() == "replied") {
         return until;
     }
@@ -211,27 +211,27 @@ Statement expect(WordReader& words)
     Expect expect;
     const auto where = words.sourcePosition();
     if (words.takeIf("always")) {
-        expect.when = Expect::When::Always;
+        expect.kind = Expect::Kind::Always;
     } else if (words.takeIf("never")) {
-        expect.when = Expect::When::Never;
+        expect.kind = Expect::Kind::Never;
     } else if (words.takeIf("eventually")) {
-        expect.when = Expect::When::Eventually;
+        expect.kind = Expect::Kind::Eventually;
     } else if (words.peek(1) == "linearizable" && words.takeIf("history")) {
         words.take("linearizable");
         words.expectEnd();
-        return Expect{Expect::When::Linearizable};
+        return Expect{Expect::Kind::Linearizable};
     } else if (words.peek(1) == "write" && words.peek(2) == "lost" && words.takeIf("no")) {
         words.take("write");
         words.take("lost");
         words.expectEnd();
-        return Expect{Expect::When::NoWriteLost};
+        return Expect{Expect::Kind::NoWriteLost};
     } else if (words.peek(1) == "write" && words.peek(2) == "erased" && words.takeIf("no")) {
         words.take("write");
         words.take("erased");
         words.expectEnd();
-        return Expect{Expect::When::NoWriteErased};
+        return Expect{Expect::Kind::NoWriteErased};
     } else if (words.takeIf("broken")) {
-        expect.when = Expect::When::Broken;
+        expect.kind = Expect::Kind::Violated;
         if (!words.atEnd()) {
             expect.query.segments = {{0, words.sourcePosition()}};
             expect.query.text = words.readQuotedText("an invariant name");
@@ -239,11 +239,11 @@ Statement expect(WordReader& words)
         words.expectEnd();
         return expect;
     }
-    if (expect.when == Expect::When::Eventually) {
+    if (expect.kind == Expect::Kind::Eventually) {
         expect.within = within(words);
     }
     expect.query = words.readUpTo(words.count(), "a query");
-    if (expect.when == Expect::When::Eventually && !expect.within) {
+    if (expect.kind == Expect::Kind::Eventually && !expect.within) {
         words.throwError("expected 'within' and a duration at the end of 'expect eventually'", where);
     }
     return expect;
@@ -277,18 +277,18 @@ bool isOfExperiment(const WordReader& words)
             && third != "is" && third != "and" && third != "or" && third != "preceded");
 }
 
-When readWhen(WordReader& words)
+LineTiming readWhen(WordReader& words)
 {
     const auto word = words.peek();
-    When when;
+    LineTiming when;
     if (word.starts_with('#')) {
-        when.kind = When::Kind::Event;
+        when.kind = LineTiming::Kind::Event;
         when.event = words.readEventId("an event number such as #812");
         if (words.peek().starts_with('+')) {
             when.time = words.readDuration("a duration");
         }
     } else {
-        when.kind = word.starts_with('+') ? When::Kind::After : When::Kind::At;
+        when.kind = word.starts_with('+') ? LineTiming::Kind::After : LineTiming::Kind::At;
         const auto where = words.sourcePosition();
         when.time = words.readDuration("a time such as 1.5s, +20ms or #812");
         if (when.time < Duration::zero()) {
@@ -427,7 +427,7 @@ void addLength(Line& line, Duration length, SourcePosition where)
             throw failAt(where, "expected 'for' or the setting 'duration', not both");
         }
         load->settings.push_back({"duration", toScenarioText(length), where, where});
-    } else if (line.when && line.when->kind == When::Kind::Event) {
+    } else if (line.when && line.when->kind == LineTiming::Kind::Event) {
         throw failAt(where, "'for' cannot be combined with 'at #'");
     } else if (repairOf(act)) {
         line.length = length;
@@ -468,14 +468,14 @@ Line readLine(faults::actions::LogicalLine& sentence, std::string_view protocol)
     return line;
 }
 
-Cluster readCluster(const faults::actions::LogicalLine& sentence)
+ClusterLine readCluster(const faults::actions::LogicalLine& sentence)
 {
     WordReader words(sentence);
     if (words.peek() != "cluster") {
         words.throwExpected("the cluster line first, such as: cluster raft nodes=5 seed=1");
     }
     words.take("cluster");
-    Cluster cluster;
+    ClusterLine cluster;
     cluster.firstLine = sentence.source.position().line;
     cluster.lastLine = sentence.source.segments.back().position.line;
     cluster.position = words.sourcePosition();
@@ -489,7 +489,7 @@ Cluster readCluster(const faults::actions::LogicalLine& sentence)
 }
 
 /// The line becomes a setting of the cluster, so that it can be overridden and varied.
-void readRegions(const faults::actions::LogicalLine& sentence, Cluster& cluster)
+void readRegions(const faults::actions::LogicalLine& sentence, ClusterLine& cluster)
 {
     WordReader words(sentence);
     const auto where = words.sourcePosition();
@@ -505,7 +505,7 @@ void readRegions(const faults::actions::LogicalLine& sentence, Cluster& cluster)
 }
 
 /// "latency eu us 80ms" below the regions line is one more of its words: eu-us=80ms.
-void readDistance(const faults::actions::LogicalLine& sentence, Cluster& cluster)
+void readDistance(const faults::actions::LogicalLine& sentence, ClusterLine& cluster)
 {
     WordReader words(sentence);
     const auto where = words.sourcePosition();
@@ -544,7 +544,7 @@ void readBody(std::span<faults::actions::LogicalLine> sentences, Scenario& scena
     }
     if (!stage.empty()) {
         scenario.stage =
-            std::make_shared<const StageLines>(placedAmong(std::move(stage), scenario.lines));
+            std::make_shared<const StageLines>(assignMoments(std::move(stage), scenario.lines));
     }
 }
 
@@ -593,12 +593,12 @@ Result<Scenario> parseScenario(std::string_view bytes, std::string file)
     try {
         Scenario scenario;
         scenario.text = *text;
-        auto opening = readOpening(read->headerComments, read->laterComments);
+        auto opening = parseHeader(read->headerComments, read->laterComments);
         scenario.title = std::move(opening.title);
         scenario.summary = std::move(opening.summary);
         scenario.learned = std::move(opening.learned);
         scenario.toTry = std::move(opening.toTry);
-        scenario.offers = std::move(opening.offers);
+        scenario.exercises = std::move(opening.exercises);
         scenario.cluster = readCluster(read->lines.front());
         readBody(std::span(read->lines).subspan(1), scenario);
         scenario.file = std::move(file);

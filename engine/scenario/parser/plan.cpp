@@ -43,7 +43,7 @@ std::vector<std::string> namesOfCards(const std::vector<node::ParameterCard>& ca
 }
 
 /// Settings from the command line have no position in the file.
-void override(Cluster& cluster, const std::vector<Setting>& overrides)
+void override(ClusterLine& cluster, const std::vector<Setting>& overrides)
 {
     for (const auto& setting : overrides) {
         const auto given = std::ranges::find(cluster.settings, setting.key, &Setting::key);
@@ -64,7 +64,7 @@ Error settingError(const Setting& setting, const std::string& message, const std
 
 /// A protocol's error begins with the name of the wrong parameter; its column counts bytes of that
 /// parameter's text.
-Error setupError(const Cluster& cluster, const Error& error, const std::string& file)
+Error setupError(const ClusterLine& cluster, const Error& error, const std::string& file)
 {
     const std::string_view message = error.message;
     const auto name = message.substr(0, std::min(message.find(','), message.find(':')));
@@ -163,7 +163,7 @@ Result<analysis::query::Query>
 readQuery(const SourceText& piece, const Plan& plan,
           analysis::query::Scope scope = analysis::query::Scope::Both)
 {
-    auto query = queryWithNames(piece.text, plan.standIns, plan.about, scope);
+    auto query = queryWithNames(piece.text, plan.provisionalNames, plan.about, scope);
     if (query) {
         return *query;
     }
@@ -179,14 +179,14 @@ readQuery(const SourceText& piece, const Plan& plan,
 
 Result<void> readExpectation(const Plan& plan, const Expect& expect, PlannedLine& line)
 {
-    if (expect.when == Expect::When::Linearizable || expect.when == Expect::When::NoWriteErased) {
+    if (expect.kind == Expect::Kind::Linearizable || expect.kind == Expect::Kind::NoWriteErased) {
         return {};
     }
-    if (expect.when == Expect::When::NoWriteLost) {
+    if (expect.kind == Expect::Kind::NoWriteLost) {
         const auto watched = checkWatchesWrites(plan);
         return watched ? watched : failAt(line.line.position, watched.error().message);
     }
-    if (expect.when != Expect::When::Broken) {
+    if (expect.kind != Expect::Kind::Violated) {
         auto query = readQuery(expect.query, plan);
         if (!query) {
             return query.error();
@@ -214,19 +214,19 @@ Result<void> readExpectation(const Plan& plan, const Expect& expect, PlannedLine
 
 /// A query in parentheses selects nodes as in other lines or, if it cannot, events. Nothing for
 /// names and links.
-Result<std::optional<analysis::query::Query>> readSubject(const Plan& plan, const Subject& subject)
+Result<std::optional<analysis::query::Query>> readSubject(const Plan& plan, const FocusTarget& target)
 {
-    if (!subject.what.query || subject.to) {
+    if (!target.what.query || target.to) {
         const BindingContext context{&plan};
-        auto found = nodeOf(withNode(subject.what, plan.standIns, plan.about), context);
-        if (found && subject.to) {
-            found = nodeOf(withNode(*subject.to, plan.standIns, plan.about), context);
+        auto found = nodeOf(withNameResolved(target.what, plan.provisionalNames, plan.about), context);
+        if (found && target.to) {
+            found = nodeOf(withNameResolved(*target.to, plan.provisionalNames, plan.about), context);
         }
         return found ? Result<std::optional<analysis::query::Query>>(std::nullopt) : found.error();
     }
-    auto nodes = readQuery(subject.what.source, plan, analysis::query::Scope::Node);
+    auto nodes = readQuery(target.what.source, plan, analysis::query::Scope::Node);
     auto events =
-        nodes ? nodes : readQuery(subject.what.source, plan, analysis::query::Scope::Events);
+        nodes ? nodes : readQuery(target.what.source, plan, analysis::query::Scope::Events);
     if (!events) {
         // Report the error that lies further into the text: that parse is probably the intended
         // one.
@@ -236,7 +236,7 @@ Result<std::optional<analysis::query::Query>> readSubject(const Plan& plan, cons
     return std::optional(std::move(*events));
 }
 
-Result<void> readSubjects(const Plan& plan, const std::vector<Subject>& subjects, PlannedLine& line)
+Result<void> readSubjects(const Plan& plan, const std::vector<FocusTarget>& subjects, PlannedLine& line)
 {
     for (const auto& subject : subjects) {
         auto query = readSubject(plan, subject);
@@ -271,7 +271,7 @@ Error inFileOf(const Plan& plan, Error error)
 Result<void> addStandIn(Plan& plan, const Line& line, const Let& let)
 {
     const BindingContext context{&plan};
-    if (isRealSystem(plan.scenario) || (line.when && line.when->kind == When::Kind::Event)) {
+    if (isRealSystem(plan.scenario) || (line.when && line.when->kind == LineTiming::Kind::Event)) {
         return failAt(line.position, "'let' is only allowed in a simulation, and without 'at #'");
     }
     if (nodeOf(NodeReference{let.name}, context)) {
@@ -281,11 +281,11 @@ Result<void> addStandIn(Plan& plan, const Line& line, const Let& let)
     if (findRegion(plan.about.regions, let.name.text) != nullptr) {
         return failAt(let.name.position(), "'" + let.name.text + "' is a region: expected a new name");
     }
-    const auto named = nodeToName(let, plan.standIns, context);
+    const auto named = resolveLet(let, plan.provisionalNames, context);
     if (!named) {
         return named.error();
     }
-    plan.standIns[let.name.text] =
+    plan.provisionalNames[let.name.text] =
         plan.about.nameOf(*named ? *named : plan.about.members.front().id);
     return {};
 }
@@ -302,7 +302,7 @@ Result<PlanPtr> withPlannedLines(std::shared_ptr<Plan> plan)
                 return inFileOf(*plan, added.error());
             }
         }
-        const bool intervention = line.when && line.when->kind == When::Kind::Event;
+        const bool intervention = line.when && line.when->kind == LineTiming::Kind::Event;
         (intervention ? plan->interventions : plan->lines).push_back(std::move(*planned));
     }
     if (const auto staged = checkStageLines(plan->scenario, plan->about); !staged) {
@@ -323,7 +323,7 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
     const auto& statement = planned.line.statement;
     if (const auto* act = std::get_if<Act>(&statement)) {
         if (auto bound =
-                actionOf(withNodes(*act, plan.standIns, plan.about), BindingContext{&plan});
+                actionOf(withNamesResolved(*act, plan.provisionalNames, plan.about), BindingContext{&plan});
             !bound) {
             // A request can have the name of a verb.
             const auto request = requestSuggestion(planned.text, plan.about.card);
@@ -331,7 +331,7 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
             error.message += request.empty() ? "" : "; " + request;
             return error;
         }
-        planned.warning = strayMarkIn(*act, plan);
+        planned.warning = punctuationWarning(*act, plan);
     } else if (const auto* until = std::get_if<Until>(&statement)) {
         if (until->query) {
             auto query = readQuery(*until->query, plan);
@@ -359,7 +359,7 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
     return planned;
 }
 
-Result<PlanPtr> prepare(Scenario scenario, const std::vector<Setting>& overrides, Protocols known)
+Result<PlanPtr> preparePlan(Scenario scenario, const std::vector<Setting>& overrides, Protocols known)
 {
     auto plan = std::make_shared<Plan>();
     plan->scenario = std::move(scenario);
@@ -435,7 +435,7 @@ std::string textOf(const Scenario& scenario, bool withInterventions)
         remove(scenario.cluster.firstLine, scenario.cluster.lastLine);
     }
     for (const auto& line : scenario.lines) {
-        if (!withInterventions && line.when && line.when->kind == When::Kind::Event) {
+        if (!withInterventions && line.when && line.when->kind == LineTiming::Kind::Event) {
             remove(line.position.line, line.lastLine);
         }
     }

@@ -45,7 +45,7 @@ struct Plan
     trace::About about{};
     std::vector<PlannedLine> lines{}; ///< in order
     std::vector<PlannedLine> interventions{}; ///< the interventions (`at #N` lines), by event
-    NamedNodes standIns{}; ///< with these, lines are checked before the run
+    NamedNodes provisionalNames{}; ///< with these, lines are checked before the run
     std::string notice{}; ///< a sentence for the user if a saved session no longer repeats exactly
 };
 
@@ -59,7 +59,7 @@ using PlanPtr = std::shared_ptr<const Plan>;
 /// Looks up the protocol, its parameters, and the nodes, requests, messages and queries of every
 /// line. Overrides replace or add settings of the cluster line (--seed, --set). The error names
 /// file, line and column, and the allowed names.
-Result<PlanPtr> prepare(Scenario, const std::vector<Setting>& overrides = {},
+Result<PlanPtr> preparePlan(Scenario, const std::vector<Setting>& overrides = {},
                         Protocols known = node::catalog());
 
 /// Checks one more line against a plan, for example one that a user enters while the plan runs.

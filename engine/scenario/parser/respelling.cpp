@@ -44,7 +44,7 @@ std::string respelledBody(std::string body, Statement old, Statement expected)
 
 } // namespace
 
-std::string respelled(const std::string& text, const Line& expected)
+std::string rewriteStatement(const std::string& text, const Line& expected)
 {
     const auto old = parseLine(text);
     if (!old) {

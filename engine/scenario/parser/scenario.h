@@ -45,17 +45,17 @@ using faults::actions::toText;
 
 /// A thing that a text is about: nodes ("n3", "leader", a query in parentheses), events (a query),
 /// or with another end the link between two nodes.
-struct Subject
+struct FocusTarget
 {
     NodeReference what;
     std::optional<NodeReference> to{};
-    friend bool operator==(const Subject&, const Subject&) = default;
+    friend bool operator==(const FocusTarget&, const FocusTarget&) = default;
 };
 
 struct Say
 {
     std::string text;
-    std::vector<Subject> about{};
+    std::vector<FocusTarget> about{};
     friend bool operator==(const Say&, const Say&) = default;
 };
 
@@ -68,7 +68,7 @@ struct Ask
                                       ///< holds decides it
     std::optional<Duration> within{}; ///< for `when`; by default until the end of the run
     std::optional<std::string> because{}; ///< why the answer is right
-    std::vector<Subject> about{};
+    std::vector<FocusTarget> about{};
     friend bool operator==(const Ask&, const Ask&) = default;
 };
 
@@ -77,7 +77,7 @@ struct Until
 {
     std::optional<SourceText> query{};
     std::optional<Duration> within{};
-    bool mayMiss = false; ///< "until perhaps": the scenario goes on if it is not true in time
+    bool mayTimeOut = false; ///< "until perhaps": the scenario goes on if it is not true in time
     friend bool operator==(const Until&, const Until&) = default;
 };
 
@@ -89,17 +89,17 @@ struct RunFor
 
 struct Expect
 {
-    enum class When : std::uint8_t {
+    enum class Kind : std::uint8_t {
         Now,
         Always,
         Never,
         Eventually,
-        Broken,
+        Violated,
         Linearizable,
         NoWriteLost,
         NoWriteErased
     };
-    When when = When::Now;
+    Kind kind = Kind::Now;
     SourceText query{}; ///< for Broken: the invariant's name
     std::optional<Duration> within{};
     friend bool operator==(const Expect&, const Expect&) = default;
@@ -121,7 +121,7 @@ struct Stop
 };
 
 /// When a line is executed, if not right after the previous one.
-struct When
+struct LineTiming
 {
     enum class Kind : std::uint8_t {
         At, ///< time since the run began
@@ -131,7 +131,7 @@ struct When
     Kind kind = Kind::At;
     Duration time{};
     EventId event{};
-    friend bool operator==(const When&, const When&) = default;
+    friend bool operator==(const LineTiming&, const LineTiming&) = default;
 };
 
 using Statement = std::variant<Act, Say, Ask, Until, RunFor, Expect, Stop, Let>;
@@ -140,7 +140,7 @@ struct Line
 {
     SourcePosition position{};
     std::size_t lastLine = 1; ///< the last physical line, which differs with continuation lines
-    std::optional<When> when{};
+    std::optional<LineTiming> when{};
     Statement statement{};
     std::optional<Duration> length{}; ///< of a fault with `for`; never in a line with `at #`
     friend bool operator==(const Line& a, const Line& b)
@@ -150,14 +150,14 @@ struct Line
 };
 
 /// The cluster line: protocol and settings as written.
-struct Cluster
+struct ClusterLine
 {
     std::string protocol;
     SourcePosition position{}; ///< position of the protocol's name
     std::size_t firstLine = 1;
     std::size_t lastLine = 1;
     std::vector<Setting> settings{};
-    friend bool operator==(const Cluster& a, const Cluster& b)
+    friend bool operator==(const ClusterLine& a, const ClusterLine& b)
     {
         return a.protocol == b.protocol && a.settings == b.settings;
     }
@@ -173,9 +173,9 @@ struct Scenario
     std::string summary; ///< the comment lines right below it
     std::vector<std::string> learned; ///< the comments "learned: …" below the summary
     std::vector<std::string> toTry; ///< the comments "try: …" there
-    Cluster cluster{};
+    ClusterLine cluster{};
     std::vector<Line> lines{};
-    Offers offers{}; ///< the tries with their buttons, the tasks and the controls
+    Exercises exercises{}; ///< the tries with their buttons, the tasks and the controls
     /// What the pictures show, step by step; nullptr without such lines. They are not in `lines`.
     std::shared_ptr<const StageLines> stage{};
     /// The lines that only engine/search/experiment reads, such as `vary`. They are not in `lines`.
@@ -191,6 +191,6 @@ Result<Line> parseLine(std::string_view text, std::string_view protocol = {});
 /// The canonical text: parse(toText(x)) == x.
 std::string toText(const Line&);
 std::string toText(const Statement&);
-std::string toText(const Cluster&);
+std::string toText(const ClusterLine&);
 
 } // namespace lightcone::scenario::parser

@@ -42,7 +42,7 @@ private:
 
 } // namespace
 
-struct StageDirector::Progress
+struct StageDirector::Impl
 {
     /// A text, and the first event at which the reader has gone on from it.
     struct TextSpan
@@ -109,20 +109,20 @@ struct StageDirector::Progress
 };
 
 StageDirector::StageDirector(trace::TracePtr trace, Translate translate)
-    : m_progress(std::make_unique<Progress>(Progress{std::move(trace)}))
+    : m_impl(std::make_unique<Impl>(Impl{std::move(trace)}))
 {
-    if (!m_progress->trace || m_progress->trace->about().scenario.empty()) {
+    if (!m_impl->trace || m_impl->trace->about().scenario.empty()) {
         return;
     }
-    const auto& about = m_progress->trace->about();
+    const auto& about = m_impl->trace->about();
     const auto scenario = parseScenario(about.scenario);
     if (!scenario || !scenario->stage) {
         return;
     }
     const Translate translation = translate ? std::move(translate) : untranslated;
     if (auto steps = stageStepsOf(*scenario->stage, about, translation)) {
-        m_progress->steps = std::move(*steps);
-        m_progress->texts = scenario->stage->texts;
+        m_impl->steps = std::move(*steps);
+        m_impl->texts = scenario->stage->texts;
     }
 }
 
@@ -132,26 +132,26 @@ StageDirector::~StageDirector() = default;
 
 bool StageDirector::empty() const
 {
-    return m_progress->steps.empty();
+    return m_impl->steps.empty();
 }
 
 void StageDirector::setFinished(bool finished)
 {
-    m_progress->finished = finished;
+    m_impl->finished = finished;
 }
 
 render::StagingPtr StageDirector::stagingAt(EventId event)
 {
-    return empty() ? nullptr : m_progress->stepAt(event).staging;
+    return empty() ? nullptr : m_impl->stepAt(event).staging;
 }
 
 std::vector<render::Gauge> StageDirector::gaugesAt(const trace::ClusterState& state, Instant now)
 {
-    const auto& trace = m_progress->trace;
+    const auto& trace = m_impl->trace;
     if (empty() || state.event.value > trace->size()) {
         return {};
     }
-    const auto& step = m_progress->stepAt(state.event);
+    const auto& step = m_impl->stepAt(state.event);
     if (step.gauges.empty()) {
         return {};
     }
@@ -161,9 +161,9 @@ std::vector<render::Gauge> StageDirector::gaugesAt(const trace::ClusterState& st
     std::vector<render::Gauge> gauges;
     for (const auto& slot : step.gauges) {
         std::set<NodeId> taken;
-        for (const auto& choice : m_progress->shownFor(slot, state.event).choices) {
+        for (const auto& choice : m_impl->shownFor(slot, state.event).choices) {
             const auto text = choice->moment() / 2;
-            const auto begun = text > 0 ? m_progress->textSpans.at(text - 1).event : EventId();
+            const auto begun = text > 0 ? m_impl->textSpans.at(text - 1).event : EventId();
             for (auto& gauge : choice->read({trace, cluster, state.event, begun, about})) {
                 if (gauge.node && !step.staging->nodesPicture) {
                     gauge.text = about.nameOf(gauge.node) + ": " + gauge.text;
@@ -191,7 +191,7 @@ std::vector<std::string> stageTexts(const Scenario& scenario)
 {
     std::vector<std::string> texts;
     const auto add = [&texts](const SourceText& text) {
-        auto pattern = TextWithValues::of(text).pattern;
+        auto pattern = TextTemplate::parse(text).pattern;
         const auto areLetters = [](unsigned char a, unsigned char b) {
             return ascii::isAlpha(a) && ascii::isAlpha(b);
         };

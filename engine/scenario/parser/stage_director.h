@@ -43,8 +43,8 @@ public:
     [[nodiscard]] std::vector<render::Gauge> gaugesAt(const trace::ClusterState&, Instant now);
 
 private:
-    struct Progress;
-    std::unique_ptr<Progress> m_progress;
+    struct Impl;
+    std::unique_ptr<Impl> m_impl;
 };
 
 /// Checks the names and queries of the stage lines against a run.

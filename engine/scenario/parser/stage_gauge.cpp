@@ -55,7 +55,7 @@ const describe::FieldShape* roleFieldOf(const trace::About& about)
 
 } // namespace
 
-std::string withValues(std::string_view pattern, const std::vector<std::string>& values)
+std::string substituteValues(std::string_view pattern, const std::vector<std::string>& values)
 {
     std::string text;
     std::size_t next = 0;
@@ -97,7 +97,7 @@ BoundGauge::BoundGauge(const DrawLine& draw, const StageLine& line, const trace:
     , m_moment(line.moment)
     , m_translate(std::move(translate))
     , m_context(analysis::query::QueryContext::forRun(about, analysis::query::Scope::Node))
-    , m_text(TextWithValues::of(draw.text))
+    , m_text(TextTemplate::parse(draw.text))
     , m_translation(m_translate(m_text.pattern))
     , m_measuresTime(draw.since.has_value())
 {
@@ -205,7 +205,7 @@ bool BoundGauge::isOn(const analysis::query::ClusterView& cluster, std::size_t i
 }
 
 /// On a node's card, only that node's events count.
-Datum BoundGauge::fromEvents(const GaugeMoment& moment, NodeId node) const
+Datum BoundGauge::fromEvents(const GaugeContext& moment, NodeId node) const
 {
     const auto& trace = *moment.trace;
     double count = 0;
@@ -226,7 +226,7 @@ Datum BoundGauge::fromEvents(const GaugeMoment& moment, NodeId node) const
                   : Datum{};
 }
 
-std::optional<std::string> BoundGauge::textOf(const Datum& datum, const GaugeMoment& moment) const
+std::optional<std::string> BoundGauge::textOf(const Datum& datum, const GaugeContext& moment) const
 {
     switch (datum.kind) {
     case Datum::Kind::Missing:
@@ -248,7 +248,7 @@ std::optional<std::string> BoundGauge::textOf(const Datum& datum, const GaugeMom
     }
 }
 
-std::optional<Gauge> BoundGauge::readOne(const GaugeMoment& moment,
+std::optional<Gauge> BoundGauge::readOne(const GaugeContext& moment,
                                          std::optional<std::size_t> node) const
 {
     const auto get = [&](const Formula& formula) { return valueOf(formula, moment.cluster, node); };
@@ -278,17 +278,17 @@ std::optional<Gauge> BoundGauge::readOne(const GaugeMoment& moment,
         }
         values.push_back(std::move(*text));
     }
-    gauge.text = withValues(m_translation, values);
+    gauge.text = substituteValues(m_translation, values);
     const bool reached =
         gauge.kind == GaugeKind::Tally && gauge.threshold && gauge.value >= *gauge.threshold;
     gauge.color = get(m_bad).truth       ? ColorRole::Bad
         : get(m_good).truth || reached ? ColorRole::Good
         : isMark()                     ? ColorRole::Bad
-                   : render::colorNamedBy(withValues(m_text.pattern, values)).value_or(ColorRole::Calm);
+                   : render::colorNamedBy(substituteValues(m_text.pattern, values)).value_or(ColorRole::Calm);
     return gauge;
 }
 
-std::vector<Gauge> BoundGauge::read(const GaugeMoment& moment)
+std::vector<Gauge> BoundGauge::read(const GaugeContext& moment)
 {
     if (m_events && !m_filter) {
         m_filter.emplace(*m_events, moment.trace);

@@ -15,13 +15,13 @@
 namespace lightcone::scenario::parser {
 
 /// Replaces each {} by the next value, and {2} by the second.
-std::string withValues(std::string_view pattern, const std::vector<std::string>& values);
+std::string substituteValues(std::string_view pattern, const std::vector<std::string>& values);
 
 /// The enumerators of the state's role, and the members' fixed roles.
 std::vector<std::string> roleNamesOf(const trace::About&);
 
 /// The moment at which gauges are read.
-struct GaugeMoment
+struct GaugeContext
 {
     const trace::TracePtr& trace;
     const analysis::query::ClusterView& cluster;
@@ -45,7 +45,7 @@ public:
     [[nodiscard]] bool mayBeOn(const node::Member&) const;
 
     /// What it shows on each node, or once for the cluster.
-    [[nodiscard]] std::vector<render::Gauge> read(const GaugeMoment&);
+    [[nodiscard]] std::vector<render::Gauge> read(const GaugeContext&);
 
 private:
     using Formula = std::optional<analysis::query::Expression>;
@@ -55,17 +55,17 @@ private:
     [[nodiscard]] bool isOn(const analysis::query::ClusterView&, std::size_t index) const;
     [[nodiscard]] analysis::query::Datum valueOf(const Formula&, const analysis::query::ClusterView&,
                                                  std::optional<std::size_t> node) const;
-    [[nodiscard]] analysis::query::Datum fromEvents(const GaugeMoment&, NodeId) const;
+    [[nodiscard]] analysis::query::Datum fromEvents(const GaugeContext&, NodeId) const;
     [[nodiscard]] std::optional<std::string> textOf(const analysis::query::Datum&,
-                                                    const GaugeMoment&) const;
-    [[nodiscard]] std::optional<render::Gauge> readOne(const GaugeMoment&,
+                                                    const GaugeContext&) const;
+    [[nodiscard]] std::optional<render::Gauge> readOne(const GaugeContext&,
                                                        std::optional<std::size_t> node) const;
 
     render::Gauge m_blank;
     std::size_t m_moment;
     StageDirector::Translate m_translate;
     analysis::query::QueryContext m_context;
-    TextWithValues m_text;
+    TextTemplate m_text;
     std::string m_translation;
     std::vector<Formula> m_textValues; ///< nothing for {value}, {of} and {needs}
     Formula m_value, m_of, m_needs, m_when, m_good, m_bad;

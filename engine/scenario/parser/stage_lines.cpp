@@ -43,7 +43,7 @@ SourceText quotedText(WordReader& words, std::string_view expected)
 {
     const auto where = words.sourcePosition();
     SourceText text{words.readQuotedText(expected), {{0, {where.line, where.column + 1}}}};
-    TextWithValues::of(text);
+    TextTemplate::parse(text);
     return text;
 }
 
@@ -165,14 +165,14 @@ StageLine readStageLine(WordReader& words)
     return line;
 }
 
-StageLines placedAmong(std::vector<StageLine> lines, const std::vector<Line>& others)
+StageLines assignMoments(std::vector<StageLine> lines, const std::vector<Line>& others)
 {
     if (lines.size() > maxStageLines) {
         throw failAt(lines[maxStageLines].position, "expected at most 1,000 stage lines");
     }
     const auto takesTime = [](const Line& line) {
         const auto* expect = std::get_if<Expect>(&line.statement);
-        return expect == nullptr || expect->when == Expect::When::Eventually;
+        return expect == nullptr || expect->kind == Expect::Kind::Eventually;
     };
     std::size_t texts = 0;
     auto next = others.begin();
@@ -189,10 +189,10 @@ StageLines placedAmong(std::vector<StageLine> lines, const std::vector<Line>& ot
             static_cast<std::size_t>(std::ranges::count_if(others, isLessonText))};
 }
 
-TextWithValues TextWithValues::of(const SourceText& source)
+TextTemplate TextTemplate::parse(const SourceText& source)
 {
     const auto& text = source.text;
-    TextWithValues split;
+    TextTemplate split;
     for (std::size_t at = 0; at < text.size();) {
         const auto open = std::min(text.find('{', at), text.size());
         split.pattern.append(text, at, open - at);

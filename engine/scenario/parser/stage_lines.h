@@ -75,16 +75,16 @@ bool isStageVerb(std::string_view word);
 StageLine readStageLine(WordReader&);
 
 /// Finds the moment of each line from its place among the scenario's other lines.
-StageLines placedAmong(std::vector<StageLine>, const std::vector<Line>&);
+StageLines assignMoments(std::vector<StageLine>, const std::vector<Line>&);
 
 /// A text with values: "x = {store.x}".
-struct TextWithValues
+struct TextTemplate
 {
     std::string pattern{}; ///< "x = {}"
     std::vector<SourceText> values{};
 
     /// Throws an error if a brace is not closed.
-    static TextWithValues of(const SourceText&);
+    static TextTemplate parse(const SourceText&);
 };
 
 } // namespace lightcone::scenario::parser

@@ -140,7 +140,7 @@ private:
             return;
         }
         // The pictures fill in the values, so the translation gets their paths back.
-        const auto text = TextWithValues::of(*line.text);
+        const auto text = TextTemplate::parse(*line.text);
         std::vector<std::string> paths;
         for (const auto& value : text.values) {
             const auto field = value.text.substr(0, value.text.find('.'));
@@ -151,7 +151,7 @@ private:
             paths.push_back("{" + value.text + "}");
         }
         const auto translation = m_translate(text.pattern);
-        (*names)[name] = kind == "word" ? translation : withValues(translation, paths);
+        (*names)[name] = kind == "word" ? translation : substituteValues(translation, paths);
         if (kind == "word") {
             for (auto& [current, renamed] : render::renamesForCurrentTexts(name, translation)) {
                 (*names)[current] = std::move(renamed);
@@ -257,7 +257,7 @@ private:
             const auto name = m_about.nameOf(node);
             if (line.text) {
                 staging.nodeRenames[name] = staging.nodeNames[node] =
-                    withValues(m_translate(line.text->text), {name.substr(stem.size())});
+                    substituteValues(m_translate(line.text->text), {name.substr(stem.size())});
             } else {
                 staging.nodeRenames.erase(name);
                 staging.nodeNames.erase(node);

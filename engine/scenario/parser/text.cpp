@@ -12,7 +12,7 @@ std::string withinText(const std::optional<Duration>& time)
     return time ? " within " + toScenarioText(*time) : std::string{};
 }
 
-std::string aboutText(const std::vector<Subject>& subjects)
+std::string aboutText(const std::vector<FocusTarget>& subjects)
 {
     std::string text = subjects.empty() ? "" : " about";
     for (const auto& subject : subjects) {
@@ -44,7 +44,7 @@ std::string write(const Ask& line)
 
 std::string write(const Until& line)
 {
-    return (line.mayMiss ? "until perhaps " : "until ")
+    return (line.mayTimeOut ? "until perhaps " : "until ")
         + (line.query ? line.query->text : "replied") + withinText(line.within);
 }
 
@@ -56,20 +56,20 @@ std::string write(const RunFor& line)
 std::string write(const Expect& line)
 {
     static constexpr std::array whens{"", "always ", "never ", "eventually "};
-    if (line.when == Expect::When::Linearizable) {
+    if (line.kind == Expect::Kind::Linearizable) {
         return "expect history linearizable";
     }
-    if (line.when == Expect::When::NoWriteLost) {
+    if (line.kind == Expect::Kind::NoWriteLost) {
         return "expect no write lost";
     }
-    if (line.when == Expect::When::NoWriteErased) {
+    if (line.kind == Expect::Kind::NoWriteErased) {
         return "expect no write erased";
     }
-    if (line.when == Expect::When::Broken) {
+    if (line.kind == Expect::Kind::Violated) {
         return line.query.text.empty() ? "expect broken"
                                        : "expect broken " + describe::quoted(line.query.text);
     }
-    return std::string("expect ") + whens.at(static_cast<std::size_t>(line.when)) + line.query.text
+    return std::string("expect ") + whens.at(static_cast<std::size_t>(line.kind)) + line.query.text
         + withinText(line.within);
 }
 
@@ -108,11 +108,11 @@ std::string toText(const Line& line)
         return what;
     }
     switch (line.when->kind) {
-    case When::Kind::At:
+    case LineTiming::Kind::At:
         return "at " + toScenarioText(line.when->time) + " " + what;
-    case When::Kind::After:
+    case LineTiming::Kind::After:
         return "at +" + toScenarioText(line.when->time) + " " + what;
-    case When::Kind::Event:
+    case LineTiming::Kind::Event:
         break;
     }
     const auto time = line.when->time;
@@ -122,7 +122,7 @@ std::string toText(const Line& line)
     return fmt::format("at #{}{} {}", line.when->event.value, later, what);
 }
 
-std::string toText(const Cluster& cluster)
+std::string toText(const ClusterLine& cluster)
 {
     return "cluster " + cluster.protocol + (cluster.settings.empty() ? "" : " ")
         + toText(cluster.settings);

@@ -66,7 +66,7 @@ struct Design
     std::string file{};
     std::string title{};
     std::string summary{};
-    scenario::parser::Cluster cluster{};
+    scenario::parser::ClusterLine cluster{};
     std::vector<RunLine> lines{};
     std::vector<Variation> variations{};
     std::size_t seeds = 100;
@@ -110,7 +110,7 @@ bool isRepairAct(const faults::actions::Act&);
 
 inline bool isAtEvent(const scenario::parser::Line& line)
 {
-    return line.when && line.when->kind == scenario::parser::When::Kind::Event;
+    return line.when && line.when->kind == scenario::parser::LineTiming::Kind::Event;
 }
 
 /// Whether the seeds begin at a `reseed` line, after a past that all runs share.

@@ -264,7 +264,7 @@ scenario::parser::Scenario scenarioOfCase(Experiment& experiment, const Case& wh
         // The slowest runs must not drop out.
         if (auto* until = std::get_if<scenario::parser::Until>(&each.line.statement);
             until != nullptr && !countsEvents) {
-            until->mayMiss = true;
+            until->mayTimeOut = true;
         }
         if (const auto* reseed = formOf<faults::actions::Reseed>(each.line)) {
             experiment.firstSeed = reseed->seed;
@@ -278,14 +278,14 @@ scenario::parser::Scenario scenarioOfCase(Experiment& experiment, const Case& wh
 
 void planCase(Experiment& experiment, Case& which)
 {
-    const auto plan = scenario::parser::prepare(scenarioOfCase(experiment, which));
+    const auto plan = scenario::parser::preparePlan(scenarioOfCase(experiment, which));
     if (!plan) {
         which.whyNot = plan.error();
         return;
     }
     if (const auto& text = experiment.design.measure.query; !text.text.empty()) {
         const auto parsed = scenario::parser::queryWithNames(
-            text.text, (*plan)->standIns, (*plan)->about, analysis::query::Scope::Both);
+            text.text, (*plan)->provisionalNames, (*plan)->about, analysis::query::Scope::Both);
         if (!parsed) {
             which.whyNot = failAt(text.positionAt(std::max<std::size_t>(parsed.error().column, 1) - 1),
                                   parsed.error().message);
@@ -397,7 +397,7 @@ Result<double> parseFigure(std::string_view text, analysis::metrics::Unit unit)
 scenario::parser::PlanPtr planOf(const Experiment& experiment, std::size_t run)
 {
     if (hasFork(experiment.design)) {
-        return scenario::parser::prepare(seeded(experiment, run)).value();
+        return scenario::parser::preparePlan(seeded(experiment, run)).value();
     }
     // Only the seed differs, so nothing needs to be checked again.
     auto plan = std::make_shared<scenario::parser::Plan>(*experiment.caseOf(run).plan);

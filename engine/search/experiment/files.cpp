@@ -245,14 +245,14 @@ Sample sampleIn(const json::value& run, analysis::metrics::Unit unit)
                             std::string(run.at("notApplied").as_string())});
     }
     if (const auto* given = run.as_object().if_contains("remarks")) {
-        std::vector<scenario::interpreter::Remark> remarks;
+        std::vector<scenario::interpreter::RunWarning> remarks;
         for (const auto& each : given->as_array()) {
             remarks.push_back({each.at("line").to_number<std::size_t>(),
                                {},
                                std::string(each.at("text").as_string())});
         }
         sample.remarks =
-            std::make_shared<const std::vector<scenario::interpreter::Remark>>(std::move(remarks));
+            std::make_shared<const std::vector<scenario::interpreter::RunWarning>>(std::move(remarks));
     }
     return sample;
 }

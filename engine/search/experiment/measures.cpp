@@ -138,7 +138,7 @@ public:
         : m_query(query)
         , m_run(run)
     {
-        if (run.runner.plan().standIns.empty()) {
+        if (run.runner.plan().provisionalNames.empty()) {
             m_events.emplace(query, run.trace);
         } else {
             bind();
@@ -183,14 +183,14 @@ private:
         const auto& runner = m_run.runner;
         const auto& states = runner.lines();
         for (; !m_events && m_line < states.size()
-             && states[m_line].is != scenario::interpreter::LineState::Is::Ahead;
+             && states[m_line].status != scenario::interpreter::LineState::Status::NotReached;
              ++m_line) {
             const auto* let = scenario::interpreter::statementOf<scenario::parser::Let>(
                 runner.plan().lines[m_line]);
             if (let == nullptr) {
                 continue;
             }
-            if (const auto node = nodeToName(*let, m_named, {&runner.plan(), &runner.cluster()})) {
+            if (const auto node = resolveLet(*let, m_named, {&runner.plan(), &runner.cluster()})) {
                 m_named[let->name.text] = runner.plan().about.nameOf(*node);
                 bind();
             }
@@ -229,13 +229,13 @@ public:
     /// Call it after each advance. before: the newest event until then.
     void update(EventId before)
     {
-        using Is = scenario::interpreter::LineState::Is;
+        using Is = scenario::interpreter::LineState::Status;
         const auto& runner = m_run.runner;
         const auto& states = runner.lines();
-        for (; m_next < states.size() && states[m_next].is != Is::Ahead; ++m_next) {
+        for (; m_next < states.size() && states[m_next].status != Is::NotReached; ++m_next) {
             const auto& line = runner.plan().lines[m_next];
             if (const auto& when = line.line.when;
-                when && when->kind == scenario::parser::When::Kind::At) {
+                when && when->kind == scenario::parser::LineTiming::Kind::At) {
                 const Instant requested(when->time);
                 m_delay = runner.now() > requested
                     ? scenario::interpreter::lateLineText(line, requested, runner.now())
@@ -244,7 +244,7 @@ public:
             const auto* act = scenario::interpreter::statementOf<faults::actions::Act>(line);
             // Up to a fork, the past is what it was.
             const bool isPast = runner.interventionsDone() < runner.interventions()->size();
-            if (act != nullptr && !isPast && states[m_next].is == Is::Done && before < runner.last()
+            if (act != nullptr && !isPast && states[m_next].status == Is::Done && before < runner.last()
                 && isFault(runner.plan().about, (*m_run.trace)[EventId(before.value + 1)])) {
                 m_lateFault = m_lateFault.empty() ? m_delay : m_lateFault;
                 if (!isRepairAct(*act)) {
@@ -303,7 +303,7 @@ bool majorityWaitedForClients(const MeasuredRun& run)
 }
 
 /// Those of a single run, and what keeps its figure from meaning what people expect.
-std::shared_ptr<const std::vector<scenario::interpreter::Remark>>
+std::shared_ptr<const std::vector<scenario::interpreter::RunWarning>>
 remarksOf(const MeasuredRun& run, const MeasureCard& card, const FaultWatch& faults)
 {
     auto all = run.runner.remarks();
@@ -319,17 +319,17 @@ remarksOf(const MeasuredRun& run, const MeasureCard& card, const FaultWatch& fau
              {},
              "most requests waited for a free client, and their latencies include that wait"});
     }
-    std::vector<scenario::interpreter::Remark> kept;
+    std::vector<scenario::interpreter::RunWarning> kept;
     for (auto& each : all) {
         const bool isMeasured = each.line == 0 && card.needs == MeasureCard::Needs::LossWitness;
         if (!isMeasured && each.text != faults.lateFault()
-            && std::ranges::count(kept, each.line, &scenario::interpreter::Remark::line) == 0) {
+            && std::ranges::count(kept, each.line, &scenario::interpreter::RunWarning::line) == 0) {
             kept.push_back({each.line, {}, std::move(each.text)});
         }
     }
     return kept.empty()
         ? nullptr
-        : std::make_shared<const std::vector<scenario::interpreter::Remark>>(std::move(kept));
+        : std::make_shared<const std::vector<scenario::interpreter::RunWarning>>(std::move(kept));
 }
 
 } // namespace

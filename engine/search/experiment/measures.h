@@ -64,7 +64,7 @@ struct Sample
     double figure = 0;
     std::uint8_t failedPercent = 0; ///< of its requests, beside a latency: failing can be quick
     std::shared_ptr<const Trouble> trouble{};
-    std::shared_ptr<const std::vector<scenario::interpreter::Remark>>
+    std::shared_ptr<const std::vector<scenario::interpreter::RunWarning>>
         remarks{}; ///< the first of each line
 
     [[nodiscard]] bool isMeasured() const { return state == State::Measured; }

@@ -523,24 +523,24 @@ private:
 Result<scenario::parser::PlanPtr> ownTextWith(const std::string& text,
                                               const scenario::parser::Plan& cluster, Instant end)
 {
-    using scenario::parser::When;
+    using scenario::parser::LineTiming;
     auto parsed = scenario::parser::parseScenario(text);
     if (!parsed) {
         return parsed.error();
     }
     bool stops = false;
     for (const auto& line : parsed->lines) {
-        if (line.when && line.when->kind == When::Kind::Event) {
+        if (line.when && line.when->kind == LineTiming::Kind::Event) {
             return fail("the events have other numbers");
         }
         stops = stops || std::holds_alternative<scenario::parser::Stop>(line.statement);
     }
     parsed->cluster.settings = cluster.scenario.cluster.settings;
-    const scenario::parser::Line stop{.when = When{When::Kind::At, end - Instant()},
+    const scenario::parser::Line stop{.when = LineTiming{LineTiming::Kind::At, end - Instant()},
                                       .statement = scenario::parser::Stop{}};
     parsed = scenario::parser::parseScenario(textOf(*parsed, false)
                                              + (stops ? "" : toText(stop) + "\n"));
-    return parsed ? scenario::parser::prepare(std::move(*parsed)) : parsed.error();
+    return parsed ? scenario::parser::preparePlan(std::move(*parsed)) : parsed.error();
 }
 
 /// The search ends its runs soon after the incident, but a run that is opened should be whole. It

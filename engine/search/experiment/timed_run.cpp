@@ -234,10 +234,10 @@ private:
     /// A line with a time comes before all steps of that instant, so a later one names its event.
     [[nodiscard]] std::string lineOf(scenario::parser::Statement statement) const
     {
-        using scenario::parser::When;
+        using scenario::parser::LineTiming;
         const auto when = m_steppedAt == m_run.now() && m_run.last()
-            ? When{When::Kind::Event, m_run.now() - (*m_trace)[m_run.last()].at, m_run.last()}
-            : When{When::Kind::At, m_run.now() - Instant()};
+            ? LineTiming{LineTiming::Kind::Event, m_run.now() - (*m_trace)[m_run.last()].at, m_run.last()}
+            : LineTiming{LineTiming::Kind::At, m_run.now() - Instant()};
         return toText(scenario::parser::Line{.when = when, .statement = std::move(statement)})
             + "\n";
     }

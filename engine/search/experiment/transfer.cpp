@@ -16,12 +16,12 @@ namespace {
 
 using namespace std::chrono_literals;
 using faults::actions::Verb;
-using scenario::parser::When;
-using LineIs = scenario::interpreter::LineState::Is;
+using scenario::parser::LineTiming;
+using LineIs = scenario::interpreter::LineState::Status;
 
-When atTime(Instant at)
+LineTiming atTime(Instant at)
 {
-    return {When::Kind::At, at.time_since_epoch()};
+    return {LineTiming::Kind::At, at.time_since_epoch()};
 }
 
 /// Another run has other messages under way, and other timers.
@@ -67,7 +67,7 @@ public:
     {
         auto parsed = scenario::parser::parseScenario(text);
         const auto saved = parsed
-            ? session::realigned(scenario::parser::prepare(std::move(*parsed)))
+            ? session::realigned(scenario::parser::preparePlan(std::move(*parsed)))
             : parsed.error();
         if (!saved) {
             return saved.error();
@@ -75,7 +75,7 @@ public:
         auto plan = std::make_shared<scenario::parser::Plan>(**saved);
         const auto end = plan->interventions.empty()
             ? EventId()
-            : plan->interventions.back().line.when.value_or(When()).event;
+            : plan->interventions.back().line.when.value_or(LineTiming()).event;
         std::erase_if(plan->interventions, [](const auto& each) {
             return std::holds_alternative<scenario::parser::Stop>(each.line.statement);
         });
@@ -175,7 +175,7 @@ private:
         bool isHarmed = false; ///< by a fault that is not mended yet
     };
 
-    void add(scenario::parser::Statement statement, std::optional<When> when = {})
+    void add(scenario::parser::Statement statement, std::optional<LineTiming> when = {})
     {
         m_design.lines.push_back({{.when = when, .statement = std::move(statement)}});
     }
@@ -197,15 +197,15 @@ private:
     {
         const auto click = m_plan.interventions.empty()
             ? m_past.end().last()
-            : m_plan.interventions.front().line.when.value_or(When()).event;
+            : m_plan.interventions.front().line.when.value_or(LineTiming()).event;
         for (std::size_t i = 0; i < m_plan.lines.size(); ++i) {
             const auto& line = m_plan.lines[i].line;
             const auto& state = m_past.end().lines()[i];
             const bool isAct = std::holds_alternative<faults::actions::Act>(line.statement);
             const bool waits = std::holds_alternative<scenario::parser::Until>(line.statement)
                 || std::holds_alternative<scenario::parser::RunFor>(line.statement);
-            if (state.is == LineIs::Ahead || ((isAct || waits) && state.at > click)
-                || (isAct && state.is == LineIs::Failed)) {
+            if (state.status == LineIs::NotReached || ((isAct || waits) && state.at > click)
+                || (isAct && state.status == LineIs::Failed)) {
                 return;
             }
             if (line.length) {
@@ -248,7 +248,7 @@ private:
         add(line.statement, line.when);
     }
 
-    void takeAct(std::optional<When> when)
+    void takeAct(std::optional<LineTiming> when)
     {
         const auto id = m_acts.begin()->first;
         auto act = std::move(m_acts.extract(id).mapped());
@@ -316,7 +316,7 @@ private:
     bool provideLoad()
     {
         auto& lines = m_design.lines;
-        const auto proposal = scenario::parser::proposalFor(m_design.cluster);
+        const auto proposal = scenario::parser::newRunDefaultsFor(m_design.cluster);
         const auto usual = scenario::parser::readAct(m_plan, proposal.loadLine(proposal.rate));
         const bool adds = usual && std::ranges::none_of(lines, [](const RunLine& each) {
                               return formOf<faults::actions::Load>(each.line) != nullptr;
@@ -351,8 +351,8 @@ private:
             return;
         }
         const auto timeAfter = [](Duration before, const RunLine& each) {
-            const auto when = each.line.when.value_or(When());
-            return when.kind == When::Kind::After ? before + when.time
+            const auto when = each.line.when.value_or(LineTiming());
+            return when.kind == LineTiming::Kind::After ? before + when.time
                                                   : std::max(before, when.time);
         };
         const auto* run = std::get_if<scenario::parser::RunFor>(&next->line.statement);
@@ -416,9 +416,9 @@ std::vector<RunLine> linesUpTo(PastRun& past, EventId act)
     const auto& run = past.before(act);
     const EventId fork(act.value - 1);
     std::vector<RunLine> lines;
-    for (std::size_t i = 0; i < run.lines().size() && run.lines()[i].is != LineIs::Ahead; ++i) {
+    for (std::size_t i = 0; i < run.lines().size() && run.lines()[i].status != LineIs::NotReached; ++i) {
         const auto& line = run.plan().lines[i].line;
-        const bool isOver = run.lines()[i].is != LineIs::Waiting
+        const bool isOver = run.lines()[i].status != LineIs::Waiting
             || std::holds_alternative<scenario::parser::Expect>(line.statement);
         if (isOver && !std::holds_alternative<scenario::parser::Stop>(line.statement)) {
             lines.push_back({line});
@@ -432,7 +432,7 @@ std::vector<RunLine> linesUpTo(PastRun& past, EventId act)
             lines.push_back({each.line});
         }
     }
-    lines.push_back({{.when = When{When::Kind::Event, past.timeOf(act) - past.timeOf(fork), fork},
+    lines.push_back({{.when = LineTiming{LineTiming::Kind::Event, past.timeOf(act) - past.timeOf(fork), fork},
                       .statement = faults::actions::Act(faults::actions::Reseed{1})}});
     return lines;
 }
@@ -529,7 +529,7 @@ Result<Design> designOfFork(const std::string& scenario, const session::WhatIf& 
                   .from = forkAt - Instant()};
     // Its message is still under way, so this one act can be of any kind.
     design.lines.push_back(
-        {{.when = When{When::Kind::Event, {}, omitted}, .statement = whatIf.omitted},
+        {{.when = LineTiming{LineTiming::Kind::Event, {}, omitted}, .statement = whatIf.omitted},
          Setting{"act", "with"}});
     std::multimap<Instant, RunLine> later;
     const auto add = [&](const faults::actions::Act& act, Instant at, const char* value) {

@@ -203,11 +203,11 @@ bool tellsOfRegions(const std::string& key)
 }
 
 /// The cluster with the parameters that tell a protocol of its regions, as a new run has them.
-scenario::parser::Cluster withRegionParameters(scenario::parser::Cluster cluster)
+scenario::parser::ClusterLine withRegionParameters(scenario::parser::ClusterLine cluster)
 {
     const auto tells = [](const Setting& each) { return tellsOfRegions(each.key); };
     std::erase_if(cluster.settings, tells);
-    std::ranges::copy_if(scenario::parser::proposalFor(cluster).parameters,
+    std::ranges::copy_if(scenario::parser::newRunDefaultsFor(cluster).parameters,
                          std::back_inserter(cluster.settings), tells);
     return cluster;
 }
@@ -255,7 +255,7 @@ Result<scenario::parser::PlanPtr> clusterOf(const Design& design)
     scenario::parser::Scenario bare;
     bare.file = design.file;
     bare.cluster = design.cluster;
-    return scenario::parser::prepare(std::move(bare));
+    return scenario::parser::preparePlan(std::move(bare));
 }
 
 std::vector<Variable> variablesOf(const Design& design, const scenario::parser::Plan& cluster)

@@ -155,7 +155,7 @@ std::vector<StateAfterLine> statesAfterLines(const scenario::parser::PlanPtr& pl
     const auto& lines = run.lines();
     while (!run.over() && run.last().value < maxAttemptEvents && run.advance(output)) {
         while (all.size() < lines.size()
-               && lines[all.size()].is != scenario::interpreter::LineState::Is::Ahead) {
+               && lines[all.size()].status != scenario::interpreter::LineState::Status::NotReached) {
             const auto& statement = plan->lines[all.size()].line.statement;
             const bool isReported = std::holds_alternative<scenario::parser::Act>(statement)
                 || std::holds_alternative<scenario::parser::Stop>(statement);
@@ -207,7 +207,7 @@ std::string narrated(const Draft& draft, const Symptom& violation, bool explaine
             // At the time of the act, so that nothing is told before it happens.
             const scenario::parser::Say say{after[i].changesText + sentence};
             text += toText(scenario::parser::Line{{}, 1, line.when, say}) + "\n";
-            if (line.when && line.when->kind == scenario::parser::When::Kind::After) {
+            if (line.when && line.when->kind == scenario::parser::LineTiming::Kind::After) {
                 line.when.reset(); // The sentence has waited already.
             }
         }

@@ -53,7 +53,7 @@ std::optional<SearchContext> contextWith(const Settings& added, const SearchCont
 {
     const std::array known{written.plan->protocol};
     const auto plan = added.empty() ? Result<scenario::parser::PlanPtr>(written.plan)
-                                    : prepare(written.plan->scenario, added, known);
+                                    : preparePlan(written.plan->scenario, added, known);
     auto context = plan ? contextOf(*plan, goal) : plan.error();
     return context && context->past.acts.size() >= written.past.acts.size()
         ? std::optional(std::move(*context))
@@ -67,7 +67,7 @@ Result<CompletedSearch> completed(const SearchContext& written, Search goal)
     const auto& scenario = written.plan->scenario;
     MistakeNeeds needs;
     std::vector<Settings> choices;
-    if (const auto* mistake = mistakeOf(*written.plan)) {
+    if (const auto* mistake = injectedBugOf(*written.plan)) {
         needs.mistake = mistake->name;
         addFaults(*mistake, goal, needs);
         // An answer to a question, and a "there is none", must be about the written cluster.
@@ -79,10 +79,10 @@ Result<CompletedSearch> completed(const SearchContext& written, Search goal)
         const std::array known{written.plan->protocol};
         if (hunts) {
             choices.push_back(
-                settingsForMistake(scenario.cluster, scenario::parser::Needs::Helpful, known));
+                settingsForBug(scenario.cluster, scenario::parser::BugSettings::Helpful, known));
         }
         choices.push_back(
-            settingsForMistake(scenario.cluster, scenario::parser::Needs::Necessary, known));
+            settingsForBug(scenario.cluster, scenario::parser::BugSettings::Necessary, known));
     }
     choices.emplace_back();
     for (const auto& added : choices) {
@@ -93,7 +93,7 @@ Result<CompletedSearch> completed(const SearchContext& written, Search goal)
         }
         if (context) {
             needs.settings = toText(added);
-            needs.cannotAct = whyMistakeCannotAct(*context->plan).value_or("");
+            needs.cannotAct = whyBugCannotTrigger(*context->plan).value_or("");
             return CompletedSearch{std::move(goal), std::move(*context), std::move(needs)};
         }
     }

@@ -14,7 +14,7 @@ namespace lightcone::search::find {
 namespace {
 
 using scenario::interpreter::statementOf;
-using LineIs = scenario::interpreter::LineState::Is;
+using LineIs = scenario::interpreter::LineState::Status;
 
 /// Gives acts times that keep them behind the events that they followed.
 class ActClock
@@ -89,7 +89,7 @@ std::optional<Error> unreachedLineOf(const session::Runner& run)
     const scenario::parser::PlannedLine* failedWait = nullptr;
     for (std::size_t i = 0; i < plan.lines.size(); ++i) {
         const auto& line = plan.lines[i];
-        const auto is = run.lines()[i].is;
+        const auto is = run.lines()[i].status;
         const bool acts = statementOf<scenario::parser::Act>(line) != nullptr;
         if (statementOf<scenario::parser::Stop>(line) != nullptr) {
             break;
@@ -135,7 +135,7 @@ Result<Past> pastOf(const scenario::parser::PlanPtr& plan, const PastOptions& op
     ActClock clock;
     Past past;
     for (bool goesOn = true; goesOn;) {
-        if (awaited < plan->lines.size() && run.lines()[awaited].is != LineIs::Ahead) {
+        if (awaited < plan->lines.size() && run.lines()[awaited].status != LineIs::NotReached) {
             past.acts.push_back({clock.timeOfAct(run.now()), plan->lines[awaited].text});
             awaited = plan->lines.size();
         }

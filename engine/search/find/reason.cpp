@@ -23,12 +23,12 @@ bool isFaultLine(const scenario::parser::Line& line)
 /// Whether the failure shows by itself that something has happened.
 bool needsAnEvent(const Draft& draft, const Symptom& violation)
 {
-    using When = scenario::parser::Expect::When;
+    using When = scenario::parser::Expect::Kind;
     const auto& first = draft.lines.front();
     const auto* expect = std::get_if<scenario::parser::Expect>(&first.statement);
     const bool watchesAll = expect != nullptr && !first.when
         && toText(first.statement) == violation.what
-        && (expect->when == When::Never || expect->when == When::Always);
+        && (expect->kind == When::Never || expect->kind == When::Always);
     return watchesAll || violation.anomaly() != Anomaly::None;
 }
 

@@ -96,7 +96,7 @@ Result<scenario::parser::PlanPtr> watchingFor(const std::string& line,
     draft.lines.insert(draft.lines.end(), plan.scenario.lines.begin(), plan.scenario.lines.end());
     const auto parsed = scenario::parser::parseScenario(textOf(draft));
     const std::array known{plan.protocol};
-    return parsed ? prepare(*parsed, {}, known) : parsed.error();
+    return parsed ? preparePlan(*parsed, {}, known) : parsed.error();
 }
 
 class Searcher

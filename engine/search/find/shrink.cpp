@@ -14,13 +14,13 @@ namespace lightcone::search::find {
 namespace {
 
 using namespace std::chrono_literals;
-using scenario::parser::When;
+using scenario::parser::LineTiming;
 
 constexpr std::size_t maxShrinkAttempts = 4000;
 
 std::optional<Duration> timeOf(const scenario::parser::Line& line)
 {
-    const bool fixed = line.when && line.when->kind == When::Kind::At;
+    const bool fixed = line.when && line.when->kind == LineTiming::Kind::At;
     return fixed ? std::optional(line.when->time) : std::nullopt;
 }
 
@@ -233,7 +233,7 @@ private:
             // An earlier look would show a cluster that has had less time to react.
             const auto* expect = std::get_if<scenario::parser::Expect>(&m_best.lines[i].statement);
             const bool looks =
-                expect != nullptr && expect->when == scenario::parser::Expect::When::Now;
+                expect != nullptr && expect->kind == scenario::parser::Expect::Kind::Now;
             const auto latest = looks && next == time ? Duration::max() : next.value_or(*time);
             for (const auto grid : grids) {
                 if (*time % grid == 0ns) {

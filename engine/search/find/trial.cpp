@@ -16,10 +16,10 @@ bool needsHistory(const scenario::parser::Plan& plan)
     return !plan.interventions.empty()
         || std::ranges::any_of(plan.lines, [](const scenario::parser::PlannedLine& line) {
                const auto* expect = std::get_if<scenario::parser::Expect>(&line.line.statement);
-               using When = scenario::parser::Expect::When;
+               using When = scenario::parser::Expect::Kind;
                return (expect != nullptr
-                       && (expect->when == When::Linearizable
-                           || expect->when == When::NoWriteErased))
+                       && (expect->kind == When::Linearizable
+                           || expect->kind == When::NoWriteErased))
                    || !line.about.empty() || (line.query && line.query->usesEvents());
            });
 }
@@ -52,10 +52,10 @@ public:
     bool seesFailure(const session::Runner& run, AttemptResult& result)
     {
         const auto& lines = run.lines();
-        for (; m_next < lines.size() && lines[m_next].is != Is::Ahead; ++m_next) {
+        for (; m_next < lines.size() && lines[m_next].status != Is::NotReached; ++m_next) {
             const auto& line = run.plan().lines[m_next];
             if (std::holds_alternative<scenario::parser::Act>(line.line.statement)) {
-                result.stuck = lines[m_next].is == Is::Failed ? std::optional(m_next) : result.stuck;
+                result.stuck = lines[m_next].status == Is::Failed ? std::optional(m_next) : result.stuck;
             } else if (m_expected == nullptr
                            ? !std::holds_alternative<scenario::parser::Say>(line.line.statement)
                            : m_expected->what == line.text) {
@@ -67,7 +67,7 @@ public:
             }
         }
         for (const auto i : m_open) {
-            if (lines[i].is == Is::Failed && wasChecked(run, i)) {
+            if (lines[i].status == Is::Failed && wasChecked(run, i)) {
                 result.violation = m_expected != nullptr ? *m_expected : Symptom{run.plan().lines[i].text};
                 result.violation->isInvariant = false;
                 result.violation->how = "it failed";
@@ -75,10 +75,10 @@ public:
                 result.line = i;
                 return true;
             }
-            m_held = m_held || lines[i].is == Is::Held;
+            m_held = m_held || lines[i].status == Is::Passed;
         }
         std::erase_if(m_open, [&](std::size_t i) {
-            return lines[i].is == Is::Held || lines[i].is == Is::Failed;
+            return lines[i].status == Is::Passed || lines[i].status == Is::Failed;
         });
         return result.stuck.has_value();
     }
@@ -87,7 +87,7 @@ public:
     [[nodiscard]] bool hasHeld() const { return m_held || !m_open.empty(); }
 
 private:
-    using Is = scenario::interpreter::LineState::Is;
+    using Is = scenario::interpreter::LineState::Status;
 
     static bool wasChecked(const session::Runner& run, std::size_t line)
     {
@@ -126,7 +126,7 @@ void Draft::add(const std::string& text, std::optional<Instant> at)
     if (auto line = scenario::parser::parseLine(text)) {
         if (at) {
             line->when =
-                scenario::parser::When{scenario::parser::When::Kind::At, at->time_since_epoch()};
+                scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::At, at->time_since_epoch()};
         }
         lines.push_back(std::move(*line));
     }
@@ -143,7 +143,7 @@ void Draft::set(const std::string& key, std::uint64_t value)
 Result<scenario::parser::PlanPtr> planOfText(const std::string& text)
 {
     const auto parsed = scenario::parser::parseScenario(text);
-    return parsed ? prepare(*parsed) : parsed.error();
+    return parsed ? preparePlan(*parsed) : parsed.error();
 }
 
 std::string textOf(const Draft& draft)
@@ -183,7 +183,7 @@ AttemptResult tryOut(const scenario::parser::PlanPtr& plan, const Symptom* reque
     }
     result.reached = static_cast<std::size_t>(
         std::ranges::count_if(run.lines(), [](const scenario::interpreter::LineState& line) {
-            return line.is != scenario::interpreter::LineState::Is::Ahead;
+            return line.status != scenario::interpreter::LineState::Status::NotReached;
         }));
     return result;
 }
@@ -192,7 +192,7 @@ Attempt tryPossibleLines(Draft& draft, const Symptom& requested)
 {
     for (std::size_t trials = 1;; ++trials) {
         const auto parsed = scenario::parser::parseScenario(textOf(draft));
-        const auto plan = parsed ? prepare(*parsed) : fail({});
+        const auto plan = parsed ? preparePlan(*parsed) : fail({});
         Attempt attempt{.runCount = trials};
         std::optional<std::size_t> useless;
         if (plan) {

@@ -36,7 +36,7 @@ struct Symptom
 /// A scenario that is being written, without comments. Each statement has one line of its own.
 struct Draft
 {
-    scenario::parser::Cluster cluster{};
+    scenario::parser::ClusterLine cluster{};
     std::vector<scenario::parser::Line> lines{};
 
     /// Parses the text and appends it as a line at that time. Ignores a text with a syntax error.

@@ -21,7 +21,7 @@ bool needsEventNumbers(const DraftLine& line)
 void rewriteDraftLine(DraftLine& line, const scenario::parser::Line& requested)
 {
     if (line.line != requested) {
-        line.text = scenario::parser::respelled(line.text, requested);
+        line.text = scenario::parser::rewriteStatement(line.text, requested);
         line.line = requested;
     }
 }
@@ -34,7 +34,7 @@ void DraftLine::setTime(std::optional<Instant> at)
     requested.when.reset();
     if (at) {
         requested.when =
-            scenario::parser::When{scenario::parser::When::Kind::At, at->time_since_epoch()};
+            scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::At, at->time_since_epoch()};
     }
     rewriteDraftLine(*this, requested);
 }
@@ -55,7 +55,7 @@ void DraftLine::setStatement(scenario::parser::Statement statement)
 
 std::optional<Instant> startOfLine(const scenario::parser::Line& line, std::optional<Instant> clock)
 {
-    if (line.when && line.when->kind == scenario::parser::When::Kind::At) {
+    if (line.when && line.when->kind == scenario::parser::LineTiming::Kind::At) {
         return std::max(clock.value_or(Instant{}), Instant(line.when->time));
     }
     return clock && line.when ? saturatedSum(*clock, line.when->time) : clock;
@@ -161,7 +161,7 @@ void Draft::moveTo(Lines::iterator line, Instant at)
 Draft::Lines::iterator Draft::insert(const faults::actions::Act& act, Instant at)
 {
     const scenario::parser::Line manual{
-        .when = scenario::parser::When{scenario::parser::When::Kind::Event}, .statement = act};
+        .when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event}, .statement = act};
     const auto line = m_lines.insert(m_lines.end(), {.line = manual, .pinned = act});
     moveTo(line, at);
     return line;

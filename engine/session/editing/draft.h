@@ -33,7 +33,7 @@ struct DraftLine
     }
     [[nodiscard]] bool isManual() const
     {
-        return line && line->when && line->when->kind == scenario::parser::When::Kind::Event;
+        return line && line->when && line->when->kind == scenario::parser::LineTiming::Kind::Event;
     }
     [[nodiscard]] bool isScripted() const { return line && !isManual(); }
     [[nodiscard]] bool waits() const

@@ -13,7 +13,7 @@ namespace lightcone::session {
 namespace {
 
 /// A line runs before the steps of its instant, so an act that came after one needs a later time.
-Instant timeOfManualAct(const trace::Trace& trace, const scenario::parser::When& when)
+Instant timeOfManualAct(const trace::Trace& trace, const scenario::parser::LineTiming& when)
 {
     const auto at = saturatedSum(when.event ? trace[when.event].at : Instant{}, when.time);
     for (auto id = when.event; id && trace[id].at == at && at != Instant{}; --id.value) {
@@ -47,7 +47,7 @@ std::optional<faults::actions::MessageName> nameOfMessage(EventId message, const
 Instant endOfLine(const DraftLine& line, const scenario::interpreter::LineState& state,
                   const trace::Trace& trace)
 {
-    using Is = scenario::interpreter::LineState::Is;
+    using Is = scenario::interpreter::LineState::Status;
     if (const auto* run = line.as<scenario::parser::RunFor>()) {
         return saturatedSum(line.begin, run->time);
     }
@@ -55,11 +55,11 @@ Instant endOfLine(const DraftLine& line, const scenario::interpreter::LineState&
     if (until == nullptr) {
         return line.begin;
     }
-    if (state.is == Is::NotChecked) {
+    if (state.status == Is::NotChecked) {
         return saturatedSum(line.begin,
-                            until->within.value_or(scenario::interpreter::Options{}.longestWait));
+                            until->within.value_or(scenario::interpreter::InterpreterOptions{}.maxWait));
     }
-    return state.is == Is::Held ? std::max(line.begin, state.at ? trace[state.at].at : Instant{})
+    return state.status == Is::Passed ? std::max(line.begin, state.at ? trace[state.at].at : Instant{})
                                 : Instant::max();
 }
 
@@ -160,7 +160,7 @@ void Draft::readManualActs(const SimulationView& view)
 
 void Draft::readScript(const Runner& run, const SimulationView& view)
 {
-    using Is = scenario::interpreter::LineState::Is;
+    using Is = scenario::interpreter::LineState::Status;
     const auto lines = script();
     Instant clock{};
     bool isCut = false;
@@ -171,12 +171,12 @@ void Draft::readScript(const Runner& run, const SimulationView& view)
         line.begin = startOfLine(*line.line, clock).value();
         if (isCut || (view.scriptEnd && i >= view.scriptEnd->line)) {
             line.obsolete = "the run skipped this line";
-        } else if (state.is == Is::Failed
+        } else if (state.status == Is::Failed
                    && (isAct || line.waits() || line.as<scenario::parser::Let>() != nullptr)) {
             line.obsolete = "this line failed";
         } else if (line.as<scenario::parser::Stop>() != nullptr && line.begin < m_end) {
             line.obsolete = "the run continued past this line";
-        } else if (isAct && state.is == Is::Done) {
+        } else if (isAct && state.status == Is::Done) {
             line.event = actEventBefore(*m_trace, state.at);
             line.begin = (*m_trace)[line.event].at;
         }

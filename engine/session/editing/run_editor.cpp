@@ -18,7 +18,7 @@ Result<scenario::parser::PlanPtr> planOfText(const std::string& text,
                                              scenario::parser::Protocols known)
 {
     auto parsed = scenario::parser::parseScenario(text);
-    return parsed ? prepare(std::move(*parsed), {}, known) : parsed.error();
+    return parsed ? preparePlan(std::move(*parsed), {}, known) : parsed.error();
 }
 
 /// Continues with another plan from the last keyframe that its changes do not touch; nullptr if
@@ -103,8 +103,8 @@ public:
     {
         for (; m_index < m_lines.size(); ++m_index) {
             auto* line = m_lines[m_index];
-            const auto is = m_run.lines()[m_index].is;
-            if (is == Is::Ahead || (is == Is::Waiting && line->waits())) {
+            const auto is = m_run.lines()[m_index].status;
+            if (is == Is::NotReached || (is == Is::Waiting && line->waits())) {
                 return next > m_due[m_index] ? line : nullptr;
             }
             if (is == Is::Failed && line->as<scenario::parser::Expect>() == nullptr
@@ -118,11 +118,11 @@ public:
     /// Why that line has failed; empty if it is only late.
     [[nodiscard]] std::string failure() const
     {
-        return m_run.lines()[m_index].is == Is::Failed ? m_run.report()[m_index].verdict.text : "";
+        return m_run.lines()[m_index].status == Is::Failed ? m_run.report()[m_index].verdict.text : "";
     }
 
 private:
-    using Is = scenario::interpreter::LineState::Is;
+    using Is = scenario::interpreter::LineState::Status;
 
     const Runner& m_run;
     std::vector<DraftLine*> m_lines;
@@ -263,7 +263,7 @@ Result<EditedRun> RunEditor::preview(const FaultEdit& edit, const Progress& prog
     const auto number = draft.editedLine();
     std::size_t index = 0;
     for (const auto& each : simulation->run().plan().scenario.lines) {
-        const bool isManual = each.when && each.when->kind == scenario::parser::When::Kind::Event;
+        const bool isManual = each.when && each.when->kind == scenario::parser::LineTiming::Kind::Event;
         if (number != 0 && each.position.line >= number) {
             edited.line = each.position.line;
             edited.fault = isManual ? EventId(each.when->event.value + 1)

@@ -60,7 +60,7 @@ void readText(std::ifstream& in, LibraryEntry& entry)
             opening.push_back(faults::actions::parseCommentLine(std::string_view(line).substr(1)));
         }
     }
-    const auto read = scenario::parser::readOpening(opening);
+    const auto read = scenario::parser::parseHeader(opening);
     entry.title = opening.empty() ? entry.file.stem().string() : read.title;
     entry.summary = read.summary;
     entry.topics = read.topics;

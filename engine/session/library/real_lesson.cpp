@@ -33,7 +33,7 @@ public:
 
     /// `after`: the text before it.
     [[nodiscard]] scenario::pacing::Focus
-    focusOf(const std::vector<scenario::parser::Subject>& subjects, EventId after,
+    focusOf(const std::vector<scenario::parser::FocusTarget>& subjects, EventId after,
             EventId text) const
     {
         scenario::pacing::Focus focus;

@@ -37,11 +37,11 @@ Result<Recording> recordTwin(const std::string& path, const trace::Trace& real,
         if (same) {
             matched = same;
             line.when.emplace();
-            line.when->kind = scenario::parser::When::Kind::At;
+            line.when->kind = scenario::parser::LineTiming::Kind::At;
             line.when->time = real[same].at - Instant();
         }
     }
-    const auto plan = scenario::parser::prepare(std::move(*twin));
+    const auto plan = scenario::parser::preparePlan(std::move(*twin));
     return plan ? recordScenario(*plan, progress) : plan.error();
 }
 

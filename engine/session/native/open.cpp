@@ -62,7 +62,7 @@ openScenario(std::string_view text, std::string file,
     if (!scenario) {
         return scenario.error();
     }
-    auto plan = realigned(prepare(std::move(*scenario), overrides));
+    auto plan = realigned(preparePlan(std::move(*scenario), overrides));
     if (!plan) {
         return plan.error();
     }

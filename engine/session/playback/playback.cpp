@@ -59,7 +59,7 @@ void Playback::approach(const trace::TracePtr& trace, EventId last, Instant now,
     const auto maxCarried = std::chrono::milliseconds(20) + m_minSleep;
     carryOver(now, m_factor, maxCarried);
     m_next = next;
-    m_factor = scenario::pacing::factorAt(*trace, last, next);
+    m_factor = scenario::pacing::speedFactorAt(*trace, last, next);
 }
 
 Duration Playback::sleepBefore(Instant next) const

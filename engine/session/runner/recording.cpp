@@ -94,7 +94,7 @@ Result<scenario::parser::PlanPtr> planOf(const std::string& path,
         return text.error();
     }
     auto scenario = scenario::parser::parseScenario(*text, path);
-    return scenario ? realigned(prepare(std::move(*scenario), overrides)) : scenario.error();
+    return scenario ? realigned(preparePlan(std::move(*scenario), overrides)) : scenario.error();
 }
 
 Result<Recording> recordScenario(const scenario::parser::PlanPtr& plan, const Progress& work)
@@ -168,7 +168,7 @@ Result<Replayed> replay(const Recording& recording, const Progress& work)
     if (!scenario) {
         return scenario.error();
     }
-    const auto plan = prepare(std::move(*scenario));
+    const auto plan = preparePlan(std::move(*scenario));
     if (!plan) {
         return plan.error();
     }

@@ -24,16 +24,16 @@ thread_local LineFollower lineFollower = nullptr;
 std::size_t runningLineOf(const scenario::parser::Plan& plan,
                           const std::vector<scenario::interpreter::LineState>& states)
 {
-    using Is = scenario::interpreter::LineState::Is;
+    using Is = scenario::interpreter::LineState::Status;
     if (states.empty()) {
         return plan.scenario.cluster.firstLine;
     }
     const auto hasBegun = [](const scenario::interpreter::LineState& state) {
-        return state.is != Is::Ahead;
+        return state.status != Is::NotReached;
     };
     const auto next =
         static_cast<std::size_t>(std::ranges::partition_point(states, hasBegun) - states.begin());
-    const bool waits = next > 0 && states[next - 1].is == Is::Waiting
+    const bool waits = next > 0 && states[next - 1].status == Is::Waiting
         && (statementOf<scenario::parser::RunFor>(plan.lines[next - 1]) != nullptr
             || statementOf<scenario::parser::Until>(plan.lines[next - 1]) != nullptr);
     return plan.lines[waits || next == states.size() ? next - 1 : next].line.position.line;
@@ -71,21 +71,21 @@ Runner::Runner(scenario::parser::PlanPtr plan)
     , m_paused(m_plan->setup->members.size(), false)
 {
 
-    if (auto mark = strayMarkIn(m_plan->scenario.cluster); !mark.empty()) {
-        m_script.remark({m_plan->scenario.cluster.firstLine, {}, std::move(mark)});
+    if (auto mark = punctuationWarning(m_plan->scenario.cluster); !mark.empty()) {
+        m_script.addWarning({m_plan->scenario.cluster.firstLine, {}, std::move(mark)});
     }
-    if (auto why = whyMistakeCannotAct(*m_plan)) {
-        m_script.remark({m_plan->scenario.cluster.firstLine, {}, std::move(*why)});
+    if (auto why = whyBugCannotTrigger(*m_plan)) {
+        m_script.addWarning({m_plan->scenario.cluster.firstLine, {}, std::move(*why)});
     }
     if (const auto& lines = m_plan->scenario.experiment; !lines.empty()) {
-        m_script.remark(
+        m_script.addWarning(
             {lines.front().source.position().line,
              {},
              "this is a single run: only 'lightcone-cli experiment' reads the experiment lines"});
     }
     const RunOutput none;
     WorldPort port(*this, none);
-    m_script.settle(port);
+    m_script.completeReadyLines(port);
 }
 
 Runner::Runner(scenario::parser::PlanPtr plan, sim::World world,
@@ -203,7 +203,7 @@ bool Runner::advance(const RunOutput& output)
     WorldPort port(*this, output);
     switch (what.what) {
     case Next::What::Wait:
-        m_script.settle(port);
+        m_script.completeReadyLines(port);
         return true;
     case Next::What::Intervention:
         performIntervention(output);
@@ -212,7 +212,7 @@ bool Runner::advance(const RunOutput& output)
         performLine(output);
         break;
     case Next::What::Deadline:
-        m_script.passDeadline(what.which, port);
+        m_script.handleDeadline(what.which, port);
         break;
     default:
         m_world.step(output.sink);
@@ -270,7 +270,7 @@ void Runner::performLine(const RunOutput& output)
     if (!m_awaitsBoots && booting()
         && (statementOf<scenario::parser::Let>(line) != nullptr
             || (statementOf<scenario::parser::Act>(line) != nullptr && whyNot(line)))) {
-        m_script.answered();
+        m_script.closeQuestion();
         m_awaitsBoots = true;
         return;
     }
@@ -291,11 +291,11 @@ void Runner::performIntervention(const RunOutput& output)
     } else if (statementOf<scenario::parser::Stop>(line) != nullptr) {
         m_script.setStopped(true);
     } else if (statementOf<scenario::parser::Act>(line) != nullptr) {
-        if (const auto done = m_script.act(line, port); !done) {
+        if (const auto done = m_script.performAct(line, port); !done) {
             failed("cannot " + line.text + ": " + done.error().message);
         }
     } else if (const auto* say = statementOf<scenario::parser::Say>(line)) {
-        m_script.tell(*say, port);
+        m_script.recordNarration(*say, port);
     }
 }
 
@@ -311,10 +311,10 @@ Result<void> Runner::intervene(scenario::parser::PlannedLine line, const RunOutp
     const auto later = now() - base;
     line.line.position.line = 0; // it is not in the scenario's text
     WorldPort port(*this, output);
-    if (auto done = m_script.act(line, port); !done) {
+    if (auto done = m_script.performAct(line, port); !done) {
         return done;
     }
-    line.line.when = scenario::parser::When{scenario::parser::When::Kind::Event, later, at};
+    line.line.when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event, later, at};
     auto interventions = *m_interventions;
     interventions.resize(m_nextIntervention);
     interventions.push_back(std::move(line));
@@ -333,7 +333,7 @@ std::optional<std::string> Runner::whyNot(const scenario::parser::PlannedLine& l
         return "only actions on the cluster can be performed manually";
     }
     const auto action =
-        actionOf(scenario::parser::withNodes(*act, m_named, m_plan->about),
+        actionOf(scenario::parser::withNamesResolved(*act, m_named, m_plan->about),
                  scenario::parser::BindingContext{m_plan.get(), &cluster(), &m_world});
     return action ? m_world.whyNot(*action) : action.error().message;
 }
@@ -343,7 +343,7 @@ std::vector<analysis::checkers::Verdict> Runner::failures() const
     auto all = m_script.failures();
     for (const auto& each :
          m_monitor.anyViolated() ? m_monitor.checks() : std::vector<analysis::checkers::Check>()) {
-        if (each.verdict.isViolated() && !m_script.expectsBroken(each.card.name)) {
+        if (each.verdict.isViolated() && !m_script.expectsViolation(each.card.name)) {
             all.push_back(
                 analysis::checkers::Verdict::violated(
                     "'" + each.card.name + "' was violated: " + each.verdict.text, each.recorded)
@@ -353,14 +353,14 @@ std::vector<analysis::checkers::Verdict> Runner::failures() const
     return all;
 }
 
-std::vector<scenario::interpreter::Remark> Runner::remarks() const
+std::vector<scenario::interpreter::RunWarning> Runner::remarks() const
 {
-    auto all = m_script.remarks(over(), &m_world.network(), last());
+    auto all = m_script.warnings(over(), &m_world.network(), last());
     auto lost = lostWritesOf(m_monitor, m_world);
     for (auto& loss : lost.losses) {
         all.push_back({0, loss.at, std::move(loss.text)});
     }
-    std::ranges::stable_sort(all, {}, &scenario::interpreter::Remark::at);
+    std::ranges::stable_sort(all, {}, &scenario::interpreter::RunWarning::at);
     return all;
 }
 

@@ -110,19 +110,19 @@ public:
     }
 
     /// The line with the newest question, until a later line is executed.
-    [[nodiscard]] std::optional<std::size_t> asked() const { return m_script.asked(); }
-    void answered() { m_script.answered(); }
+    [[nodiscard]] std::optional<std::size_t> asked() const { return m_script.openQuestion(); }
+    void answered() { m_script.closeQuestion(); }
 
     /// Skips all lines that are left. Expectations that have begun are still judged, so the run is
     /// that of the scenario without those lines.
-    void leaveScript() { m_script.leave(last()); }
+    void leaveScript() { m_script.skipRemainingLines(last()); }
     [[nodiscard]] const std::optional<scenario::interpreter::ScriptEnd>& scriptEnd() const
     {
         return m_script.end();
     }
 
     /// Repeats what another run of the same events did.
-    void leaveScript(const scenario::interpreter::ScriptEnd& end) { m_script.leave(end); }
+    void leaveScript(const scenario::interpreter::ScriptEnd& end) { m_script.skipRemainingLines(end); }
 
     /// The newest text, question or verdict.
     [[nodiscard]] const scenario::interpreter::LessonStop& newestStop() const
@@ -135,7 +135,7 @@ public:
 
     /// The remarks so far, by event. An idle rule has one when it is removed or the scenario is
     /// over. The cost does not depend on the length of the run.
-    [[nodiscard]] std::vector<scenario::interpreter::Remark> remarks() const;
+    [[nodiscard]] std::vector<scenario::interpreter::RunWarning> remarks() const;
 
 private:
     struct Next
@@ -157,7 +157,7 @@ private:
     sim::World m_world;
     analysis::checkers::InvariantMonitor m_monitor;
 
-    scenario::interpreter::Script m_script;
+    scenario::interpreter::Interpreter m_script;
     scenario::parser::NamedNodes m_named;
     bool m_awaitsBoots = false; ///< an act needs nodes that have not started yet
 

@@ -198,7 +198,7 @@ std::string scenarioOf(const scenario::parser::Plan& plan, const SimulationView&
          ++i) {
         // Marked as an intervention, the line is left out of the text.
         auto& left = script.lines.emplace_back(plan.lines[i].line);
-        left.when = scenario::parser::When{scenario::parser::When::Kind::Event};
+        left.when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event};
     }
     // Leaving the script also leaves out the end of each fault that still lasts.
     std::unique_ptr<Runner> run;
@@ -208,7 +208,7 @@ std::string scenarioOf(const scenario::parser::Plan& plan, const SimulationView&
                 run = view.runAt(end);
             }
             if (!run->lines()[i].decidedAt) {
-                script.text = withoutLength(script.text, line);
+                script.text = withoutFaultDuration(script.text, line);
             }
         }
     }

@@ -12,7 +12,7 @@ namespace lightcone::session {
 /// ofEvents: the focus of a query about events.
 scenario::pacing::Focus focusOfSubjects(
     const scenario::parser::Plan&, const scenario::parser::PlannedLine&,
-    const std::vector<scenario::parser::Subject>&, const analysis::query::ClusterView&,
+    const std::vector<scenario::parser::FocusTarget>&, const analysis::query::ClusterView&,
     const std::function<scenario::pacing::Focus(const analysis::query::Query&)>& ofEvents);
 
 /// The newest events after one, and up to another, for which a query holds.

@@ -33,7 +33,7 @@ public:
     {
         const auto& plan = run.plan();
         for (std::size_t i = 0; i < plan.lines.size(); ++i) {
-            if (run.lines()[i].is == scenario::interpreter::LineState::Is::Done
+            if (run.lines()[i].status == scenario::interpreter::LineState::Status::Done
                 && std::holds_alternative<scenario::parser::Act>(plan.lines[i].line.statement)) {
                 add(plan.lines[i], actBefore(run.lines()[i].at));
             }

@@ -61,8 +61,8 @@ Runner::WorldPort::focusOf(const scenario::parser::PlannedLine& line, EventId af
                 scenario::parser::queryWithNames(query->text(), namedNodes(), about(), scope);
             query = read ? *read : query;
         } else {
-            what = scenario::parser::withNode(what, namedNodes(), about());
-            to = to ? scenario::parser::withNode(*to, namedNodes(), about()) : to;
+            what = scenario::parser::withNameResolved(what, namedNodes(), about());
+            to = to ? scenario::parser::withNameResolved(*to, namedNodes(), about()) : to;
         }
     }
     return std::make_shared<const scenario::pacing::Focus>(focusOfSubjects(
@@ -88,7 +88,7 @@ EventId Runner::WorldPort::record(trace::Kind kind, std::string text, std::uint8
 Result<void> Runner::WorldPort::nameNode(const scenario::parser::Let& let)
 {
     const auto named =
-        scenario::parser::nodeToName(let, m_runner.m_named, {&m_runner.plan(), &nodes()});
+        scenario::parser::resolveLet(let, m_runner.m_named, {&m_runner.plan(), &nodes()});
     if (!named) {
         return named.error();
     }
@@ -100,7 +100,7 @@ Result<void> Runner::WorldPort::perform(const scenario::parser::PlannedLine& lin
 {
     auto& world = m_runner.m_world;
     const auto& written = std::get<scenario::parser::Act>(line.line.statement);
-    const auto meant = scenario::parser::withNodes(written, m_runner.m_named, about());
+    const auto meant = scenario::parser::withNamesResolved(written, m_runner.m_named, about());
     const auto action =
         actionOf(meant, scenario::parser::BindingContext{&m_runner.plan(), &nodes(), &world});
     if (!action) {
@@ -114,7 +114,7 @@ Result<void> Runner::WorldPort::perform(const scenario::parser::PlannedLine& lin
         return done;
     }
     const auto remark = [&](std::string text) {
-        m_runner.m_script.remark({line.line.position.line, act, std::move(text)});
+        m_runner.m_script.addWarning({line.line.position.line, act, std::move(text)});
     };
     if (disk && disk != forgettable(world, *action)) {
         remark(fmt::format("the disk of {} lost writes that it had acknowledged",

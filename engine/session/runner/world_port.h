@@ -24,7 +24,7 @@ public:
     {
         return m_runner.m_world.openRequests();
     }
-    [[nodiscard]] bool canGoOn() const override { return m_runner.m_world.nextDue().has_value(); }
+    [[nodiscard]] bool canContinue() const override { return m_runner.m_world.nextDue().has_value(); }
     std::shared_ptr<const scenario::pacing::Focus> focusOf(const scenario::parser::PlannedLine&,
                                                            EventId after) override;
     EventId record(trace::Kind, std::string text, std::uint8_t detail, EventId cause) override;

@@ -18,7 +18,7 @@ scenario::parser::PlanPtr withStepsOf(const scenario::parser::PlanPtr& plan,
     }
     // The defaults of that release may contradict a setting that it did not have.
     const auto old =
-        prepare(plan->scenario, {{key, std::string(release)}}, std::array{plan->protocol});
+        preparePlan(plan->scenario, {{key, std::string(release)}}, std::array{plan->protocol});
     return old ? *old : plan;
 }
 

@@ -234,7 +234,7 @@ Result<scenario::parser::PlanPtr> realigned(Result<scenario::parser::PlanPtr> pr
     }
     auto parsed = scenario::parser::parseScenario(withMarks(text, moved), plan->scenario.file);
     const auto again =
-        parsed ? prepare(std::move(*parsed), {}, std::array{plan->protocol}) : parsed.error();
+        parsed ? preparePlan(std::move(*parsed), {}, std::array{plan->protocol}) : parsed.error();
     if (!again) {
         return again.error();
     }

@@ -136,7 +136,7 @@ Result<void> restoreBranch(RestoredBranch& branch, const RestoredBranch* parent,
                            const std::string& file, const Progress& progress)
 {
     auto parsed = scenario::parser::parseScenario(branch.saved.scenario, file);
-    auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
+    auto plan = parsed ? preparePlan(std::move(*parsed)) : parsed.error();
     if (!plan) {
         return plan.error();
     }
@@ -258,7 +258,7 @@ Result<std::vector<RestoredBranch>> restoreBranches(std::string_view text, const
 {
     // An error in the file's own lines comes first, because the other branches depend on them.
     auto parsed = scenario::parser::parseScenario(text, file);
-    const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
+    const auto plan = parsed ? preparePlan(std::move(*parsed)) : parsed.error();
     auto saved = plan ? readBranches(text, file) : plan.error();
     if (!saved) {
         return saved.error();

@@ -52,7 +52,7 @@ Result<void> checkBranchOfPage(const session::SavedBranch& branch, std::string_v
         std::max(marks.steps.empty() ? EventId{} : marks.steps.rbegin()->first,
                  marks.fingerprints.empty() ? EventId{} : marks.fingerprints.rbegin()->first);
     for (const auto& line : parsed->lines) {
-        if (line.when && line.when->kind == scenario::parser::When::Kind::Event) {
+        if (line.when && line.when->kind == scenario::parser::LineTiming::Kind::Event) {
             last = std::max(last, line.when->event);
         }
     }

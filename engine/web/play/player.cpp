@@ -49,7 +49,7 @@ Result<PageTranslations> readTranslations(const boost::json::object& opening)
             return added.error();
         }
     }
-    auto narration = scenario::parser::Narration::parse(textAt(opening, "narration"));
+    auto narration = scenario::parser::ScenarioTranslation::parse(textAt(opening, "narration"));
     const auto own = narration ? translations.own.add(textAt(opening, "pageWords")) : narration.error();
     if (!own) {
         return own.error();
@@ -122,7 +122,7 @@ private:
     render::Point m_tapped{};
     Duration m_sinceColumn{};
     explain::episodes::EpisodeLogReader m_reader;
-    scenario::parser::LoadWatch m_loads;
+    scenario::parser::LoadTracker m_loads;
     trace::TracePtr m_loadsOf;
     std::map<std::string_view, std::string> m_sent; ///< the parts of the column, by their names
     std::string m_once; ///< further members of the next frame
@@ -188,7 +188,7 @@ void Player::Page::restart()
 /// Begins the lesson with what the grader finds in the student's work.
 void Player::Page::resume(const std::string& work, std::string_view attempt)
 {
-    const auto plan = scenario::parser::prepare(lesson).value();
+    const auto plan = scenario::parser::preparePlan(lesson).value();
     const auto grades = work.empty() ? lessons::Grades() : gradeInPage(plan, work);
     const auto begun =
         grades ? begin(restartedSession(*plan, work, *grades, !attempt.empty())) : grades.error();
@@ -245,7 +245,7 @@ void Player::Page::playFreely()
 void Player::Page::showMistake(std::size_t number)
 {
     const auto name = session->about().card.mistakes.at(number).name;
-    const auto plan = scenario::parser::prepare(lesson, {{"mistake", name}});
+    const auto plan = scenario::parser::preparePlan(lesson, {{"mistake", name}});
     if (!plan) {
         notice = plan.error().message;
     } else if (machine().hasEnded()) {
@@ -421,7 +421,7 @@ void Player::Page::openWithSettings(std::string_view settings)
     auto other = lesson;
     other.cluster.settings = line ? line->cluster.settings : other.cluster.settings;
     const auto plan =
-        line ? scenario::parser::prepare(std::move(other), line->cluster.settings) : line.error();
+        line ? scenario::parser::preparePlan(std::move(other), line->cluster.settings) : line.error();
     auto parsed =
         plan ? scenario::parser::parseScenario(textOf((*plan)->scenario, false)) : plan.error();
     if (parsed) {
@@ -457,7 +457,7 @@ void Player::Page::save()
     // Free play, or an attempt at another task, may have solved a task too.
     if (machine().isNarrating() && !machine().offers().tasks.empty()
         && progressOf(machine()) != "solved") {
-        if (const auto grades = gradeInPage(scenario::parser::prepare(lesson).value(), text)) {
+        if (const auto grades = gradeInPage(scenario::parser::preparePlan(lesson).value(), text)) {
             session->machine().restoreFromGrades({grades->tasks});
         }
     }
@@ -562,7 +562,7 @@ void Player::Page::readRun()
     if (std::exchange(m_loadsOf, shown.trace) != shown.trace) {
         m_loads = {};
     }
-    m_loads.grow(*shown.trace, session->end().event);
+    m_loads.update(*shown.trace, session->end().event);
     hasTraffic = m_loads.end() > session->end().instant;
     if (showsEpisodes()) {
         while (!m_reader.read(shown)) { }

@@ -33,7 +33,7 @@ Result<PageTranslations> PageTranslations::of(const Source& source, std::string_
     if (const auto added = translations.own.add(own, file.string()); !added) {
         return added.error();
     }
-    auto narration = scenario::parser::Narration::beside(source.file, name);
+    auto narration = scenario::parser::ScenarioTranslation::loadFor(source.file, name);
     if (!narration) {
         return narration.error();
     }
@@ -48,7 +48,7 @@ Result<PageTranslations> PageTranslations::of(const Source& source, std::string_
 
 std::string PageTranslations::translate(std::string_view text) const
 {
-    return narration.knows(text) ? narration(text) : pictures.translate(text);
+    return narration.hasTranslation(text) ? narration(text) : pictures.translate(text);
 }
 
 } // namespace lightcone::web

@@ -15,7 +15,7 @@ struct PageTranslations
 {
     std::string language = "en";
     language::Phrases own{}; ///< the page's own words: buttons and headings
-    scenario::parser::Narration narration{};
+    scenario::parser::ScenarioTranslation narration{};
     render::Vocabulary pictures{};
 
     /// The error says that the language is unknown, or what is wrong with the file's translation.

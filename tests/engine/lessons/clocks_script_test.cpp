@@ -19,7 +19,7 @@ using testing::Not;
 
 trace::TracePtr troubledRaft()
 {
-    const auto plan = scenario::parser::prepare(
+    const auto plan = scenario::parser::preparePlan(
         scenario::parser::parseScenario(
             "cluster raft nodes=3 clients=2 seed=4 loss=10% duplicate=10% "
             "reorder=30%\nload rate=50/s\nrun 400ms\ncrash n1\nrun 100ms\n"

@@ -49,15 +49,15 @@ TEST_P(LessonPath, HasButtonsTasksAndAControl)
     std::size_t tasks = 0;
     std::size_t controls = 0;
     for (const auto& [entry, scenario] : lessons) {
-        EXPECT_TRUE(!entry.core || !scenario.offers.tries.empty()) << entry.file;
-        for (const auto& each : scenario.offers.tries) {
-            EXPECT_TRUE(!entry.core || (!each.lines.empty() && !each.then.empty())) << each.text;
+        EXPECT_TRUE(!entry.core || !scenario.exercises.tries.empty()) << entry.file;
+        for (const auto& each : scenario.exercises.tries) {
+            EXPECT_TRUE(!entry.core || (!each.lines.empty() && !each.outcomeText.empty())) << each.text;
         }
-        for (const auto& task : scenario.offers.tasks) {
+        for (const auto& task : scenario.exercises.tasks) {
             EXPECT_FALSE(task.hint.empty() || task.solution.empty()) << task.text;
         }
-        tasks += scenario.offers.tasks.size();
-        controls += scenario.offers.controls.size();
+        tasks += scenario.exercises.tasks.size();
+        controls += scenario.exercises.controls.size();
     }
     EXPECT_GE(tasks, 3U);
     EXPECT_GE(controls, 1U);

@@ -14,7 +14,7 @@ struct DrawnRun
     explicit DrawnRun(const std::string& text)
         : recording(
             session::recordScenario(
-                scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value())
+                scenario::parser::preparePlan(scenario::parser::parseScenario(text).value()).value())
                 .value())
         , about(recording.trace->about())
         , state(recording.states->at(EventId(recording.trace->size())))

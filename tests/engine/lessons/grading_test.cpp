@@ -46,7 +46,7 @@ std::string homework(std::string_view from = {}, std::string_view to = {})
 
 scenario::parser::PlanPtr planOfHomework(const std::string& text)
 {
-    return prepare(scenario::parser::parseScenario(text).value()).value();
+    return preparePlan(scenario::parser::parseScenario(text).value()).value();
 }
 
 /// What the window saves after these acts by hand. `run D` lets time pass.

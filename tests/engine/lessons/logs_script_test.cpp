@@ -30,7 +30,7 @@ std::string logRowOf(const Board& board, std::uint32_t node)
 
 session::Recording raftRun(const std::string& text)
 {
-    return session::recordScenario(prepare(scenario::parser::parseScenario(text).value()).value())
+    return session::recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value())
         .value();
 }
 

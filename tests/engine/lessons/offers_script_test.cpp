@@ -17,7 +17,7 @@ using testing::IsEmpty;
 
 scenario::parser::PlanPtr planOfText(const std::string& text)
 {
-    return prepare(scenario::parser::parseScenario(text).value()).value();
+    return preparePlan(scenario::parser::parseScenario(text).value()).value();
 }
 
 std::vector<std::string> diagnosticsIn(const scenario::parser::PlanPtr& plan)
@@ -70,7 +70,7 @@ say "Choose."
     for (const std::size_t choice : {0U, 1U}) {
         const auto failed =
             lessons::measureChoice(plan->scenario, {lesson.run->last(), lesson.run->now()}, {},
-                               plan->scenario.offers.controls.at(0), choice)
+                               plan->scenario.exercises.controls.at(0), choice)
                 .values.at(0);
         EXPECT_GT(failed.whole.value(), 30);
         EXPECT_EQ(failed.number.value(), choice == 0 ? *failed.whole : 0);
@@ -96,11 +96,11 @@ TEST(Offers, AreReadFromTheOpening)
 #   better: 1ms than 9ms in p50
 {})",
                                              threeNodes));
-    const auto& offers = plan->scenario.offers;
+    const auto& offers = plan->scenario.exercises;
     EXPECT_EQ(plan->scenario.summary, "The summary.");
     EXPECT_THAT(plan->scenario.toTry, ElementsAre("Crash it now."));
     EXPECT_THAT(offers.tries.at(0).lines, ElementsAre("crash leader", "say \"a; b\"", "run 1s"));
-    EXPECT_EQ(offers.tries.at(0).then, "It is gone.");
+    EXPECT_EQ(offers.tries.at(0).outcomeText, "It is gone.");
     EXPECT_EQ(offers.tasks.at(0).steps.at(0).conditions.at(0).text, "count(role == leader) == 2");
     const auto& control = offers.controls.at(0);
     EXPECT_TRUE(control.isSlider);
@@ -135,10 +135,10 @@ TEST(Offers, AChoiceKeepsTheArrivalsAndTheTime)
     const auto arrivals = [&](std::size_t choice) {
         const auto text = lessons::scenarioOf(
             plan->scenario, {lesson.run->last(), lesson.run->now()},
-            lessons::withChoice({}, plan->scenario.offers.controls.at(0), choice));
+            lessons::withChoice({}, plan->scenario.exercises.controls.at(0), choice));
         const auto run = recordScenario(planOfText(text)).value();
         EXPECT_EQ(run.run->now(), lesson.run->now() + Duration(1));
-        EXPECT_EQ(run.run->plan().scenario.offers.controls.size(), 1U);
+        EXPECT_EQ(run.run->plan().scenario.exercises.controls.size(), 1U);
         std::vector<Instant> expected;
         const analysis::requests::RequestModel model(*run.trace);
         for (const auto first : model.submitted()) {

@@ -11,7 +11,7 @@ class PlayedBoard
 {
 public:
     explicit PlayedBoard(const std::string& scenario)
-        : m_recording(session::recordScenario(scenario::parser::prepare(
+        : m_recording(session::recordScenario(scenario::parser::preparePlan(
                                                   scenario::parser::parseScenario(scenario).value())
                                                   .value())
                           .value())

@@ -58,7 +58,7 @@ TEST_P(StagedPictures, KeepTheirLastStageUnderEachSettingOfAControl)
 {
     const auto lastStageOf = [](const std::string& text) {
         const auto plan =
-            scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value();
+            scenario::parser::preparePlan(scenario::parser::parseScenario(text).value()).value();
         const auto last =
             scenario::parser::stageStepsOf(*plan->scenario.stage, plan->about, std::identity())
                 .value()
@@ -68,7 +68,7 @@ TEST_P(StagedPictures, KeepTheirLastStageUnderEachSettingOfAControl)
                           shown.messages, shown.roleNames, shown.parts, last.gauges.size());
     };
     const auto lesson = session::scenarioNamed(GetParam());
-    for (const auto& control : lesson.offers.controls) {
+    for (const auto& control : lesson.exercises.controls) {
         for (const auto& choice : control.choices) {
             const lessons::LessonVariation chosen{{{control.setting, choice.value}}};
             EXPECT_TRUE(control.setting.empty()

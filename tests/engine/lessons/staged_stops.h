@@ -12,15 +12,15 @@ class StagedLesson
 public:
     StagedLesson(const std::string& name, bool inChinese)
         : recording(session::performScenario(name))
-        , narration(inChinese ? scenario::parser::Narration::beside(
+        , narration(inChinese ? scenario::parser::ScenarioTranslation::loadFor(
                                     session::scenarioFolder() / (name + ".scenario"), "zh_CN")
                                     .value()
-                              : scenario::parser::Narration())
+                              : scenario::parser::ScenarioTranslation())
         , texts(lessons::scheduleOf(recording, narration).texts)
         , words(Vocabulary::forLanguage(inChinese ? phrasesFor(recording.trace->about().card.id) : nullptr))
         , director(recording.trace,
                    [this](const std::string& text) {
-                       return narration.knows(text) ? narration(text) : words.translate(text);
+                       return narration.hasTranslation(text) ? narration(text) : words.translate(text);
                    })
         , m_index(recording.trace)
     {
@@ -62,7 +62,7 @@ public:
     }
 
     session::Recording recording;
-    scenario::parser::Narration narration;
+    scenario::parser::ScenarioTranslation narration;
     std::vector<lessons::ScheduledText> texts;
     Vocabulary words;
     scenario::parser::StageDirector director;

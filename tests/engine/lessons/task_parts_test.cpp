@@ -32,7 +32,7 @@ scenario::parser::Scenario lessonThatOffers(std::string_view opening)
 lessons::TaskStatus statusAfter(std::string_view opening, std::string_view lines)
 {
     const auto lesson = lessonThatOffers(opening);
-    return lessons::checkTaskAfterLines(lesson, lesson.offers.tasks.at(0),
+    return lessons::checkTaskAfterLines(lesson, lesson.exercises.tasks.at(0),
                                scenario::parser::splitOutsideQuotes(lines, ';'))
         .value();
 }
@@ -40,7 +40,7 @@ lessons::TaskStatus statusAfter(std::string_view opening, std::string_view lines
 std::vector<std::string> typosWith(std::string_view opening)
 {
     std::vector<std::string> sentences;
-    for (const auto& typo : lessons::typosInOffers(*prepare(lessonThatOffers(opening)).value())) {
+    for (const auto& typo : lessons::typosInOffers(*preparePlan(lessonThatOffers(opening)).value())) {
         sentences.push_back(fmt::format("{}: {}", typo.line, typo.text));
     }
     return sentences;
@@ -171,7 +171,7 @@ TEST(TaskParts, BrokenPromisesAndHistoriesAreConditions)
                                       "until n1.role == primary within 1s\n",
                                       parts);
         const auto lesson = scenario::parser::parseScenario(text).value();
-        return lessons::checkTaskAfterLines(lesson, lesson.offers.tasks.at(0),
+        return lessons::checkTaskAfterLines(lesson, lesson.exercises.tasks.at(0),
                                    {"isolate n1", "request put x 1 to n1", "run 2s",
                                     "request get x to n2", "run 1s", "crash n2"})
             .value()
@@ -189,10 +189,10 @@ TEST(TaskParts, AJudgeThatFollowsARunAgreesWithOneThatReadsItAtOnce)
                                          "#   then: kind == send and msg is RequestVote\n");
     const auto text = lessons::lessonWithLines(lesson, {"pause n1", "run 1s"});
     const auto run =
-        recordScenario(prepare(scenario::parser::parseScenario(text).value()).value()).value();
+        recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value()).value();
     const auto status = [&](std::uint64_t portion) {
         auto checker =
-            lessons::TaskChecker::create(lesson.offers.tasks.at(0), run.trace, EventId(1)).value();
+            lessons::TaskChecker::create(lesson.exercises.tasks.at(0), run.trace, EventId(1)).value();
         for (std::uint64_t last = 1; last < run.trace->size() + portion; last += portion) {
             checker.advance(*run.states, EventId(std::min(last, run.trace->size())));
         }
@@ -211,7 +211,7 @@ TEST(TaskParts, ASolutionIsListedAsAReaderWouldDoIt)
     const lessons::AttemptState attemptState{.task = 0};
     render::Staging staging{.nodeRenames = {{"n1", "server 1"}}};
     const lessons::AttemptFormatter formatter{
-        lesson.offers,
+        lesson.exercises,
         attemptState,
         std::identity(),
         {.staging = std::make_shared<render::Staging>(std::move(staging))}};
@@ -253,7 +253,7 @@ TEST(OfferTypos, IncludeOffersThatStandOutsideTheOpening)
     const auto linesIn = [](const std::string& text) {
         std::vector<std::size_t> lines;
         const auto lesson = scenario::parser::parseScenario(text).value();
-        std::ranges::transform(lesson.offers.typos, std::back_inserter(lines),
+        std::ranges::transform(lesson.exercises.typos, std::back_inserter(lines),
                                &scenario::parser::ExerciseDiagnostic::line);
         return lines;
     };
@@ -276,7 +276,7 @@ TEST(OfferTypos, AreNotFoundInWrappedSentences)
                           "# task: Do this, and only\n#   then: that.\n#   goal: n2.crashed\n"
                           "#   hint: Wait, and\n#     then: crash it. One\n#     note: be quick.\n";
     EXPECT_THAT(typosWith(opening), IsEmpty());
-    const auto task = lessonThatOffers(opening).offers.tasks.at(0);
+    const auto task = lessonThatOffers(opening).exercises.tasks.at(0);
     EXPECT_EQ(task.text, "Do this, and only then: that.");
     EXPECT_EQ(task.hint, "Wait, and then: crash it. One note: be quick.");
 }

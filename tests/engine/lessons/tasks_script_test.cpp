@@ -63,7 +63,7 @@ std::vector<TaskName> shippedTasks()
 {
     std::vector<TaskName> tasks;
     for (const auto& name : onlySimulated(lessonNames())) {
-        for (std::size_t i = scenarioNamed(name).offers.tasks.size(); i > 0; --i) {
+        for (std::size_t i = scenarioNamed(name).exercises.tasks.size(); i > 0; --i) {
             tasks.emplace_back(name, i);
         }
     }
@@ -90,7 +90,7 @@ protected:
     {
         std::vector<std::string> acts{"heal", "unrule", "load stop"};
         std::vector<std::string> cuts;
-        const auto plan = prepare(written).value();
+        const auto plan = preparePlan(written).value();
         const auto& members = plan->about.members;
         for (auto one = members.begin(); one != members.end(); ++one) {
             for (const auto* verb : {"crash", "pause", "isolate", "restart", "resume", "start"}) {
@@ -114,7 +114,7 @@ protected:
         for (const auto& button : task.buttons) {
             acts.push_back(fmt::to_string(fmt::join(button.lines, "; ")));
         }
-        for (const auto& control : written.offers.controls) {
+        for (const auto& control : written.exercises.controls) {
             for (const auto& choice : control.choices) {
                 acts.push_back(
                     control.setting.empty()
@@ -126,7 +126,7 @@ protected:
     }
 
     scenario::parser::Scenario written = scenarioNamed(GetParam().first);
-    scenario::parser::Task task = written.offers.tasks.at(GetParam().second - 1);
+    scenario::parser::Task task = written.exercises.tasks.at(GetParam().second - 1);
     ListedAttempts listed = readAttempts()[GetParam()];
 };
 
@@ -177,9 +177,9 @@ TEST_P(ShippedTask, SaysWhatIsMissingAndHasAButtonForEachRequest)
         conditions.insert(conditions.end(), step.conditions.begin(), step.conditions.end());
     }
     for (const auto& condition : conditions) {
-        EXPECT_NE(condition.otherwise, "") << condition.text;
+        EXPECT_NE(condition.failureText, "") << condition.text;
     }
-    EXPECT_EQ(task.only.text.empty(), task.only.otherwise.empty());
+    EXPECT_EQ(task.allowedVerbs.text.empty(), task.allowedVerbs.failureText.empty());
     const auto clicks = singleClicks();
     for (const auto& line : task.solution) {
         const auto request = line.substr(0, line.find(" from "));

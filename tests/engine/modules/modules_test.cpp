@@ -52,7 +52,7 @@ TEST(Modules, WhatIsNotBuiltSaysSoAndAppearsLater)
 TEST(Modules, ARecordingCanGoOnWhenItsProtocolHasCome)
 {
     const auto file = testing::TempDir() + "lightcone_late_protocol.lightcone";
-    if (const auto plan = prepare(*scenario::parser::parseScenario("cluster paxos\nrun 100ms\n"))) {
+    if (const auto plan = preparePlan(*scenario::parser::parseScenario("cluster paxos\nrun 100ms\n"))) {
         ASSERT_TRUE(session::saveRecording(*session::recordScenario(*plan), file));
     }
     if (!PartialBuild::begin()) {

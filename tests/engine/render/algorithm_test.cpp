@@ -271,7 +271,7 @@ protected:
     {
         const auto head = "cluster " + protocol + " clients=4\n";
         const auto members =
-            scenario::parser::prepare(scenario::parser::parseScenario(head).value())
+            scenario::parser::preparePlan(scenario::parser::parseScenario(head).value())
                 .value()
                 ->about.members;
         return head

@@ -14,7 +14,7 @@ struct FreeRun
     explicit FreeRun(const std::string& text)
         : recording(
             session::recordScenario(
-                scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value())
+                scenario::parser::preparePlan(scenario::parser::parseScenario(text).value()).value())
                 .value())
         , trace(recording.trace)
         , state(recording.states->at(EventId(trace->size())))

@@ -29,9 +29,9 @@ struct ProposedRun : FreeRun
 
     static std::string opening(const std::string& cluster)
     {
-        const auto proposal = proposalFor(scenario::parser::parseScenario(cluster).value().cluster);
+        const auto proposal = newRunDefaultsFor(scenario::parser::parseScenario(cluster).value().cluster);
         return fmt::format("{} {} {} clients={}\n{}\n", cluster, toText(proposal.parameters),
-                           toText(proposal.world), proposal.clientsFor(proposal.rate),
+                           toText(proposal.simulationSettings), proposal.clientsFor(proposal.rate),
                            proposal.loadLine(proposal.rate));
     }
 

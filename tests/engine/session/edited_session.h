@@ -15,7 +15,7 @@ inline Instant instantAtMs(std::int64_t milliseconds)
 /// What `lightcone-cli run` does with a text.
 inline Recording commandLineRun(const std::string& text)
 {
-    return recordScenario(prepare(scenario::parser::parseScenario(text).value()).value()).value();
+    return recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value()).value();
 }
 
 /// A session whose faults are edited as in the window.

@@ -48,7 +48,7 @@ protected:
         m_dice = Dice(seed);
         m_members = commandLineRun(cluster).trace->about().members;
         std::erase_if(m_members, [](const node::Member& each) { return each.spare; });
-        auto text = cluster + scenario::parser::proposalFor({GetParam()}).loadLine(40) + "\n";
+        auto text = cluster + scenario::parser::newRunDefaultsFor({GetParam()}).loadLine(40) + "\n";
         for (const auto* wait :
              {"at 300ms ", "run 250ms\n", "until perhaps kind == reply within 200ms\nat +210ms "}) {
             text += wait + anyFault() + " for 200ms # kept\n";

@@ -47,7 +47,7 @@ Result<scenario::parser::PlanPtr> planFor(const std::string& text, const std::st
         return all;
     }();
     auto scenario = scenario::parser::parseScenario(text, file);
-    return scenario ? prepare(std::move(*scenario), {}, known) : scenario.error();
+    return scenario ? preparePlan(std::move(*scenario), {}, known) : scenario.error();
 }
 
 /// "#12 20.1 ms n1 -> n2 send Vote{term 1} because #9"

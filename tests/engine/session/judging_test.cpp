@@ -26,7 +26,7 @@ scenario::parser::PlanPtr storePlan(const std::string& first, const std::string&
         + "\nuntil count(role == leader) == 1\nrequest put x 5\nrequest put word hello\n"
           "until all(store.word == hello) within 3s\n"
         + last + "\nsay \"the end\"";
-    auto plan = prepare(scenario::parser::parseScenario(text, "test.scenario").value());
+    auto plan = preparePlan(scenario::parser::parseScenario(text, "test.scenario").value());
     if (!plan) {
         throw std::runtime_error(plan.error().text());
     }
@@ -76,9 +76,9 @@ TEST(Judging, ALineThatCannotBeJudgedFailsAndNamesTheValue)
 TEST(Judging, AfterAnUntilThatCannotBeJudgedNothingIsDone)
 {
     const auto done = performed(storePlan("", "until all(store.word < 9)"));
-    EXPECT_EQ(done.run->lines().back().is, scenario::interpreter::LineState::Is::Ahead);
+    EXPECT_EQ(done.run->lines().back().status, scenario::interpreter::LineState::Status::NotReached);
     const auto went = performed(storePlan("", "expect all(store.word < 9)"));
-    EXPECT_EQ(went.run->lines().back().is, scenario::interpreter::LineState::Is::Done);
+    EXPECT_EQ(went.run->lines().back().status, scenario::interpreter::LineState::Status::Done);
 }
 
 TEST(Judging, ABreakpointThatCannotBeJudgedStopsTheRunAndSaysWhy)

@@ -19,7 +19,7 @@ namespace {
 /// Expects that the scenario passes, and that no message is larger than one batch.
 void expectSmallMessages(const std::string& text)
 {
-    const auto plan = prepare(scenario::parser::parseScenario(text).value()).value();
+    const auto plan = preparePlan(scenario::parser::parseScenario(text).value()).value();
     const auto trace = std::make_shared<trace::Trace>(plan->about);
     Runner run(plan);
     while (!run.over() && run.advance({trace.get(), trace})) { }

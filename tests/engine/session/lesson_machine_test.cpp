@@ -48,7 +48,7 @@ load loop=open arrivals=even rate=20/s
 
 scenario::parser::PlanPtr machinePlanOf(std::string_view text)
 {
-    return prepare(scenario::parser::parseScenario(text).value()).value();
+    return preparePlan(scenario::parser::parseScenario(text).value()).value();
 }
 
 class DrivenLesson : public testing::Test

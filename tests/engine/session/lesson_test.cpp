@@ -48,7 +48,7 @@ TEST(Question, IsDecidedByTheFirstEventAfterIt)
                           + "when kind == crash within 1s\nrun 5ms\ncrash n2\ncrash n3\n");
     EXPECT_TRUE(done.run->failures().empty()) << done.run->failures().front().text;
     const auto& line = done.run->lines()[2];
-    EXPECT_EQ(line.is, scenario::interpreter::LineState::Is::Held);
+    EXPECT_EQ(line.status, scenario::interpreter::LineState::Status::Passed);
     EXPECT_EQ(eventOf(done, line.decidedAt).kind, trace::Kind::Crash);
     EXPECT_EQ(eventOf(done, line.decidedAt).node, n2) << "not the crash before the question";
     EXPECT_EQ(eventOf(done, line.at).kind, trace::Kind::Ask);
@@ -76,7 +76,7 @@ TEST(Question, TheRunWaitsForTheEventAfterItsLastLine)
 {
     const auto done = ran(question + "when n2.round >= 4\n");
     EXPECT_TRUE(done.run->failures().empty());
-    EXPECT_EQ(done.run->lines()[0].is, scenario::interpreter::LineState::Is::Held);
+    EXPECT_EQ(done.run->lines()[0].status, scenario::interpreter::LineState::Status::Passed);
 }
 
 TEST(Question, FailsWithoutADecidingEvent)
@@ -97,7 +97,7 @@ TEST(Question, WithoutWhenIsNeverJudged)
 {
     const auto done = ran(question + "\nrun 5ms\n");
     EXPECT_TRUE(done.run->failures().empty());
-    EXPECT_EQ(done.run->lines()[0].is, scenario::interpreter::LineState::Is::Done);
+    EXPECT_EQ(done.run->lines()[0].status, scenario::interpreter::LineState::Status::Done);
     EXPECT_FALSE(done.run->lines()[0].verdictAt);
 }
 
@@ -341,7 +341,7 @@ TEST(LessonSchedule, GivesEachTextItsReadingTime)
 
 TEST(LessonSchedule, IsTranslated)
 {
-    const auto narration = scenario::parser::Narration::parse("It goes on.\n= 它继续。\n");
+    const auto narration = scenario::parser::ScenarioTranslation::parse("It goes on.\n= 它继续。\n");
     ASSERT_TRUE(narration);
     const auto schedule = lessons::scheduleOf(recordingOf(lessonText), *narration);
     EXPECT_EQ(schedule.texts[2].text, "它继续。");

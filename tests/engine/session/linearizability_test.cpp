@@ -37,7 +37,7 @@ request get x from c1 to n1
 until replied within 1s
 )" + moreLines);
     EXPECT_TRUE(scenario) << scenario.error().text();
-    const auto plan = prepare(std::move(*scenario));
+    const auto plan = preparePlan(std::move(*scenario));
     EXPECT_TRUE(plan) << plan.error().text();
     const auto recording = recordScenario(*plan);
     EXPECT_TRUE(recording);

@@ -56,7 +56,7 @@ private:
 TEST(MemberFields, AreThoseOfTheWholeStates)
 {
     const auto plan =
-        prepare(scenario::parser::parseScenario("# A\ncluster raft nodes=3 seed=7 clients=3\n"
+        preparePlan(scenario::parser::parseScenario("# A\ncluster raft nodes=3 seed=7 clients=3\n"
                                                 "until count(role == leader) == 1 within 2s\n"
                                                 "load loop=open rate=100/s duration=500ms\n"
                                                 "run 100ms\ncrash leader\nrun 100ms\npause n1\n"

@@ -17,7 +17,7 @@ protected:
     void go(const std::string& lines)
     {
         m_text += lines + "\nrun 2s\n";
-        m_run = recordScenario(prepare(scenario::parser::parseScenario(m_text).value()).value())
+        m_run = recordScenario(preparePlan(scenario::parser::parseScenario(m_text).value()).value())
                     .value();
     }
 

@@ -32,7 +32,7 @@ Result<scenario::parser::PlanPtr> planInRelease(const std::string& text,
     if (!release.empty()) {
         settings.push_back({"release", release});
     }
-    return prepare(scenario::parser::parseScenario(text).value(), settings);
+    return preparePlan(scenario::parser::parseScenario(text).value(), settings);
 }
 
 Recording runInRelease(const std::string& text, const std::string& release = {})

@@ -25,7 +25,7 @@ using testing::StartsWith;
 Result<scenario::parser::PlanPtr> draftedPlan(const std::string& text)
 {
     auto scenario = scenario::parser::parseScenario(text);
-    return scenario ? prepare(std::move(*scenario)) : scenario.error();
+    return scenario ? preparePlan(std::move(*scenario)) : scenario.error();
 }
 
 Recording draftedRun(const std::string& text)

@@ -19,7 +19,7 @@ using testing::IsEmpty;
 
 scenario::parser::PlanPtr replacingPlan(const std::string& text)
 {
-    return prepare(scenario::parser::parseScenario(text).value()).value();
+    return preparePlan(scenario::parser::parseScenario(text).value()).value();
 }
 
 std::vector<std::string> failuresWhenReplacing(const std::string& text)

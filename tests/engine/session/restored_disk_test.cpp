@@ -26,7 +26,7 @@ struct RestoredRun
 
 RestoredRun runRestoring(const std::string& text)
 {
-    const auto plan = prepare(scenario::parser::parseScenario(text).value()).value();
+    const auto plan = preparePlan(scenario::parser::parseScenario(text).value()).value();
     const auto recorded = recordScenario(plan).value();
     RestoredRun run;
     for (const auto& failure : recorded.run->failures()) {

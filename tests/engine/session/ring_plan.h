@@ -21,7 +21,7 @@ tryPlan(const std::string& text, const std::vector<scenario::parser::Setting>& o
     if (!scenario) {
         return scenario.error();
     }
-    return prepare(std::move(*scenario), overrides, known);
+    return preparePlan(std::move(*scenario), overrides, known);
 }
 
 inline scenario::parser::PlanPtr

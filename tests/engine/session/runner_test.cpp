@@ -154,7 +154,7 @@ TEST(Runner, UntilSeesOnlyLaterEvents)
         timers += (*done.trace)[EventId(i)].kind == trace::Kind::Timer ? 1 : 0;
     }
     EXPECT_EQ(timers, 2U);
-    EXPECT_EQ(done.run->lines()[2].is, scenario::interpreter::LineState::Is::Held);
+    EXPECT_EQ(done.run->lines()[2].status, scenario::interpreter::LineState::Status::Passed);
 }
 
 TEST(Runner, ABrokenInvariantFailsTheRunUnlessItIsExpected)

@@ -20,7 +20,7 @@ namespace {
 scenario::parser::PlanPtr realignedPlan(const std::string& text,
                                         const std::vector<scenario::parser::Setting>& settings = {})
 {
-    return realigned(prepare(scenario::parser::parseScenario(text).value(), settings)).value();
+    return realigned(preparePlan(scenario::parser::parseScenario(text).value(), settings)).value();
 }
 
 Recording realignedRun(const std::string& text,

@@ -15,7 +15,7 @@ using testing::HasSubstr;
 scenario::parser::PlanPtr planOfText(const std::string& text,
                                      const std::vector<scenario::parser::Setting>& overrides = {})
 {
-    return prepare(scenario::parser::parseScenario(text, "test.scenario").value(), overrides)
+    return preparePlan(scenario::parser::parseScenario(text, "test.scenario").value(), overrides)
         .value();
 }
 

@@ -10,7 +10,7 @@ namespace {
 TEST(TaskJudge, ReadsNoMoreStatesOnceItIsCancelled)
 {
     const auto plan =
-        prepare(scenario::parser::parseScenario("cluster raft nodes=3\nrun 2s\n").value());
+        preparePlan(scenario::parser::parseScenario("cluster raft nodes=3\nrun 2s\n").value());
     const auto run = recordScenario(plan.value()).value();
     scenario::parser::Task task;
     task.steps.emplace_back().conditions.push_back({"count(role == leader) == 1"});

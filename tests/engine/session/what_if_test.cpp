@@ -27,7 +27,7 @@ const std::string servingRaft = "cluster raft nodes=5 seed=1 clients=4\nrun 10ms
 RunSoFar ranToItsEnd(const std::string& text)
 {
     return RunSoFar::of(
-        recordScenario(prepare(scenario::parser::parseScenario(text).value()).value()).value());
+        recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value()).value());
 }
 
 /// As a file has it: without a simulation behind it. Without its scenario it cannot go on.

@@ -86,7 +86,7 @@ void runWithReplacements(const std::string& cluster, Checked checked, std::uint6
                          RequestWords words = readOrWrite)
 {
     const auto bound =
-        prepare(scenario::parser::parseScenario("cluster " + cluster).value()).value();
+        preparePlan(scenario::parser::parseScenario("cluster " + cluster).value()).value();
     std::vector<node::PayloadPtr> bodies;
     Dice dice(1);
     for (std::uint32_t number = 0; number < 2000; ++number) {

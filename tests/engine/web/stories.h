@@ -21,7 +21,7 @@ inline Source runOf(const std::string& text)
 {
     return sourceFor(
         session::recordScenario(
-            scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value())
+            scenario::parser::preparePlan(scenario::parser::parseScenario(text).value()).value())
             .value());
 }
 

@@ -34,7 +34,7 @@ session::Recording recordingOf(const std::string& settings, const std::string& p
                                           "load rate=200/s duration=1s mix=\"put:1 get:1\"\n"
                                           "at +300ms crash leader\nuntil replied within 10s\n");
     EXPECT_TRUE(scenario);
-    const auto plan = scenario::parser::prepare(std::move(*scenario));
+    const auto plan = scenario::parser::preparePlan(std::move(*scenario));
     EXPECT_TRUE(plan) << plan.error().text();
     auto recording = session::recordScenario(*plan);
     EXPECT_TRUE(recording);

@@ -188,13 +188,13 @@ protected:
         return area->verticalScrollBar()->maximum() == 0 || area->height() >= panel().height() / 2;
     }
 
-    void tryOne(const std::string& lesson, const scenario::parser::Offers& offers,
+    void tryOne(const std::string& lesson, const scenario::parser::Exercises& offers,
                 std::size_t which) const
     {
         ASSERT_NO_FATAL_FAILURE(click("try", which));
         EXPECT_TRUE(waitUntil([&] {
             hurry();
-            return panel().accessibleDescription() == player().translated(offers.tries[which].then);
+            return panel().accessibleDescription() == player().translated(offers.tries[which].outcomeText);
         })) << offers.tries[which].text;
         photograph(lesson, QStringLiteral("try-%1").arg(which + 1));
     }
@@ -211,7 +211,7 @@ protected:
         }
     }
 
-    void turnControl(const std::string& lesson, const scenario::parser::Control& control) const
+    void turnControl(const std::string& lesson, const scenario::parser::LessonControl& control) const
     {
         const std::size_t other = control.initial == 0 ? control.choices.size() - 1 : 0;
         if (control.isSlider) {
@@ -265,7 +265,7 @@ TEST_P(PathWalk, LeadsThroughItsCoreLessonsAndWhatTheyOffer)
         SCOPED_TRACE(name);
         ASSERT_NO_FATAL_FAILURE(take(entry));
         EXPECT_TRUE(waitUntil([&] { return showsAllOffers(); }));
-        const auto offers = session::planOf(entry.file.string()).value()->scenario.offers;
+        const auto offers = session::planOf(entry.file.string()).value()->scenario.exercises;
         for (std::size_t which = 0; which < offers.tries.size(); ++which) {
             ASSERT_NO_FATAL_FAILURE(tryOne(name, offers, which));
             ASSERT_NO_FATAL_FAILURE(comeBack());

@@ -179,7 +179,7 @@ TEST_F(Showing, AComparisonLeadsToTheFirstDifferentLeader)
     auto text = story;
     text.replace(text.find("fire n1"), 7, "fire n2");
     const auto other =
-        session::recordScenario(prepare(scenario::parser::parseScenario(text).value()).value())
+        session::recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value())
             .value();
     pages::compare::Compared compared;
     ASSERT_TRUE(compared.read(session::RunSoFar::of(run.snapshot().branch()),

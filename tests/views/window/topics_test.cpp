@@ -160,7 +160,7 @@ TEST_F(Topics, ThePaletteSaysWhenItFindsNothing)
 TEST_F(Topics, ANewRunExplainsItsSettingsInChinese)
 {
     QLocale::setDefault(QLocale("zh_CN"));
-    const auto plan = prepare(scenario::parser::parseScenario("cluster saga").value()).value();
+    const auto plan = preparePlan(scenario::parser::parseScenario("cluster saga").value()).value();
     const auto& card = plan->about.card;
     const auto text = [](const std::string& each) { return QString::fromStdString(each); };
     pages::start::NewRunDialog dialog(

@@ -288,7 +288,7 @@ void FindDialog::startOrStop()
         progress.cancelled = [this] { return m_cancelled.load(); };
         auto parsed =
             m_scenario ? scenario::parser::parseScenario(*m_scenario, {}) : m_scenario.error();
-        const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
+        const auto plan = parsed ? preparePlan(std::move(*parsed)) : parsed.error();
         m_findings = plan
             ? modules::loaded<search::find::Module>().search(*plan, search, progress, {})
             : plan.error();

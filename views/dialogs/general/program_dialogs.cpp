@@ -281,7 +281,7 @@ void ProgramDialog::fillIn(const QString& line)
 
 QString ProgramDialog::line() const
 {
-    scenario::parser::Cluster cluster{"program"};
+    scenario::parser::ClusterLine cluster{"program"};
     cluster.settings = {{"command", m_command->text().toStdString()},
                         {"folder", m_folder->text().toStdString()},
                         {"workload", m_workload->currentData().toString().toStdString()},

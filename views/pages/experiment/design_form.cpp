@@ -44,15 +44,15 @@ std::optional<Duration> timeAfter(const scenario::parser::Line& line,
                                   std::optional<Duration> reached)
 {
     const auto when =
-        line.when.value_or(scenario::parser::When{scenario::parser::When::Kind::After});
-    if (when.kind == scenario::parser::When::Kind::Event
+        line.when.value_or(scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::After});
+    if (when.kind == scenario::parser::LineTiming::Kind::Event
         || std::holds_alternative<scenario::parser::Until>(line.statement)
-        || (!reached && when.kind == scenario::parser::When::Kind::After)) {
+        || (!reached && when.kind == scenario::parser::LineTiming::Kind::After)) {
         return std::nullopt;
     }
     const auto* run = std::get_if<scenario::parser::RunFor>(&line.statement);
     const auto before = reached.value_or(Duration());
-    return (when.kind == scenario::parser::When::Kind::At ? std::max(before, when.time)
+    return (when.kind == scenario::parser::LineTiming::Kind::At ? std::max(before, when.time)
                                                           : before + when.time)
         + (run != nullptr ? run->time : Duration());
 }
@@ -374,7 +374,7 @@ void DesignForm::refresh()
         const auto& each = m_design.lines[i];
         if (const auto* until = std::get_if<scenario::parser::Until>(&each.line.statement);
             i == 0 && until != nullptr && until->query) {
-            reached = each.line.when.value_or(scenario::parser::When()).time;
+            reached = each.line.when.value_or(scenario::parser::LineTiming()).time;
             addRow(tr("wait until %1").arg(q(until->query->text).toHtmlEscaped()));
         }
         reached = isAtFork(m_design, i) ? m_design.from : timeAfter(each.line, reached);

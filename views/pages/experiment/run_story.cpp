@@ -47,7 +47,7 @@ void RunOverview::setScenario(const std::string& text)
 bool RunOverview::simulate(const std::string& text)
 {
     auto parsed = scenario::parser::parseScenario(text);
-    const auto plan = parsed ? scenario::parser::prepare(std::move(*parsed)) : parsed.error();
+    const auto plan = parsed ? scenario::parser::preparePlan(std::move(*parsed)) : parsed.error();
     MemoryWatch memory;
     const auto made = plan ? session::recordScenario(
                           *plan, {.cancelled = [&] { return m_worker.isStale() || memory.poll(); }})

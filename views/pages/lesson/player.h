@@ -120,7 +120,7 @@ private:
     common::theme::Cursor& m_sharedCursor;
     common::run::RunView& m_run;
     const session::Session* m_session = nullptr; ///< only to tell it from the next one
-    const scenario::parser::Offers* m_offers = nullptr; ///< likewise
+    const scenario::parser::Exercises* m_offers = nullptr; ///< likewise
     NodeId m_selected{};
     bool m_executes = false; ///< what the run and the cursor signal now is the machine's own doing
     QTimer m_timer;

@@ -55,10 +55,10 @@ void translate(Protocol& protocol)
     }
 }
 
-scenario::parser::Proposal proposalOf(const QString& cluster)
+scenario::parser::NewRunDefaults proposalOf(const QString& cluster)
 {
     const auto parsed = scenario::parser::parseScenario(cluster.toStdString());
-    return parsed ? proposalFor(parsed->cluster) : scenario::parser::Proposal{};
+    return parsed ? newRunDefaultsFor(parsed->cluster) : scenario::parser::NewRunDefaults{};
 }
 
 QString valueIn(const std::vector<scenario::parser::Setting>& settings, const QString& name,
@@ -388,7 +388,7 @@ void NewRunDialog::propose()
         return;
     }
     const auto own = scenario::parser::parseScenario(written().toStdString());
-    const auto added = own ? settingsForMistake(own->cluster, scenario::parser::Needs::Helpful)
+    const auto added = own ? settingsForBug(own->cluster, scenario::parser::BugSettings::Helpful)
                            : std::vector<scenario::parser::Setting>();
     m_added = q(toText(added));
     const auto proposal = proposalOf(written() + u' ' + m_added);
@@ -411,14 +411,14 @@ void NewRunDialog::propose()
          {std::pair(m_timeout, usual.clientTimeout), std::pair(m_clientDeadline, usual.clientPatience)}) {
         const auto text = q(toScenarioText(time));
         field->setPlaceholderText(
-            m_traffic->isChecked() ? valueIn(proposal.world, field->objectName(), text) : text);
+            m_traffic->isChecked() ? valueIn(proposal.simulationSettings, field->objectName(), text) : text);
     }
     QStringList lines;
     if (!added.empty()) {
         lines << tr("Added to trigger this bug: %1").arg(m_added);
     }
-    const auto plan = own ? prepare(*own, added) : own.error();
-    if (const auto why = plan ? whyMistakeCannotAct(**plan) : std::nullopt) {
+    const auto plan = own ? preparePlan(*own, added) : own.error();
+    if (const auto why = plan ? whyBugCannotTrigger(**plan) : std::nullopt) {
         lines << common::run::errorMessage(fail(*why), protocol.id.toStdString());
     }
     m_needs->setText(lines.join(u'\n'));
@@ -436,7 +436,7 @@ QString NewRunDialog::scenario() const
         lines << QStringLiteral("regions ") + m_regions->currentData().toString();
     }
     if (m_traffic->isChecked()) {
-        words << q(toText(proposal.world))
+        words << q(toText(proposal.simulationSettings))
               << QStringLiteral("clients=%1").arg(proposal.clientsFor(rate));
         lines << q(proposal.loadLine(rate));
     }

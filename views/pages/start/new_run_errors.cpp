@@ -25,7 +25,7 @@ bool NewRunDialog::showFirstError()
         }
     }
     const auto parsed = scenario::parser::parseScenario(scenario().toStdString());
-    const auto error = parsed ? common::run::errorOf(prepare(*parsed)) : std::nullopt;
+    const auto error = parsed ? common::run::errorOf(preparePlan(*parsed)) : std::nullopt;
     if (!error) {
         return false;
     }

@@ -66,7 +66,7 @@ Result<std::array<RunSoFar, 2>> runsWithMistake(const std::string& text, const s
     std::array<RunSoFar, 2> runs;
     std::vector<scenario::parser::Setting> settings;
     for (auto& made : runs) {
-        const auto plan = scenario::parser::prepare(*parsed, settings);
+        const auto plan = scenario::parser::preparePlan(*parsed, settings);
         auto recording = plan ? session::recordScenario(*plan, progress) : plan.error();
         if (!recording) {
             return recording.error();

@@ -51,7 +51,7 @@ Result<scenario::parser::Scenario> scenarioInFile(const QString& path)
 std::string openingAtEnd(const std::string& text, const Progress& progress)
 {
     auto parsed = scenario::parser::parseScenario(text);
-    const auto plan = parsed ? scenario::parser::prepare(std::move(*parsed)) : parsed.error();
+    const auto plan = parsed ? scenario::parser::preparePlan(std::move(*parsed)) : parsed.error();
     const auto made = plan ? session::recordScenario(*plan, progress) : plan.error();
     return made ? session::openingAt(text, *made->trace, made->run->last()) : text;
 }

@@ -78,7 +78,7 @@ FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWid
 bool FaultCommands::hasTraffic()
 {
     const auto& run = m_shared.run;
-    m_traffic->grow(*run.trace(), EventId(run.events()));
+    m_traffic->update(*run.trace(), EventId(run.events()));
     const auto end = m_traffic->end();
     // The clients of a workload send from the start.
     return end ? run.now() < *end : trace::capabilitiesOf(run.trace()->about()).hasWorkload;
@@ -88,7 +88,7 @@ void FaultCommands::switchTraffic()
 {
     auto& run = m_shared.run;
     auto lines = scenario::parser::trafficSwitchLines(hasTraffic());
-    if (auto own = hasTraffic() ? std::nullopt : scenario::parser::openingLoadOf(*run.trace())) {
+    if (auto own = hasTraffic() ? std::nullopt : scenario::parser::initialLoadLine(*run.trace())) {
         lines.insert(lines.begin(), std::move(*own));
     }
     const auto line =

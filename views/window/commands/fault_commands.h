@@ -75,7 +75,7 @@ private:
     WindowContext m_shared;
     Actions& m_actions;
     QWidget& m_window;
-    common::run::OfTrace<scenario::parser::LoadWatch> m_traffic{m_shared.run};
+    common::run::OfTrace<scenario::parser::LoadTracker> m_traffic{m_shared.run};
     std::optional<session::Branch> m_undone; ///< the branch before an undo that is under way
     faults::actions::Verb m_crashes = faults::actions::Verb::Crash; ///< what "crash" does now
     faults::actions::Verb m_pauses = faults::actions::Verb::Pause; ///< what "pauseNode" does now

@@ -191,7 +191,7 @@ void RunCommands::shrinkRun()
     const EventId last(m_shared.run.events());
     const auto open = [&](const Progress& progress) {
         auto parsed = text ? scenario::parser::parseScenario(*text) : text.error();
-        const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
+        const auto plan = parsed ? preparePlan(std::move(*parsed)) : parsed.error();
         const auto lesson = plan
             ? modules::loaded<search::find::Module>().shrink(*plan, progress)
             : modules::loaded<search::find::Module>().reenact(trace, last, progress);

@@ -73,7 +73,7 @@ void RateSlider::refresh()
     const auto& run = m_shared.run;
     std::optional<double> rate;
     if (run.trace() && run.takesActs()) {
-        m_load->grow(*run.trace(), EventId(run.events()));
+        m_load->update(*run.trace(), EventId(run.events()));
         rate = m_load->rate();
     }
     setVisible(rate.has_value());

@@ -182,7 +182,7 @@ Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
     if (!repetition) {
         return repetition.error();
     }
-    const auto plan = prepare(scenarioOf(card, repetition->parameters));
+    const auto plan = preparePlan(scenarioOf(card, repetition->parameters));
     if (!plan) {
         return plan.error();
     }

@@ -95,7 +95,7 @@ void recordTargets(const Challenge& challenge, const TargetVerdicts& further, Pr
         if (outcome.status == Is::Missed && (target.below != 0 || target.isExtra())
             && run.problem.empty()) {
             run.lines.push_back({0, target.text, true,
-                                 scenario::interpreter::LineReport::Is::Failed, event,
+                                 scenario::interpreter::LineReport::Status::Failed, event,
                                  Verdict::violated(target.text + ": " + outcome.measured, event)});
         }
     }

@@ -110,11 +110,11 @@ void addNetworkSettings(const sim::LinkModel& network,
     }
 }
 
-scenario::parser::Cluster clusterLineOf(const ProgramSettings& settings, const RunSchedule& schedule)
+scenario::parser::ClusterLine clusterLineOf(const ProgramSettings& settings, const RunSchedule& schedule)
 {
     const ProgramSettings usual;
     const auto& terms = settings.workloadSettings;
-    scenario::parser::Cluster cluster{"program"};
+    scenario::parser::ClusterLine cluster{"program"};
     const auto add = [&](bool needed, const char* key, const auto& value) {
         if (needed) {
             cluster.settings.push_back({key, fmt::format("{}", value)});

@@ -146,8 +146,8 @@ private:
         auto kept = runReplayable(std::make_shared<const ProgramSettings>(*settings), m_progress->cancelled);
         const auto& finished = kept->result;
         const bool whole =
-            std::ranges::count(finished.lines, scenario::interpreter::LineReport::Is::Failed,
-                               &scenario::interpreter::LineReport::is)
+            std::ranges::count(finished.lines, scenario::interpreter::LineReport::Status::Failed,
+                               &scenario::interpreter::LineReport::status)
             == 0;
         auto symptom = whole ? failureIn(*settings, *finished.trace, &m_first) : std::nullopt;
         return symptom ? std::optional(FailedRun{std::move(*symptom), std::move(kept)})

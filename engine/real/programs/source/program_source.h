@@ -42,7 +42,7 @@ public:
         Instant now{};
         std::vector<PerformedAct> performed{};
         std::vector<scenario::interpreter::LineReport> lines{};
-        std::vector<scenario::interpreter::Remark> remarks{};
+        std::vector<scenario::interpreter::RunWarning> remarks{};
         std::vector<std::size_t> acts{}; ///< the places of the person's acts on the tape
         bool differed = false; ///< its processes answered differently when it was repeated
         std::shared_ptr<const ProgramRunResult> result{}; ///< nullptr until it is over

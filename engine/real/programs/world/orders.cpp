@@ -101,7 +101,7 @@ Result<void> checkLine(const scenario::parser::Line& line, const ProgramSettings
                        const trace::About& about)
 {
     const auto* act = std::get_if<scenario::parser::Act>(&line.statement);
-    if ((line.when && line.when->kind == scenario::parser::When::Kind::Event)
+    if ((line.when && line.when->kind == scenario::parser::LineTiming::Kind::Event)
         || (act != nullptr && std::holds_alternative<scenario::parser::MessageAction>(*act))) {
         return fail("the events of programs are numbered differently in each run: expected a time "
                     "or a rule");
@@ -110,8 +110,8 @@ Result<void> checkLine(const scenario::parser::Line& line, const ProgramSettings
         return fail("a run of programs cannot pause for a question: expected say instead of ask");
     }
     if (const auto* expect = std::get_if<Expect>(&line.statement); expect != nullptr
-        && (expect->when == Expect::When::Linearizable || expect->when == Expect::When::NoWriteLost
-            || expect->when == Expect::When::NoWriteErased)) {
+        && (expect->kind == Expect::Kind::Linearizable || expect->kind == Expect::Kind::NoWriteLost
+            || expect->kind == Expect::Kind::NoWriteErased)) {
         return fail("the workload already checks the history of programs: remove this line");
     }
     // A query may name a field that no program has shown yet.
@@ -121,7 +121,7 @@ Result<void> checkLine(const scenario::parser::Line& line, const ProgramSettings
         }
     }
     if (const auto* expect = std::get_if<Expect>(&line.statement);
-        expect != nullptr && expect->when == Expect::When::Broken && !expect->query.text.empty()) {
+        expect != nullptr && expect->kind == Expect::Kind::Violated && !expect->query.text.empty()) {
         std::vector<std::string> names;
         for (const auto& rule : about.card.invariants) {
             if (rule.name != programRule) {

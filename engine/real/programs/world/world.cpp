@@ -323,7 +323,7 @@ void ProgramRun::stopRequests()
     repair(network.isChanged(), sim::ResetNetwork{});
     const auto rules = network.rules();
     repair(!rules.empty(), sim::ClearRules{});
-    m_script.script().rulesRemoved(rules, network);
+    m_script.script().onRulesRemoved(rules, network);
     for (const auto node : m_cluster.nodes()) {
         repair(m_cluster.lifeOf(node) == trace::Life::Paused, sim::Resume{node});
         repair(m_cluster.lifeOf(node) == trace::Life::Crashed, sim::Restart{node});
@@ -426,7 +426,7 @@ void ProgramRun::runChecks()
     }
     m_script.finish();
     m_result.hasUnexpectedViolation = !std::ranges::all_of(verdict.violations, [this](const Verdict& each) {
-        return m_script.script().expectsBroken(each.rule);
+        return m_script.script().expectsViolation(each.rule);
     });
 }
 

@@ -4,7 +4,7 @@ namespace lightcone::real::support::hosting {
 
 RealTimeScript::RealTimeScript(std::vector<scenario::parser::PlannedLine> lines, Journal& journal)
     : m_lines(std::move(lines))
-    , m_script(m_lines, {.longestWait = std::chrono::minutes(1), .realTime = true})
+    , m_script(m_lines, {.maxWait = std::chrono::minutes(1), .realTime = true})
     , m_journal(&journal)
 {
 }
@@ -13,13 +13,13 @@ void RealTimeScript::runDueLines()
 {
     m_nodes.reset(); // a state can change without an event
     if (m_begin && !m_finished) {
-        m_script.serve(*this);
+        m_script.runDueLines(*this);
     }
 }
 
 Instant RealTimeScript::due() const
 {
-    const auto due = m_begin && !m_finished ? m_script.due(now()) : Instant::max();
+    const auto due = m_begin && !m_finished ? m_script.nextDue(now()) : Instant::max();
     return due == Instant::max()
         ? due
         : *m_begin + std::min(due.time_since_epoch(), Instant::max() - *m_begin);
@@ -27,7 +27,7 @@ Instant RealTimeScript::due() const
 
 void RealTimeScript::skipRemainingLines()
 {
-    m_script.leave(last());
+    m_script.skipRemainingLines(last());
     m_script.setStopped(true);
 }
 
@@ -38,9 +38,9 @@ void RealTimeScript::finish()
     m_finished = true;
 }
 
-std::vector<scenario::interpreter::Remark> RealTimeScript::remarks() const
+std::vector<scenario::interpreter::RunWarning> RealTimeScript::remarks() const
 {
-    return m_script.remarks(m_finished, network(), last());
+    return m_script.warnings(m_finished, network(), last());
 }
 
 const analysis::query::ClusterView& RealTimeScript::nodes()

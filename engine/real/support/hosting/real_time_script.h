@@ -11,7 +11,7 @@
 namespace lightcone::real::support::hosting {
 
 /// Runs the lines of a scenario on processes. Programs and real systems complete the port.
-class RealTimeScript : public scenario::interpreter::Port
+class RealTimeScript : public scenario::interpreter::RunPort
 {
 public:
     /// The journal must outlive it.
@@ -37,9 +37,9 @@ public:
     {
         return m_script.report(m_finished);
     }
-    [[nodiscard]] std::vector<scenario::interpreter::Remark> remarks() const;
-    [[nodiscard]] scenario::interpreter::Script& script() { return m_script; }
-    [[nodiscard]] const scenario::interpreter::Script& script() const { return m_script; }
+    [[nodiscard]] std::vector<scenario::interpreter::RunWarning> remarks() const;
+    [[nodiscard]] scenario::interpreter::Interpreter& script() { return m_script; }
+    [[nodiscard]] const scenario::interpreter::Interpreter& script() const { return m_script; }
 
     [[nodiscard]] Instant now() const final
     {
@@ -55,7 +55,7 @@ protected:
 
 private:
     std::vector<scenario::parser::PlannedLine> m_lines;
-    scenario::interpreter::Script m_script;
+    scenario::interpreter::Interpreter m_script;
     Journal* m_journal;
     std::optional<Instant> m_begin;
     bool m_finished = false;

@@ -152,7 +152,7 @@ Result<void> checkRealLines(RunPlan& plan)
         }
     }
     for (const auto& line : scenario.lines) {
-        if (line.when && line.when->kind == scenario::parser::When::Kind::Event) {
+        if (line.when && line.when->kind == scenario::parser::LineTiming::Kind::Event) {
             return failAt(line.position,
                           "the events of a real system are numbered differently in each run: "
                           "expected a time, or until");

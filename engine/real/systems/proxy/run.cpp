@@ -90,8 +90,8 @@ struct SystemRun::ActionApplier
 bool RunReport::passed() const
 {
     return began && problem.empty() && !hasUnexpectedViolation
-        && std::ranges::count(lines, scenario::interpreter::LineReport::Is::Failed,
-                              &scenario::interpreter::LineReport::is)
+        && std::ranges::count(lines, scenario::interpreter::LineReport::Status::Failed,
+                              &scenario::interpreter::LineReport::status)
         == 0;
 }
 
@@ -363,7 +363,7 @@ void SystemRun::recordVerdicts()
         if (verdict.isViolated()) {
             m_recorder.journal().recordVerdict(verdict, i);
             m_report.hasUnexpectedViolation = m_report.hasUnexpectedViolation
-                || !m_script.script().expectsBroken(about().card.invariants[i].name);
+                || !m_script.script().expectsViolation(about().card.invariants[i].name);
         } else {
             // The doubt may pass, so this is no record of a verdict.
             const auto node = verdict.event ? (*m_recorder.trace())[verdict.event].node : NodeId{};

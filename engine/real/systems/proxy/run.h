@@ -42,7 +42,7 @@ struct RunReport
     std::string problem{}; ///< why it did not begin or has ended early; a member that has died
     std::vector<Member> members{};
     std::vector<scenario::interpreter::LineReport> lines{};
-    std::vector<scenario::interpreter::Remark> remarks{};
+    std::vector<scenario::interpreter::RunWarning> remarks{};
     std::vector<PerformedAct> acts{}; ///< all acts, with the nodes that they have met
     EventId scriptEnd{}; ///< the last event when the lines had ended
     std::vector<analysis::checkers::Verdict> verdicts{}; ///< by the card's invariants

@@ -70,14 +70,14 @@ std::unique_ptr<session::Session> startSystem(const SystemPlan& plan)
 Result<std::unique_ptr<session::Session>> recordSystem(const SystemPlan& plan,
                                                        const Progress& progress)
 {
-    using Is = scenario::interpreter::LineReport::Is;
+    using Is = scenario::interpreter::LineReport::Status;
     SystemRun run(plan.plan);
     run.start();
     while (!run.isOver() && !run.scriptIsOver() && !progress.cancelled()) {
         run.runOnce(std::chrono::milliseconds(20));
         const auto lines = run.report().lines;
         const auto ahead =
-            std::ranges::count(lines, Is::Ahead, &scenario::interpreter::LineReport::is);
+            std::ranges::count(lines, Is::NotReached, &scenario::interpreter::LineReport::status);
         progress.report(1 - static_cast<double>(ahead) / static_cast<double>(lines.size() + 1));
     }
     run.stop();

@@ -89,7 +89,7 @@ std::vector<Error> allErrorsIn(std::string text, const std::string& file,
             if (!errors.empty()) {
                 parsed->stage = nullptr;
             }
-            const auto plan = prepare(*parsed, overrides);
+            const auto plan = preparePlan(*parsed, overrides);
             if (!plan) {
                 errors.push_back(plan.error());
             }

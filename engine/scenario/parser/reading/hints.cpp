@@ -34,17 +34,17 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 16> verbsEls
 }};
 
 /// Words that may be meant in place of the verb and so many words after it.
-struct Rewording
+struct VerbCorrection
 {
     std::string words;
     std::size_t replaced = 0;
 };
 
-std::vector<Rewording> rewordingsOf(std::string_view verb, const faults::actions::WordReader& words)
+std::vector<VerbCorrection> rewordingsOf(std::string_view verb, const faults::actions::WordReader& words)
 {
     const auto& verbs = allVerbs();
     const auto isVerb = [&](std::string_view word) { return std::ranges::count(verbs, word) > 0; };
-    std::vector<Rewording> all;
+    std::vector<VerbCorrection> all;
     if (verb == "wait" && (words.peek() == "until" || words.peek() == "for")) {
         all.push_back({faults::actions::isDigit(words.peek(1).empty() ? ' ' : words.peek(1).front())
                            ? "run"

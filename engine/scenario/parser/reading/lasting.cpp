@@ -70,7 +70,7 @@ std::optional<Act> repairOf(const Act& act)
     return std::visit(RepairOfForm{}, act);
 }
 
-std::string withoutLength(std::string_view text, Line line)
+std::string withoutFaultDuration(std::string_view text, Line line)
 {
     line.length.reset();
     std::string changed;

@@ -9,6 +9,6 @@ namespace lightcone::scenario::parser {
 std::optional<Act> repairOf(const Act&);
 
 /// A scenario's text in which the fault of that line stays. All lines keep their numbers.
-std::string withoutLength(std::string_view text, Line);
+std::string withoutFaultDuration(std::string_view text, Line);
 
 } // namespace lightcone::scenario::parser

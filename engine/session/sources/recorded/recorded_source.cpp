@@ -52,7 +52,7 @@ Result<scenario::parser::PlanPtr> planOfRecorded(const std::string& text,
         && node::findProtocol(parsed->cluster.protocol) == nullptr) {
         return fail("this trace was recorded from a real system, so it cannot be continued");
     }
-    auto plan = prepare(std::move(*parsed), {}, known);
+    auto plan = preparePlan(std::move(*parsed), {}, known);
     if (!plan) {
         return fail("this trace cannot be continued in this build: " + plan.error().text());
     }

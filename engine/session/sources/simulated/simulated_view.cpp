@@ -52,7 +52,7 @@ struct SimulatedView final : SourceView
     {
         auto parsed = scenario::parser::parseScenario(text);
         const std::array known{plan->protocol};
-        const auto other = parsed ? prepare(std::move(*parsed), {}, known) : parsed.error();
+        const auto other = parsed ? preparePlan(std::move(*parsed), {}, known) : parsed.error();
         if (!other) {
             return nullptr;
         }

@@ -14,7 +14,7 @@ using requests::RequestModel;
 
 session::Recording recordingOf(const std::string& text)
 {
-    return session::recordScenario(prepare(scenario::parser::parseScenario(text).value()).value())
+    return session::recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value())
         .value();
 }
 

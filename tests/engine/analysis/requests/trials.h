@@ -14,7 +14,7 @@ namespace lightcone::test {
 inline scenario::parser::PlanPtr planOfText(const std::string& text)
 {
     auto parsed = scenario::parser::parseScenario(text);
-    auto plan = parsed ? scenario::parser::prepare(std::move(*parsed)) : parsed.error();
+    auto plan = parsed ? scenario::parser::preparePlan(std::move(*parsed)) : parsed.error();
     if (!plan) {
         throw std::runtime_error(plan.error().text() + "\n" + text);
     }

@@ -24,10 +24,10 @@ ExplainedRun overlapping(const std::string& protocol, const std::string& first,
                                                 : verb + fault.substr(fault.find(' '));
     };
     const auto proposal =
-        proposalFor(scenario::parser::parseScenario("cluster " + protocol).value().cluster);
+        newRunDefaultsFor(scenario::parser::parseScenario("cluster " + protocol).value().cluster);
     return ExplainedRun(fmt::format("cluster {} {} {} clients={}\n{}\nrun 1600ms\n{}\nrun "
                                     "1100ms\n{}\nrun 2100ms\n{}\nrun 1s\n{}\nrun 3s\n",
-                                    protocol, toText(proposal.parameters), toText(proposal.world),
+                                    protocol, toText(proposal.parameters), toText(proposal.simulationSettings),
                                     proposal.clientsFor(proposal.rate),
                                     proposal.loadLine(proposal.rate), first, second, endOf(first),
                                     endOf(second)));

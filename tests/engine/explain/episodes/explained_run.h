@@ -18,7 +18,7 @@ struct ExplainedRun
     explicit ExplainedRun(const std::string& text)
     {
         auto parsed = scenario::parser::parseScenario(text);
-        auto plan = parsed ? scenario::parser::prepare(std::move(*parsed)) : parsed.error();
+        auto plan = parsed ? scenario::parser::preparePlan(std::move(*parsed)) : parsed.error();
         if (!plan) {
             throw std::runtime_error(plan.error().text() + "\n" + text);
         }

@@ -255,10 +255,10 @@ struct NewRunStories : ReportedRun
 
     static std::string scenarioOf(const std::string& cluster, const Acts& acts)
     {
-        const auto proposal = proposalFor(scenario::parser::parseScenario(cluster).value().cluster);
+        const auto proposal = newRunDefaultsFor(scenario::parser::parseScenario(cluster).value().cluster);
         return fmt::format("{} {} {} clients={}\n{}\nrun 1600ms\n{}\nrun 1100ms\n{}\n"
                            "run 2100ms\n{}\nrun 1s\n{}\nrun 2s\n",
-                           cluster, toText(proposal.parameters), toText(proposal.world),
+                           cluster, toText(proposal.parameters), toText(proposal.simulationSettings),
                            proposal.clientsFor(proposal.rate), proposal.loadLine(proposal.rate),
                            acts[0], acts[1], acts[2], acts[3]);
     }

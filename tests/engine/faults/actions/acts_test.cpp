@@ -69,7 +69,7 @@ const SampleLine sampleLines[]{
 
 scenario::parser::PlanPtr clusterOf(const std::string& words)
 {
-    return scenario::parser::prepare(scenario::parser::parseScenario("cluster " + words).value())
+    return scenario::parser::preparePlan(scenario::parser::parseScenario("cluster " + words).value())
         .value();
 }
 

@@ -21,7 +21,7 @@ struct SentTraffic
 SentTraffic trafficOf(const std::string& text, Duration from = 0s, Duration to = 1h)
 {
     const auto plan =
-        scenario::parser::prepare(scenario::parser::parseScenario(text).value(), {}).value();
+        scenario::parser::preparePlan(scenario::parser::parseScenario(text).value(), {}).value();
     const auto recording = session::recordScenario(plan).value();
     EXPECT_TRUE(recording.run->failures().empty()) << text;
     SentTraffic traffic;

@@ -21,7 +21,7 @@ std::string errorOf(const std::string& text, const std::vector<Setting>& overrid
     if (!scenario) {
         return scenario.error().text();
     }
-    const auto plan = scenario::parser::prepare(std::move(*scenario), overrides);
+    const auto plan = scenario::parser::preparePlan(std::move(*scenario), overrides);
     return plan ? std::string() : plan.error().text();
 }
 
@@ -32,7 +32,7 @@ TEST(SagaManual, ItsExampleRuns)
     whole << in.rdbuf();
     const auto text = whole.str();
     const auto begin = text.find("```\n") + 4;
-    const auto plan = scenario::parser::prepare(*scenario::parser::parseScenario(
+    const auto plan = scenario::parser::preparePlan(*scenario::parser::parseScenario(
         text.substr(begin, text.find("```", begin) - begin), "saga.md"));
     ASSERT_TRUE(plan) << plan.error().text();
     const auto recording = session::recordScenario(*plan);
@@ -68,7 +68,7 @@ TEST(SagaPlacement, NamesBlanksAndPunctuationOfAnyLanguageAreNoErrors)
     const auto wrong = [](const std::string& script) {
         const auto parsed =
             scenario::parser::parseScenario("cluster saga script=\"" + script + "\"");
-        const auto plan = prepare(parsed.value());
+        const auto plan = preparePlan(parsed.value());
         return plan ? "" : plan.error().message;
     };
     EXPECT_EQ(wrong("service склад\u00A0ящики=2 saga заказ step ş on склад: take ящики 1 pivot"),

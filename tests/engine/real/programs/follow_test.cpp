@@ -21,7 +21,7 @@ protected:
         ended = runToTheEnd(faultySettings(mode, "rate=0 time=1ms settle=200ms " + text));
         ASSERT_EQ(ended.problem, "");
         for (const auto& line : ended.lines) {
-            ASSERT_NE(line.is, scenario::interpreter::LineReport::Is::Failed)
+            ASSERT_NE(line.status, scenario::interpreter::LineReport::Status::Failed)
                 << line.text << ": " << line.verdict.sentence();
         }
         story = followValue(*ended.trace, EventId(ended.trace->size())).value();

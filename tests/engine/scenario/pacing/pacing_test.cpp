@@ -31,7 +31,7 @@ TEST(Pacing, ANewMessageTravelsForAboutASecond)
         const Pacing pacing(story.trace, text, arrived);
         EXPECT_GE(pacing.length(), milliseconds(990)) << toText(latency);
         EXPECT_LE(pacing.length(), milliseconds(1010)) << toText(latency);
-        EXPECT_EQ(pacing.longestStill(), Duration::zero());
+        EXPECT_EQ(pacing.longestStillTime(), Duration::zero());
         const auto half = pacing.instantAt(pacing.length() / 2);
         EXPECT_GT(half, Instant(milliseconds(10) + latency / 3));
         EXPECT_LT(half, Instant(milliseconds(10) + latency * 2 / 3));
@@ -75,7 +75,7 @@ TEST(Pacing, IdleTimePassesInAMomentAndSaysHowMuch)
     EXPECT_LE(idle, milliseconds(800));
     EXPECT_EQ(pacing.skippedAt(idle / 2), Duration(milliseconds(160)));
     EXPECT_EQ(pacing.skippedAt(idle + milliseconds(10)), std::nullopt);
-    EXPECT_EQ(pacing.longestStill(), idle);
+    EXPECT_EQ(pacing.longestStillTime(), idle);
     EXPECT_EQ(pacing.eventAt(idle / 2), text);
 }
 
@@ -91,7 +91,7 @@ TEST(Pacing, AMessageThatIsHeldIsWaitedForLikeIdleTime)
     const auto arrived = story.deliver(seconds(20), slow);
     const Pacing pacing(story.trace, text, arrived);
     EXPECT_LT(pacing.length(), seconds(6));
-    EXPECT_LE(pacing.longestStill(), milliseconds(800));
+    EXPECT_LE(pacing.longestStillTime(), milliseconds(800));
 }
 
 TEST(Pacing, BeginsAndEndsAtItsEvents)
@@ -149,7 +149,7 @@ TEST(Pacing, BeginsAtTheStartOfTheRunWithoutAText)
 void expectSound(const Pacing& pacing, EventId from, EventId to)
 {
     EXPECT_LE(pacing.length(), seconds(13));
-    EXPECT_LE(pacing.longestStill(), seconds(3));
+    EXPECT_LE(pacing.longestStillTime(), seconds(3));
     auto instant = pacing.instantAt(Duration::zero());
     auto event = from;
     constexpr int steps = 2000;

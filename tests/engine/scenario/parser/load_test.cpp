@@ -24,7 +24,7 @@ PlanPtr raftPlan(const std::string& load)
                           + load + "\nrun 1500ms\nload stop\nuntil replied within 10s\n",
                       "test.scenario");
     EXPECT_TRUE(scenario) << scenario.error().text();
-    auto plan = prepare(std::move(*scenario));
+    auto plan = preparePlan(std::move(*scenario));
     EXPECT_TRUE(plan) << plan.error().text();
     return *plan;
 }
@@ -35,7 +35,7 @@ std::string error(const std::string& line)
     if (!scenario) {
         return scenario.error().text();
     }
-    const auto plan = prepare(std::move(*scenario));
+    const auto plan = preparePlan(std::move(*scenario));
     return plan ? "fine" : plan.error().text();
 }
 

@@ -115,14 +115,14 @@ TEST(Regions, SurviveAnOverrideAndAFile)
 {
     const auto written =
         parseScenario("cluster raft\nregions a {n2} b-c a-b-c=7ms\nrun 1s\n").value();
-    const ExplainedRun run(prepare(written, {{"nodes", "3"}}).value()->about.scenario);
+    const ExplainedRun run(preparePlan(written, {{"nodes", "3"}}).value()->about.scenario);
     describe::ShapeTable shapes;
     const auto read =
         trace::formats::decodeAbout(trace::formats::encodeAbout(run.trace().about(), shapes));
     const auto& region = read.value().about.regions.at(0);
     EXPECT_THAT(region.nodes, ElementsAre(NodeId(1), NodeId(2), clientId(1)));
     EXPECT_THAT(region.latencies, ElementsAre(Duration{}, std::chrono::milliseconds(7)));
-    EXPECT_TRUE(prepare(written, {{"geography", "oneSite"}}).value()->about.regions.empty());
+    EXPECT_TRUE(preparePlan(written, {{"geography", "oneSite"}}).value()->about.regions.empty());
 }
 
 TEST(Regions, WrongInputGetsItsPlace)
@@ -139,7 +139,7 @@ TEST(Regions, WrongInputGetsItsPlace)
         {"regions twoRegions\ndisk eu full", 6, "is a region"}};
     for (const auto& [lines, column, words] : cases) {
         const auto parsed = parseScenario("cluster raft\n" + lines + "\n");
-        const auto plan = parsed ? prepare(*parsed) : parsed.error();
+        const auto plan = parsed ? preparePlan(*parsed) : parsed.error();
         ASSERT_FALSE(plan) << lines;
         EXPECT_THAT(plan.error().message, HasSubstr(words));
         EXPECT_EQ(plan.error().column, column) << lines;

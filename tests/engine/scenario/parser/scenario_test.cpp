@@ -222,13 +222,13 @@ public:
         Line line;
         switch (m_dice.below(6)) {
         case 0:
-            line.when = When{When::Kind::At, time(), {}};
+            line.when = LineTiming{LineTiming::Kind::At, time(), {}};
             break;
         case 1:
-            line.when = When{When::Kind::After, time(), {}};
+            line.when = LineTiming{LineTiming::Kind::After, time(), {}};
             break;
         case 2:
-            line.when = When{When::Kind::Event, m_dice.chance(0.5) ? time() : Duration{},
+            line.when = LineTiming{LineTiming::Kind::Event, m_dice.chance(0.5) ? time() : Duration{},
                              EventId(m_dice.below(100000))};
             break;
         default:
@@ -337,9 +337,9 @@ private:
         return say;
     }
 
-    std::vector<Subject> subjects()
+    std::vector<FocusTarget> subjects()
     {
-        std::vector<Subject> all;
+        std::vector<FocusTarget> all;
         for (auto left = m_dice.below(4); left > 1; --left) {
             all.push_back({who(), maybe()});
         }
@@ -378,12 +378,12 @@ private:
         case 3:
             return RunFor{time()};
         case 4:
-            return Expect{static_cast<Expect::When>(m_dice.below(3)), piece(query()), {}};
+            return Expect{static_cast<Expect::Kind>(m_dice.below(3)), piece(query()), {}};
         case 5:
-            return Expect{Expect::When::Eventually, piece(query()), time()};
+            return Expect{Expect::Kind::Eventually, piece(query()), time()};
         case 6:
-            return m_dice.chance(0.5) ? Expect{Expect::When::Broken, piece("election safety"), {}}
-                                      : Expect{Expect::When::Broken, {}, {}};
+            return m_dice.chance(0.5) ? Expect{Expect::Kind::Violated, piece("election safety"), {}}
+                                      : Expect{Expect::Kind::Violated, {}, {}};
         case 7:
             return Stop{};
         default:

@@ -40,7 +40,7 @@ class StagedStory
 {
 public:
     explicit StagedStory(const std::string& text, StageDirector::Translate translate = {})
-        : recording(session::recordScenario(prepare(parseScenario(text).value()).value()).value())
+        : recording(session::recordScenario(preparePlan(parseScenario(text).value()).value()).value())
         , director(recording.trace, std::move(translate))
     {
         trace::forEach(*recording.trace, EventId(1), EventId(recording.trace->size()),
@@ -85,7 +85,7 @@ std::string stageError(const std::string& line)
     if (!scenario) {
         return scenario.error().text();
     }
-    const auto plan = prepare(std::move(*scenario));
+    const auto plan = preparePlan(std::move(*scenario));
     return plan ? "fine" : plan.error().text();
 }
 

@@ -16,7 +16,7 @@ namespace {
 Result<PlanPtr> typedPlan(const std::string& text)
 {
     const auto read = parseScenario(text, "a");
-    return read ? prepare(*read) : read.error();
+    return read ? preparePlan(*read) : read.error();
 }
 
 std::string typedError(const std::string& text)

@@ -25,7 +25,7 @@ const std::vector<std::string> typingSamples{"at 1 s crash leader for 2s # gr√∂√
 Result<PlanPtr> raftPlanWith(const std::string& line)
 {
     const auto parsed = parseScenario("cluster raft\n" + line);
-    return parsed ? prepare(*parsed) : parsed.error();
+    return parsed ? preparePlan(*parsed) : parsed.error();
 }
 
 TEST(Typing, TokensHaveTheKindOfTheirPlace)
@@ -79,8 +79,8 @@ TEST(Typing, AnyLineCanBeCompletedAndRespelled)
         text.insert(at, other.substr(dice.below(other.size()), 2));
         EXPECT_TRUE(text.ends_with(completionsAfter("cluster raft\n" + text, plan->about).prefix));
         if (auto line = parseLine(text)) {
-            line->when = When{When::Kind::At, Duration(7)};
-            EXPECT_EQ(parseLine(respelled(text + "\n", *line)).value(), *line) << text;
+            line->when = LineTiming{LineTiming::Kind::At, Duration(7)};
+            EXPECT_EQ(parseLine(rewriteStatement(text + "\n", *line)).value(), *line) << text;
             EXPECT_TRUE(
                 faults::actions::splitLogicalLines(commentsOf(text + "\n")).value().lines.empty())
                 << text;
@@ -111,7 +111,7 @@ TEST(Typing, EachSuggestionForATypoIsUnderstood)
         }
     }
     EXPECT_GT(suggestions, 100);
-    EXPECT_THAT(prepare(parseScenario("cluster partitioning shards=4").value()).error().message,
+    EXPECT_THAT(preparePlan(parseScenario("cluster partitioning shards=4").value()).error().message,
                 testing::HasSubstr("expected one of: strategy, nodes"));
 }
 

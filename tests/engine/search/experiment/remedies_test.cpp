@@ -18,7 +18,7 @@ std::string clickedSession(const std::string& start, const std::map<int, std::st
                            int end)
 {
     const auto plan =
-        scenario::parser::prepare(scenario::parser::parseScenario(start).value()).value();
+        scenario::parser::preparePlan(scenario::parser::parseScenario(start).value()).value();
     session::Simulation simulation(plan);
     for (const auto& [time, line] : clicks) {
         runThrough(simulation, Instant(std::chrono::milliseconds(time)), {}).value();

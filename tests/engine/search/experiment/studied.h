@@ -23,7 +23,7 @@ inline ExperimentResults studied(const std::string& text)
 inline session::Recording recorded(const std::string& text)
 {
     return session::recordScenario(
-               scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value())
+               scenario::parser::preparePlan(scenario::parser::parseScenario(text).value()).value())
         .value();
 }
 

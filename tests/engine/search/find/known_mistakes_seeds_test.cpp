@@ -51,8 +51,8 @@ TEST(HeldElection, FindsAVoteThatBreaksALease)
         EXPECT_EQ(found.violation.what, "fresh reads");
         EXPECT_THAT(found.scenario, testing::HasSubstr(" delay "));
         const auto lesson = scenario::parser::parseScenario(found.scenario).value();
-        EXPECT_TRUE(tryOut(prepare(lesson).value()).violation);
-        EXPECT_FALSE(tryOut(prepare(lesson, {{"mistake", "none"}}).value()).violation);
+        EXPECT_TRUE(tryOut(preparePlan(lesson).value()).violation);
+        EXPECT_FALSE(tryOut(preparePlan(lesson, {{"mistake", "none"}}).value()).violation);
     }
 }
 

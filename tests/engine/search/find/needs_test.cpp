@@ -7,13 +7,13 @@
 namespace lightcone::search::find {
 namespace {
 
-using scenario::parser::Needs;
+using scenario::parser::BugSettings;
 using testing::ElementsAre;
 using testing::IsEmpty;
 
-std::string addedTo(const std::string& cluster, Needs needs = Needs::Helpful)
+std::string addedTo(const std::string& cluster, BugSettings needs = BugSettings::Helpful)
 {
-    return toText(settingsForMistake(planOf("cluster " + cluster)->scenario.cluster, needs));
+    return toText(settingsForBug(planOf("cluster " + cluster)->scenario.cluster, needs));
 }
 
 MistakeNeeds needsOf(const std::string& scenario, Search goal = {})
@@ -26,7 +26,7 @@ MistakeNeeds needsOf(const std::string& scenario, Search goal = {})
 TEST(MistakeNeeds, WrittenSettingsWin)
 {
     EXPECT_EQ(addedTo("raft mistake=countsUnwritten"), "grouped=true nodes=3");
-    EXPECT_EQ(addedTo("raft mistake=countsUnwritten", Needs::Necessary), "grouped=true");
+    EXPECT_EQ(addedTo("raft mistake=countsUnwritten", BugSettings::Necessary), "grouped=true");
     EXPECT_EQ(addedTo("raft mistake=countsUnwritten nodes=7"), "grouped=true");
     EXPECT_EQ(addedTo("raft mistake=countsUnwritten grouped=false"), "");
     EXPECT_EQ(addedTo("paxos mistake=disjointQuorums"), "q1=4 q2=2") << "nodes=5 is the default";
@@ -37,7 +37,7 @@ TEST(MistakeNeeds, WrittenSettingsWin)
 TEST(MistakeNeeds, SayWhyAMistakeCannotAct)
 {
     const auto why = [](const std::string& cluster) {
-        return whyMistakeCannotAct(*planOf("cluster " + cluster)).value_or("");
+        return whyBugCannotTrigger(*planOf("cluster " + cluster)).value_or("");
     };
     EXPECT_EQ(
         why("replication mistake=weakQuorums strategy=chain"),
@@ -56,10 +56,10 @@ TEST(MistakeNeeds, EveryCardNamesWhatExists)
         for (const auto& mistake : card.mistakes) {
             SCOPED_TRACE(mistake.name);
             const auto cluster = card.id + " mistake=" + mistake.name + " ";
-            const auto plan = planOf("cluster " + cluster + addedTo(cluster, Needs::Necessary));
-            EXPECT_EQ(mistakeOf(*plan), &mistake);
-            EXPECT_EQ(whyMistakeCannotAct(*plan), std::nullopt);
-            EXPECT_NO_THROW(planOf("cluster " + cluster + addedTo(cluster, Needs::Necessary) + " "
+            const auto plan = planOf("cluster " + cluster + addedTo(cluster, BugSettings::Necessary));
+            EXPECT_EQ(injectedBugOf(*plan), &mistake);
+            EXPECT_EQ(whyBugCannotTrigger(*plan), std::nullopt);
+            EXPECT_NO_THROW(planOf("cluster " + cluster + addedTo(cluster, BugSettings::Necessary) + " "
                                    + mistake.helpfulSettings));
             for (const auto& fault : mistake.faults) {
                 EXPECT_EQ(std::ranges::count(budgetCards(), fault, &BudgetCard::name), 1);

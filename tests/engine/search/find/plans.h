@@ -10,14 +10,14 @@ namespace lightcone::search::find {
 
 inline scenario::parser::PlanPtr planOf(const std::string& text)
 {
-    return prepare(scenario::parser::parseScenario(text, "test.scenario").value()).value();
+    return preparePlan(scenario::parser::parseScenario(text, "test.scenario").value()).value();
 }
 
 /// Whether the scenario fails in this way when it is run.
 inline bool shows(const std::string& text, const Symptom& violation)
 {
     const auto parsed = scenario::parser::parseScenario(text);
-    const auto plan = parsed ? prepare(*parsed) : parsed.error();
+    const auto plan = parsed ? preparePlan(*parsed) : parsed.error();
     if (!plan) {
         return false;
     }

@@ -213,8 +213,8 @@ TEST(Search, FindsFigure8)
                               .value();
     ASSERT_EQ(findings.list.size(), 1U);
     const auto scenario = scenario::parser::parseScenario(findings.list.front().scenario).value();
-    EXPECT_TRUE(tryOut(prepare(scenario).value()).violation);
-    EXPECT_FALSE(tryOut(prepare(scenario, {{"mistake", "none"}}).value()).violation);
+    EXPECT_TRUE(tryOut(preparePlan(scenario).value()).violation);
+    EXPECT_FALSE(tryOut(preparePlan(scenario, {{"mistake", "none"}}).value()).violation);
 }
 
 TEST(Search, JudgesRecoveryOnlyAfterRepairs)

@@ -15,7 +15,7 @@ using ::testing::IsEmpty;
 std::vector<std::string> alarmsAfter(const std::string& text, const std::string& name, int seconds)
 {
     const auto plan =
-        scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value();
+        scenario::parser::preparePlan(scenario::parser::parseScenario(text).value()).value();
     const auto run = session::recordScenario(plan).value();
     const auto id = trace::memberNamed(plan->about, name);
     const auto state = run.states->at(EventId(run.trace->size()));

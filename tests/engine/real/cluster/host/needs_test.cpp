@@ -17,7 +17,7 @@ struct HarmedCluster
         : lines("cluster " + cluster + "\nrun 1s\n")
     {
         const auto plan =
-            scenario::parser::prepare(scenario::parser::parseScenario(lines).value()).value();
+            scenario::parser::preparePlan(scenario::parser::parseScenario(lines).value()).value();
         needs = quorumRequirementsJson(plan->protocol->card(), *plan->setup);
         for (const auto& member : plan->setup->members) {
             health.members.push_back({.name = member.name, .status = {.upSeconds = 9}});
@@ -52,7 +52,7 @@ struct HarmedCluster
     {
         const auto text = lines + "run 2s\nrequest " + request + "\nrun 4s\n";
         const auto plan =
-            scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value();
+            scenario::parser::preparePlan(scenario::parser::parseScenario(text).value()).value();
         const auto run = session::recordScenario(plan).value();
         bool found = false;
         trace::forEach(*run.trace, EventId(1), EventId(run.trace->size()),

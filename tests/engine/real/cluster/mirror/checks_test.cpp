@@ -79,7 +79,7 @@ protected:
     }
 
     scenario::parser::PlanPtr plan =
-        prepare(scenario::parser::parseScenario("cluster paxos nodes=3\n").value()).value();
+        preparePlan(scenario::parser::parseScenario("cluster paxos nodes=3\n").value()).value();
     LiveCluster cluster{*plan->protocol, plan->setup, 7,
                         cluster::InputLogLimits{20'000, 500, 1000}};
     std::optional<LiveWatcher> watcher;
@@ -169,7 +169,7 @@ TEST_F(LiveChecks, UsedDataDirectoryStopsWholeRunInvariants)
 TEST(LiveChecksOfAChain, ReturningNodeMayHoldUnreportedWrites)
 {
     const auto plan =
-        prepare(
+        preparePlan(
             scenario::parser::parseScenario("cluster replication nodes=3 strategy=chain\n").value())
             .value();
     LiveCluster cluster{*plan->protocol, plan->setup, 7};

@@ -85,7 +85,7 @@ public:
 
     scenario::parser::PlanPtr plan = [] {
         auto real =
-            *prepare(scenario::parser::parseScenario("cluster raft nodes=3\n").value()).value();
+            *preparePlan(scenario::parser::parseScenario("cluster raft nodes=3\n").value()).value();
         real.about.origin = trace::realNodesOrigin;
         return std::make_shared<const scenario::parser::Plan>(std::move(real));
     }();

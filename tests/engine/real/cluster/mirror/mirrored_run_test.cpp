@@ -52,7 +52,7 @@ protected:
     }
 
     scenario::parser::PlanPtr ringPlan =
-        prepare(scenario::parser::parseScenario("cluster raft nodes=3\n").value()).value();
+        preparePlan(scenario::parser::parseScenario("cluster raft nodes=3\n").value()).value();
     LiveCluster liveCluster{*ringPlan->protocol, ringPlan->setup, 7};
     LiveWatcher liveWatcher{liveCluster, ringPlan, cluster::WatchFrom::Oldest};
     MirroredRun mirrored{ringPlan};

@@ -52,7 +52,7 @@ TEST(Steps, OfRealNodesAreShownToInvariantsOnce)
 TEST(Steps, OfRealNodesAreRepeatedWithTheirDeadlines)
 {
     const auto plan =
-        prepare(scenario::parser::parseScenario("cluster paxos nodes=3 window=1\n").value())
+        preparePlan(scenario::parser::parseScenario("cluster paxos nodes=3 window=1\n").value())
             .value();
     LiveCluster cluster(*plan->protocol, plan->setup, 5);
     LiveWatcher watcher(cluster, plan, cluster::WatchFrom::Oldest);

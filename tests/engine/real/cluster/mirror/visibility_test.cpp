@@ -30,7 +30,7 @@ protected:
     void start(const std::string& settings)
     {
         plan =
-            prepare(scenario::parser::parseScenario("cluster " + settings + "\n").value()).value();
+            preparePlan(scenario::parser::parseScenario("cluster " + settings + "\n").value()).value();
         auto real = std::make_shared<scenario::parser::Plan>(*plan);
         real->about.origin = trace::realNodesOrigin;
         plan = real;

@@ -66,7 +66,7 @@ protected:
     }
 
     scenario::parser::PlanPtr plan =
-        prepare(scenario::parser::parseScenario("cluster raft nodes=3\n").value()).value();
+        preparePlan(scenario::parser::parseScenario("cluster raft nodes=3\n").value()).value();
     LiveCluster cluster{*plan->protocol, plan->setup, 7};
     std::unique_ptr<LiveWatcher> watcher;
     std::uint32_t sequence = 0;

@@ -25,7 +25,7 @@ class WatchedSeed
 public:
     WatchedSeed(std::string_view protocol, std::vector<std::string> requests, std::uint64_t seed)
         : m_dice(seed)
-        , m_plan(prepare(
+        , m_plan(preparePlan(
                      scenario::parser::parseScenario(fmt::format("cluster {}\n", protocol)).value())
                      .value())
         , m_cluster(*m_plan->protocol, m_plan->setup, m_dice.next(),

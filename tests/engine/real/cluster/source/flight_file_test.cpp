@@ -37,7 +37,7 @@ class FlightOfAnotherBuild : public real::cluster::mirror::WatchedRaft
 protected:
     static scenario::parser::PlanPtr planFor(const std::string& cluster)
     {
-        return prepare(scenario::parser::parseScenario("cluster " + cluster + "\n").value())
+        return preparePlan(scenario::parser::parseScenario("cluster " + cluster + "\n").value())
             .value();
     }
 

@@ -126,7 +126,7 @@ TEST_F(LongRun, SaysInEachPartWhichNodeIsSilent)
 TEST_F(LongRun, KeepsItsEventsAndItsRecordingWhenAMemberIsAdded)
 {
     const auto grown =
-        prepare(scenario::parser::parseScenario("cluster raft nodes=3 spares=1\n").value()).value();
+        preparePlan(scenario::parser::parseScenario("cluster raft nodes=3 spares=1\n").value()).value();
     for (const bool shortened : {false, true}) {
         settings.maxEvents = shortened ? 1000 : 1'000'000;
         {

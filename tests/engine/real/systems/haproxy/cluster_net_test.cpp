@@ -16,9 +16,9 @@ RunReport runOnHaproxy(const std::string& text)
     auto report = runToEnd(plan, [] { return false; });
     EXPECT_EQ(report.problem, "");
     for (const auto& line : report.lines) {
-        EXPECT_THAT(line.is,
-                    testing::AnyOf(scenario::interpreter::LineReport::Is::Done,
-                                   scenario::interpreter::LineReport::Is::Held))
+        EXPECT_THAT(line.status,
+                    testing::AnyOf(scenario::interpreter::LineReport::Status::Done,
+                                   scenario::interpreter::LineReport::Status::Passed))
             << line.text << ": " << line.verdict.sentence();
     }
     EXPECT_EQ(report.traffic.unknownBytes, 0U);

@@ -50,12 +50,12 @@ protected:
 
     static RunReport run(const std::string& text)
     {
-        using Is = scenario::interpreter::LineReport::Is;
+        using Is = scenario::interpreter::LineReport::Status;
         auto report = runToEnd(plan(text), [] { return false; });
         EXPECT_EQ(report.problem, "");
         EXPECT_FALSE(report.hasUnexpectedViolation);
         for (const auto& line : report.lines) {
-            EXPECT_THAT(line.is, testing::AnyOf(Is::Done, Is::Held))
+            EXPECT_THAT(line.status, testing::AnyOf(Is::Done, Is::Passed))
                 << line.text << ": " << line.verdict.sentence();
         }
         EXPECT_EQ(report.traffic.unknownBytes, 0U);

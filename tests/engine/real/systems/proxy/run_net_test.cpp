@@ -34,7 +34,7 @@ std::string failuresOf(const RunReport& report)
 {
     auto text = report.problem;
     for (const auto& line : report.lines) {
-        text += line.is == scenario::interpreter::LineReport::Is::Failed
+        text += line.status == scenario::interpreter::LineReport::Status::Failed
             ? line.text + ": " + line.verdict.sentence() + "\n"
             : "";
     }

@@ -20,7 +20,7 @@ void measure(const std::string& protocol, const std::string& mistake, Duration m
         std::cout << mistake << ": " << plan.error().text() << '\n';
         return;
     }
-    Search goal;
+    SearchGoal goal;
     goal.time = maximum;
     const auto findings = search(*plan, goal);
     if (!findings) {

@@ -42,7 +42,7 @@ void measureSpin()
 
 void measureModel(bool reduced, unsigned threads)
 {
-    const Search goal{.budget = noBudget,
+    const SearchGoal goal{.budget = noBudget,
                       .from = model::begin,
                       .threads = threads,
                       .strategy = Strategy::All,
@@ -58,7 +58,7 @@ void measureModel(bool reduced, unsigned threads)
 void measureProtocol(const std::string& id)
 {
     const auto plan = preparePlan(scenario::parser::parseScenario("cluster " + id).value()).value();
-    Search goal{.time = std::chrono::seconds(2),
+    SearchGoal goal{.time = std::chrono::seconds(2),
                 .endsWithFirst = false,
                 .shrinks = false,
                 .threads = 1,

@@ -11,10 +11,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         lightcone::check(parseDesign(textOf(prepared->design), {}).has_value(),
                          "a written experiment that can be read");
     }
-    if (std::optional<ExperimentResults> results; mergeInto(results, text) && results) {
+    if (std::optional<ExperimentResults> results; mergeShard(results, text) && results) {
         results->outcome = outcomeOf(results->experiment, results->samples, CompareCases::Now);
         for (const auto format : fileFormats) {
-            fileOf(*results, format, {});
+            exportResults(*results, format, {});
         }
     }
     return 0;

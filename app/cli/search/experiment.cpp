@@ -93,7 +93,7 @@ search::experiment::Experiment experimentOf(const Options& given,
         }
     };
     for (const auto& each : overrides) {
-        search::experiment::assign(design.cluster.settings, each.key, each.value);
+        search::experiment::assignSetting(design.cluster.settings, each.key, each.value);
     }
     if (given.has("vary") || given.has("measure") || given.has("set")) {
         design.published.clear();
@@ -150,7 +150,7 @@ void runExperimentShard(ExperimentResults& results, const Options& given)
     const auto part = given.find("shard").value_or("1/1");
     const auto slash = part.find('/');
     const auto shard = countIn(part.substr(0, slash)).value_or(0);
-    const search::experiment::Work work{given.get<unsigned>("threads"), shard - 1,
+    const search::experiment::ExecutionOptions work{given.get<unsigned>("threads"), shard - 1,
                                         countIn(part.substr(slash + 1)).value_or(0)};
     if (slash == std::string::npos || shard == 0 || shard > work.shards) {
         refuse("--shard: expected K/N with K from 1 to N, such as 2/8");
@@ -178,7 +178,7 @@ ExperimentResults mergedResults(const Options& given)
     }
     std::optional<ExperimentResults> results;
     for (const auto& file : given.list("experiment")) {
-        required(mergeInto(results, wholeFile(file)), file);
+        required(mergeShard(results, wholeFile(file)), file);
     }
     if (!results) {
         refuse("--merge: expected files that experiment --json has written");
@@ -217,12 +217,12 @@ std::string resultsFormatOf(const Options& given)
 
 void printExperimentResults(const ExperimentResults& results)
 {
-    const auto reported = tellingOf(results, {});
+    const auto reported = summaryTextOf(results, {});
     const auto print = [](const std::string& line) {
         std::cout << line << (line.empty() ? "" : "\n");
     };
     const auto& outcome = results.outcome;
-    print(outcome.broken > 0 ? reported.checks + "\n" : "");
+    print(outcome.failedRuns > 0 ? reported.checks + "\n" : "");
     print(results.experiment.design.title);
     print(reported.cluster + " · " + measureText(results.experiment, {}) + "\n");
     printTable(reported.table);
@@ -233,7 +233,7 @@ void printExperimentResults(const ExperimentResults& results)
     std::ranges::for_each(reported.remarks, print);
     print(reported.method);
     print(reported.assumptions);
-    print(outcome.broken > 0 ? "" : reported.checks);
+    print(outcome.failedRuns > 0 ? "" : reported.checks);
     if (outcome.worst) {
         print(fmt::format("The worst run (--scenario-of {}): {}", *outcome.worst,
                           runText(results, *outcome.worst, {})));
@@ -244,14 +244,14 @@ int exitStatusOfResults(const ExperimentResults& results, const Options& given)
 {
     const auto& outcome = results.outcome;
     const auto& design = results.experiment.design;
-    for (std::size_t i = 0; i < outcome.held.size(); ++i) {
-        if (const auto& line = design.expectations[i]; !outcome.held[i]) {
-            given.warn(Error{"'" + line.text + "' does not hold: " + foundText(results, line, {}),
+    for (std::size_t i = 0; i < outcome.expectationsMet.size(); ++i) {
+        if (const auto& line = design.expectations[i]; !outcome.expectationsMet[i]) {
+            given.warn(Error{"'" + line.text + "' does not hold: " + measuredValueText(results, line, {}),
                              design.file, design.file.empty() ? 0 : line.location.line}
                            .text());
         }
     }
-    return outcome.broken > 0 || std::ranges::count(outcome.held, false) > 0 ? exitFailed
+    return outcome.failedRuns > 0 || std::ranges::count(outcome.expectationsMet, false) > 0 ? exitFailed
         : wasInterrupted() || (outcome.hasVerdict && !outcome.best)            ? exitUndecided
                                                                              : exitSuccess;
 }
@@ -319,7 +319,7 @@ int runExperiment(const Arguments& arguments)
     }
     if (!format.empty()) {
         const auto tokens = (resources() / "theme" / "tokens.json").string();
-        (output ? output->stream() : std::cout) << fileOf(
+        (output ? output->stream() : std::cout) << exportResults(
             study, format,
             {required(render::Palette::read(wholeFile(tokens), render::ColorScheme::Light), tokens),
              given.find("chart") == "distribution" ? search::experiment::ChartKind::Distribution
@@ -329,7 +329,7 @@ int runExperiment(const Arguments& arguments)
         required(output->finish());
     }
     if (given.has("json")) {
-        std::cout << fileOf(study, "json", {});
+        std::cout << exportResults(study, "json", {});
     } else if (output || format.empty()) {
         printExperimentResults(study);
     }

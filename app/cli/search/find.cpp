@@ -23,7 +23,7 @@ namespace lightcone::cli {
 namespace {
 
 using search::find::Findings;
-using search::find::Search;
+using search::find::SearchGoal;
 
 /// The duration of a search if the user sets no limit.
 constexpr Duration usualTime = std::chrono::seconds(60);
@@ -37,7 +37,7 @@ Duration positiveDurationOf(const Options& given, const std::string& option)
     return duration;
 }
 
-void readStrategy(const Options& given, Search& search)
+void readStrategy(const Options& given, SearchGoal& search)
 {
     constexpr std::array<std::string_view, 4> names{"auto", "random", "orders", "all"};
     const auto* name = std::ranges::find(names, given.get<std::string>("strategy"));
@@ -52,7 +52,7 @@ void readStrategy(const Options& given, Search& search)
     for (const auto& card : search::find::budgetCards()) {
         if (const std::string option(card.name); given.has(option)) {
             search.budget.*card.amount = given.get<std::uint32_t>(option);
-            search.chosen.push_back(option);
+            search.explicitBudgets.push_back(option);
         }
     }
     search.delay = durationOf(given, "delay");
@@ -76,7 +76,7 @@ std::vector<std::string> notVaried(const search::find::Coverage& coverage)
 }
 
 /// What a systematic search has excluded, and within which bounds.
-std::string coverageText(const Findings& findings, const Search& goal)
+std::string coverageText(const Findings& findings, const SearchGoal& goal)
 {
     const auto& coverage = findings.coverage;
     std::string text =
@@ -150,12 +150,12 @@ std::vector<std::string> remarksOn(const Findings& findings)
     return remarks;
 }
 
-Search searchOf(const Options& given)
+SearchGoal searchOf(const Options& given)
 {
     if (given.has("seeds") || given.has("repeats")) {
         refuse("--seeds and --repeats: expected a scenario of programs and --allow-program");
     }
-    Search search;
+    SearchGoal search;
     for (const std::string option : {"where", "eventually"}) {
         if (given.has(option)) {
             search.question = given.get<std::string>(option);
@@ -213,10 +213,10 @@ std::string headlineOf(const search::find::Counterexample& finding)
 {
     const auto& violation = finding.violation;
     if (violation.isInvariant) {
-        return fmt::format("violated: {}: {}", violation.what, violation.how);
+        return fmt::format("violated: {}: {}", violation.what, violation.details);
     }
     return fmt::format("found: '{}' fails at {}{}", violation.what, toText(violation.at),
-                       violation.anomaly() == search::find::Anomaly::None ? "" : ": " + violation.how);
+                       violation.anomaly() == search::find::Anomaly::None ? "" : ": " + violation.details);
 }
 
 void print(const Findings& findings, const std::vector<std::string>& files)
@@ -252,10 +252,10 @@ void print(const Findings& findings, const std::vector<std::string>& files)
 
 void warnOfGaps(const Findings& findings)
 {
-    if (findings.unrepeated > 0) {
+    if (findings.unreproduced > 0) {
         std::cerr << fmt::format(
             "lightcone-cli find: omitted {} that could not be reproduced from a scenario\n",
-            language::counted(findings.unrepeated, "failing run"));
+            language::counted(findings.unreproduced, "failing run"));
     }
     if (findings.unfinished > 0) {
         std::cerr << fmt::format("lightcone-cli find: stopped {} of {} after {} steps, without "
@@ -340,7 +340,7 @@ Findings shrunk(const SearchedRun& subject, const Progress& work,
 {
     auto lesson = subject.plan ? search::find::shrink(subject.plan, work) : fail({});
     if (!lesson && subject.trace) {
-        lesson = search::find::reenact(subject.trace, EventId(subject.trace->size()), work);
+        lesson = search::find::reproduceInSimulation(subject.trace, EventId(subject.trace->size()), work);
     }
     const auto small = required(std::move(lesson));
     const search::find::Counterexample finding{small.violation, small.scenario};
@@ -402,7 +402,7 @@ void addFindOptions(Options& given)
         "for programs: maximum number of seeds to try (24)")(
         "repeats", options::value<std::uint32_t>(),
         "for programs: how often to rerun the result, to measure its failure rate (8)");
-    const search::find::Budget usual;
+    const search::find::FaultBudget usual;
     for (const auto& card : search::find::budgetCards()) {
         given.add()(card.name.data(), options::value<std::uint32_t>(),
                     fmt::format("{}: maximum per run (default: {})", card.text, usual.*card.amount)

@@ -30,10 +30,10 @@ double shareOf(std::size_t part, std::size_t whole)
 }
 
 /// The axis of the figures. It is logarithmic where they differ a lot, and may end in "never".
-class FigureAxis
+class MetricAxis
 {
 public:
-    explicit FigureAxis(const ExperimentResults& results)
+    explicit MetricAxis(const ExperimentResults& results)
         : m_unit(results.experiment.measure.unit)
     {
         Interval all{never, 0};
@@ -43,7 +43,7 @@ public:
         };
         for (const auto& sample : results.samples) {
             if (sample.isMeasured()) {
-                cover(sample.figure);
+                cover(sample.value);
             }
         }
         for (const auto& each : results.experiment.cases) {
@@ -72,14 +72,14 @@ public:
             : m_finiteShare / m_steps * (m_isLogarithmic ? std::log10(figure) - m_first : figure / m_step);
     }
 
-    [[nodiscard]] std::vector<Chart::Tick> ticks(const Language& say) const
+    [[nodiscard]] std::vector<Chart::Tick> ticks(const TextTranslator& say) const
     {
         std::vector<Chart::Tick> all;
         for (int i = 0; i <= m_steps + (m_finiteShare < 1 ? 1 : 0); ++i) {
             const auto figure = i > m_steps ? never
                 : m_isLogarithmic           ? std::pow(10, m_first + i)
                                             : i * m_step;
-            all.push_back({at(figure), figureText(figure, m_unit, say)});
+            all.push_back({at(figure), metricText(figure, m_unit, say)});
         }
         return all;
     }
@@ -103,14 +103,14 @@ std::vector<std::size_t> drawnRanks(const ExperimentResults& results, const Case
     for (std::size_t rank = 0, broken = 0; rank < count; ++rank) {
         const auto run = own.ranked[rank];
         if (rank % stride == 0 || rank + 1 == count || run == results.outcome.worst
-            || (results.samples[run].isBroken() && ++broken <= 20)) {
+            || (results.samples[run].hasFailedCheck() && ++broken <= 20)) {
             ranks.push_back(rank);
         }
     }
     return ranks;
 }
 
-void addValueTicks(Chart& chart, const ExperimentResults& results, std::size_t columns, const Language& say)
+void addValueTicks(Chart& chart, const ExperimentResults& results, std::size_t columns, const TextTranslator& say)
 {
     const auto& experiment = results.experiment;
     for (std::size_t i = 0; i < columns && !experiment.variables.empty(); ++i) {
@@ -119,14 +119,14 @@ void addValueTicks(Chart& chart, const ExperimentResults& results, std::size_t c
             std::ranges::any_of(casesWith(experiment, {value}), [&](std::size_t place) {
                 return experiment.cases[place].plan != nullptr;
             });
-        chart.across.push_back({shareOf(2 * i + 1, 2 * columns), valueText(value.value, say),
+        chart.xTicks.push_back({shareOf(2 * i + 1, 2 * columns), valueText(value.value, say),
                                 !runs ? say("cannot run")
-                                    : value.value == experiment.variables.front().own ? say("yours")
+                                    : value.value == experiment.variables.front().baselineValue ? say("yours")
                                                                                       : ""});
     }
 }
 
-void addCurves(Chart& chart, const ExperimentResults& results, const FigureAxis& axis, const Language& say)
+void addCurves(Chart& chart, const ExperimentResults& results, const MetricAxis& axis, const TextTranslator& say)
 {
     const auto& experiment = results.experiment;
     const auto& varied = experiment.design.variations;
@@ -152,7 +152,7 @@ void addCurves(Chart& chart, const ExperimentResults& results, const FigureAxis&
         if (const auto& figure = experiment.cases[i].published) {
             chart.published.emplace_back(
                 Point{x, axis.at(*figure)},
-                say("published: {a}", {figureText(*figure, experiment.measure.unit, say)}));
+                say("published: {a}", {metricText(*figure, experiment.measure.unit, say)}));
         }
         if (own.ranked.empty()) {
             continue;
@@ -170,22 +170,22 @@ void addCurves(Chart& chart, const ExperimentResults& results, const FigureAxis&
             const auto run = own.ranked[rank];
             const auto aside = shareOf(run / experiment.cases.size() * 61 % 101, 100) - 0.5;
             chart.dots.push_back(
-                {{x + aside * slot * 0.6, axis.at(results.samples[run].figure)}, series.color, run});
+                {{x + aside * slot * 0.6, axis.at(results.samples[run].value)}, series.color, run});
         }
     }
 }
 
-void addDistributions(Chart& chart, const ExperimentResults& results, const FigureAxis& axis, const Language& say)
+void addDistributions(Chart& chart, const ExperimentResults& results, const MetricAxis& axis, const TextTranslator& say)
 {
     for (const auto share : {0.0, 0.25, 0.5, 0.75, 1.0}) {
-        chart.up.push_back({share, figureText(share, analysis::metrics::Unit::Share, say)});
+        chart.yTicks.push_back({share, metricText(share, analysis::metrics::Unit::Share, say)});
     }
     for (std::size_t i = 0; i < results.outcome.cases.size(); ++i) {
         const auto& own = results.outcome.cases[i];
         Chart::Series series{caseText(results.experiment, results.experiment.cases[i], say),
                              seriesColor(i)};
         for (const auto rank : drawnRanks(results, own)) {
-            const Point at{axis.at(results.samples[own.ranked[rank]].figure),
+            const Point at{axis.at(results.samples[own.ranked[rank]].value),
                            shareOf(rank + 1, own.ranked.size())};
             series.line.push_back({at.x, series.line.empty() ? 0 : series.line.back().y});
             series.line.push_back(at);
@@ -220,13 +220,13 @@ std::vector<render::TextItem> legendOf(const Chart& chart, double width,
 
 } // namespace
 
-Chart chartOf(const ExperimentResults& results, ChartKind kind, const Language& say)
+Chart chartOf(const ExperimentResults& results, ChartKind kind, const TextTranslator& say)
 {
-    const FigureAxis axis(results);
+    const MetricAxis axis(results);
     const auto& experiment = results.experiment;
     Chart chart{measureText(experiment, say)};
     if (kind == ChartKind::Curve) {
-        if (const auto* act = lineInQuestion(experiment.design)) {
+        if (const auto* act = comparedLine(experiment.design)) {
             chart.title = say("{a}, with and without “{b}”",
                               {chart.title, scenario::parser::toText(act->line.statement)});
         } else if (!experiment.variables.empty()) {
@@ -234,23 +234,23 @@ Chart chartOf(const ExperimentResults& results, ChartKind kind, const Language& 
             chart.title =
                 say("{a}, by {b}", {chart.title, say(card.words.empty() ? card.name : card.words)});
         }
-        chart.key = experiment.takesMean()
+        chart.legend = experiment.takesMean()
             ? say("dot: one run · line: the mean · band: its 95 % interval")
             : say("dot: one run · line: the median · band: 9 of 10 runs");
-        chart.up = axis.ticks(say);
+        chart.yTicks = axis.ticks(say);
         addCurves(chart, results, axis, say);
     } else {
-        chart.key = say("dot: one run · line: the share of runs at or below that value");
-        chart.across = axis.ticks(say);
+        chart.legend = say("dot: one run · line: the share of runs at or below that value");
+        chart.xTicks = axis.ticks(say);
         addDistributions(chart, results, axis, say);
     }
     for (auto& dot : chart.dots) {
-        dot.color = results.samples[dot.run].isBroken() ? ColorRole::Bad : dot.color;
+        dot.color = results.samples[dot.run].hasFailedCheck() ? ColorRole::Bad : dot.color;
     }
     return chart;
 }
 
-render::Rect plotOf(const Chart& chart, double width, double height,
+render::Rect plotRectOf(const Chart& chart, double width, double height,
                     const render::TextMeasure& measure)
 {
     constexpr double left = 72;
@@ -266,7 +266,7 @@ render::Drawing dotsAndLabels(const Chart& chart, const render::Rect& plot,
     for (const auto& item : legendOf(chart, plot.x + plot.width, measure)) {
         drawing.add(item);
     }
-    for (const auto& tick : chart.up) {
+    for (const auto& tick : chart.yTicks) {
         drawing.add(render::TextItem{{plot.x - 10, toPlotPixels(plot, {0, tick.at}).y + 4},
                                      tick.text,
                                      ColorRole::Muted,
@@ -274,12 +274,12 @@ render::Drawing dotsAndLabels(const Chart& chart, const render::Rect& plot,
                                      Typeface::Ui,
                                      Align::Right});
     }
-    const auto stride = 1 + chart.across.size() / 17;
-    for (std::size_t i = 0; i < chart.across.size(); i += stride) {
-        const auto& tick = chart.across[i];
+    const auto stride = 1 + chart.xTicks.size() / 17;
+    for (std::size_t i = 0; i < chart.xTicks.size(); i += stride) {
+        const auto& tick = chart.xTicks[i];
         const auto at = toPlotPixels(plot, {tick.at, 0});
         const auto text = render::elideText(measure, tick.text, Typeface::Ui, labelSize,
-                                         plot.width * shareOf(stride, chart.across.size()) - 4);
+                                         plot.width * shareOf(stride, chart.xTicks.size()) - 4);
         drawing.add(render::TextItem{
             {at.x, at.y + labelRow + 2}, text, ColorRole::Muted, labelSize, Typeface::Ui, Align::Centre});
         drawing.add(render::TextItem{{at.x, at.y + 2 * labelRow},
@@ -308,14 +308,14 @@ render::Drawing drawingOf(const Chart& chart, const std::vector<std::string>& ca
                           const render::TextMeasure& measure)
 {
     render::Drawing drawing{920, 500, {}};
-    const auto plot = plotOf(chart, drawing.width, drawing.height, measure);
+    const auto plot = plotRectOf(chart, drawing.width, drawing.height, measure);
     const auto placed = [&](std::vector<Point> points) {
         for (auto& point : points) {
             point = toPlotPixels(plot, point);
         }
         return points;
     };
-    for (const auto& tick : chart.up) {
+    for (const auto& tick : chart.yTicks) {
         drawing.add(render::LineItem{toPlotPixels(plot, {0, tick.at}), toPlotPixels(plot, {1, tick.at})});
     }
     for (const auto& series : chart.series) {
@@ -331,7 +331,7 @@ render::Drawing drawingOf(const Chart& chart, const std::vector<std::string>& ca
     }
     drawing.addDrawing(dotsAndLabels(chart, plot, measure), {});
     for (std::size_t i = 0; i <= captions.size(); ++i) {
-        for (const auto& line : render::wrapText(measure, i == 0 ? chart.key : captions[i - 1],
+        for (const auto& line : render::wrapText(measure, i == 0 ? chart.legend : captions[i - 1],
                                                 Typeface::Ui, labelSize, drawing.width - 24)) {
             drawing.height += labelRow;
             drawing.add(render::TextItem{{12, drawing.height - 8}, line, ColorRole::Muted, labelSize});

@@ -32,18 +32,18 @@ struct Chart
     };
 
     std::string title{};
-    std::string key{}; ///< what dots, lines and bands mean
-    std::vector<Tick> across{};
-    std::vector<Tick> up{};
+    std::string legend{}; ///< what dots, lines and bands mean
+    std::vector<Tick> xTicks{};
+    std::vector<Tick> yTicks{};
     std::vector<Series> series{};
     std::vector<Dot> dots{}; ///< by case, then by figure; of many runs evenly spaced ranks
     std::vector<std::pair<render::Point, std::string>> published{};
 };
 
-Chart chartOf(const ExperimentResults&, ChartKind, const Language&);
+Chart chartOf(const ExperimentResults&, ChartKind, const TextTranslator&);
 
 /// Where the plot stands in a picture of that size.
-render::Rect plotOf(const Chart&, double width, double height, const render::TextMeasure&);
+render::Rect plotRectOf(const Chart&, double width, double height, const render::TextMeasure&);
 
 inline render::Point toPlotPixels(const render::Rect& plot, render::Point point)
 {

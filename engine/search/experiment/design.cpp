@@ -46,7 +46,7 @@ void shareUnit(std::vector<std::string>& values)
     }
 }
 
-void readVariation(WordReader& words, Design& design)
+void readVariation(WordReader& words, ExperimentDesign& design)
 {
     const auto rest = words.readUpTo(words.count(), "a setting and its values, such as nodes=3,5");
     std::string_view list = rest.text;
@@ -74,7 +74,7 @@ void readVariation(WordReader& words, Design& design)
     design.variations.push_back(std::move(variation));
 }
 
-void readSeeds(WordReader& words, Design& design)
+void readSeeds(WordReader& words, ExperimentDesign& design)
 {
     design.seedsLocation = words.sourcePosition();
     const auto word = words.peek();
@@ -86,7 +86,7 @@ void readSeeds(WordReader& words, Design& design)
     words.take("a number");
 }
 
-void readMeasure(WordReader& words, Design& design)
+void readMeasure(WordReader& words, ExperimentDesign& design)
 {
     if (words.takeIf("from")) {
         design.from = words.readDuration("a time such as 2s");
@@ -127,9 +127,9 @@ Expectation readExpectation(WordReader& words)
         return words.take(expected);
     };
     words.take("result");
-    expectation.what =
+    expectation.statistic =
         oneOf({"median", "mean", "worst", "better"}, "median, mean, worst or better");
-    if (expectation.what == "better") {
+    if (expectation.statistic == "better") {
         expectation.with = readCase(words);
         words.take("'than'");
         expectation.than = readCase(words);
@@ -143,7 +143,7 @@ Expectation readExpectation(WordReader& words)
     return expectation;
 }
 
-void readDesignLine(faults::actions::LogicalLine sentence, Design& design)
+void readDesignLine(faults::actions::LogicalLine sentence, ExperimentDesign& design)
 {
     WordReader words(sentence);
     const auto verb = words.take("a keyword");
@@ -175,14 +175,14 @@ void readDesignLine(faults::actions::LogicalLine sentence, Design& design)
 
 } // namespace
 
-Result<Design> parseDesign(std::string_view text, const std::string& file)
+Result<ExperimentDesign> parseDesign(std::string_view text, const std::string& file)
 {
     const auto parsed = scenario::parser::parseScenario(text, file);
     const auto all = parsed ? faults::actions::splitLogicalLines(parsed->text) : parsed.error();
     if (!all) {
         return all.error();
     }
-    Design design{file, parsed->title, parsed->summary, parsed->cluster};
+    ExperimentDesign design{file, parsed->title, parsed->summary, parsed->cluster};
     for (const auto& line : parsed->lines) {
         design.lines.push_back({line});
     }
@@ -206,14 +206,14 @@ Result<Design> parseDesign(std::string_view text, const std::string& file)
     return design;
 }
 
-Result<void> addLine(Design& design, const std::string& line)
+Result<void> addLine(ExperimentDesign& design, const std::string& line)
 {
     auto read = faults::actions::splitLogicalLines(line);
     if (!read || read->lines.size() != 1) {
         return fail(read ? "expected one line" : read.error().message);
     }
     try {
-        read->lines.front().source.segments = {{0, nowhere}};
+        read->lines.front().source.segments = {{0, noLocation}};
         readDesignLine(read->lines.front(), design);
         return {};
     } catch (const Error& error) {
@@ -234,7 +234,7 @@ std::string valuesText(const std::vector<std::string>& values)
     return text;
 }
 
-std::string textOf(const Design& design)
+std::string textOf(const ExperimentDesign& design)
 {
     std::string text;
     for (const auto& comment : {design.title, design.summary}) {
@@ -244,7 +244,7 @@ std::string textOf(const Design& design)
     for (const auto& each : design.lines) {
         if (!each.isProposed || design.takesProposal) {
             text +=
-                (each.only ? "if " + faults::actions::toText(std::vector{*each.only}) + " " : "")
+                (each.condition ? "if " + faults::actions::toText(std::vector{*each.condition}) + " " : "")
                 + toText(each.line) + "\n";
         }
     }
@@ -283,10 +283,10 @@ bool isRepairAct(const faults::actions::Act& act)
         || (cpu != nullptr && cpu->condition == faults::network::CpuCondition{});
 }
 
-void assign(std::vector<Setting>& settings, const std::string& key, const std::string& value)
+void assignSetting(std::vector<Setting>& settings, const std::string& key, const std::string& value)
 {
     const auto given = std::ranges::find(settings, key, &Setting::key);
-    (given == settings.end() ? settings.emplace_back() : *given) = {key, value, nowhere, nowhere};
+    (given == settings.end() ? settings.emplace_back() : *given) = {key, value, noLocation, noLocation};
 }
 
 std::string valueOf(const std::vector<Setting>& settings, std::string_view key)

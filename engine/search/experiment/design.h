@@ -14,13 +14,13 @@ constexpr std::size_t maxCases = 64;
 constexpr std::size_t maxRuns = 1'000'000;
 
 /// The place of what does not come from a file.
-constexpr SourcePosition nowhere{0, 0};
+constexpr SourcePosition noLocation{0, 0};
 
 struct Variation
 {
     std::string key;
     std::vector<std::string> values;
-    SourcePosition location = nowhere;
+    SourcePosition location = noLocation;
     std::string withoutPercent{}; ///< the first value that was written without the % of others
 };
 
@@ -29,18 +29,18 @@ struct MeasureLine
     std::string name{};
     faults::actions::SourceText query{};
     bool takesMean = false;
-    SourcePosition location = nowhere;
+    SourcePosition location = noLocation;
 };
 
 struct RunLine
 {
     scenario::parser::Line line;
-    std::optional<Setting> only{}; ///< of an `if` line
+    std::optional<Setting> condition{}; ///< of an `if` line
     bool isProposed = false; ///< a fault for a run that had none; see Design::takesProposal
 };
 
 /// A figure from the literature.
-struct Published
+struct PublishedValue
 {
     std::string figure;
     std::string source;
@@ -53,7 +53,7 @@ struct Expectation
 {
     std::string text;
     SourcePosition location;
-    std::string what{}; ///< "median", "mean", "worst" or "better"
+    std::string statistic{}; ///< "median", "mean", "worst" or "better"
     std::string relation{}; ///< "<="
     std::string figure{};
     std::vector<Setting> with{};
@@ -61,7 +61,7 @@ struct Expectation
 };
 
 /// An experiment as it is written. resources/manual/reference/experiments.md has its lines.
-struct Design
+struct ExperimentDesign
 {
     std::string file{};
     std::string title{};
@@ -70,10 +70,10 @@ struct Design
     std::vector<RunLine> lines{};
     std::vector<Variation> variations{};
     std::size_t seeds = 100;
-    SourcePosition seedsLocation = nowhere;
+    SourcePosition seedsLocation = noLocation;
     MeasureLine measure{};
     Duration from{}; ///< nothing before it is measured
-    std::vector<Published> published{};
+    std::vector<PublishedValue> published{};
     std::vector<Expectation> expectations{};
     std::vector<std::string> leftOut{}; ///< acts of the original run that no other run can have
     bool takesProposal = false;
@@ -81,26 +81,26 @@ struct Design
 };
 
 /// Any input is safe. Names are looked up by prepare().
-Result<Design> parseDesign(std::string_view text, const std::string& file);
+Result<ExperimentDesign> parseDesign(std::string_view text, const std::string& file);
 
 /// Reads one more line, such as "seeds 200". The error has no place.
-Result<void> addLine(Design&, const std::string& line);
+Result<void> addLine(ExperimentDesign&, const std::string& line);
 
 /// The text of its file.
-std::string textOf(const Design&);
+std::string textOf(const ExperimentDesign&);
 
 /// "75ms, 150ms", as a `vary` line reads them.
 std::string valuesText(const std::vector<std::string>&);
 
 /// Replaces or adds a setting.
-void assign(std::vector<Setting>&, const std::string& key, const std::string& value);
+void assignSetting(std::vector<Setting>&, const std::string& key, const std::string& value);
 
 /// Empty if there is no such setting.
 std::string valueOf(const std::vector<Setting>&, std::string_view key);
 
 /// The act of a line if it has that form, otherwise nullptr.
 template <class Form, class AnyLine>
-auto* formOf(AnyLine& line)
+auto* actAs(AnyLine& line)
 {
     return std::get_if<Form>(std::get_if<faults::actions::Act>(&line.statement));
 }
@@ -114,18 +114,18 @@ inline bool isAtEvent(const scenario::parser::Line& line)
 }
 
 /// Whether the seeds begin at a `reseed` line, after a past that all runs share.
-inline bool hasFork(const Design& design)
+inline bool hasFork(const ExperimentDesign& design)
 {
     return std::ranges::any_of(design.lines, [](const RunLine& each) {
-        return formOf<faults::actions::Reseed>(each.line) != nullptr;
+        return actAs<faults::actions::Reseed>(each.line) != nullptr;
     });
 }
 
 /// The line of an experiment that only compares runs with and without it; otherwise nullptr.
-inline const RunLine* lineInQuestion(const Design& design)
+inline const RunLine* comparedLine(const ExperimentDesign& design)
 {
     const auto line = std::ranges::find_if(
-        design.lines, [](const RunLine& each) { return each.only && each.only->value == "with"; });
+        design.lines, [](const RunLine& each) { return each.condition && each.condition->value == "with"; });
     return line != design.lines.end() && design.variations.size() == 1
             && design.variations[0].values == std::vector<std::string>{"with", "without"}
         ? &*line

@@ -40,7 +40,7 @@ auto rowNamed(const Rows& rows, Name nameOf, const std::string& name, const char
         fmt::format("'{}' is not {}: {}", name, what, faults::actions::suggestion(name, known)));
 }
 
-void checkSize(const Design& design)
+void checkSize(const ExperimentDesign& design)
 {
     std::size_t cases = 1;
     for (const auto& variation : design.variations) {
@@ -85,7 +85,7 @@ void bindVariations(Experiment& experiment)
         const auto& variable = experiment.variables.emplace_back(rowNamed(
             known, [](const Variable& each) { return each.card.name; }, variation.key, "a setting",
             variation.location));
-        if (const auto done = spellOutValues(variation, variable, *experiment.cluster); !done) {
+        if (const auto done = expandValues(variation, variable, *experiment.cluster); !done) {
             throw failAt(variation.location, done.error().message);
         }
     }
@@ -93,7 +93,7 @@ void bindVariations(Experiment& experiment)
 
 void makeCases(Experiment& experiment)
 {
-    experiment.cases = {{.isOwn = true}};
+    experiment.cases = {{.isBaseline = true}};
     for (std::size_t i = 0; i < experiment.variables.size(); ++i) {
         auto& variation = experiment.design.variations[i];
         const auto& variable = experiment.variables[i];
@@ -106,12 +106,12 @@ void makeCases(Experiment& experiment)
             }
             for (auto each : earlier) {
                 each.values.push_back({variation.key, value});
-                each.isOwn = each.isOwn && value == variable.own;
+                each.isBaseline = each.isBaseline && value == variable.baselineValue;
                 experiment.cases.push_back(std::move(each));
             }
         }
     }
-    if (const auto& both = experiment.variables; both.size() == 2 && both[0].of == both[1].of
+    if (const auto& both = experiment.variables; both.size() == 2 && both[0].scope == both[1].scope
         && both[0].card.parameters[0] == both[1].card.parameters[0]) {
         throw failAt(experiment.design.variations[1].location,
                      "expected one or two different settings to vary");
@@ -170,20 +170,20 @@ std::vector<std::size_t> bindCases(const Experiment& experiment, std::span<Setti
 void bindReferences(Experiment& experiment)
 {
     for (auto& each : experiment.design.lines) {
-        if (each.only) {
-            bindCases(experiment, {&*each.only, 1});
+        if (each.condition) {
+            bindCases(experiment, {&*each.condition, 1});
         }
     }
     for (auto& each : experiment.design.published) {
         for (const auto place : bindCases(experiment, each.with)) {
             experiment.cases[place].published =
-                orThrowAt(each.location, parseFigure(each.figure, experiment.measure.unit));
+                orThrowAt(each.location, parseMetricValue(each.figure, experiment.measure.unit));
         }
     }
     for (auto& each : experiment.design.expectations) {
         const auto cases = bindCases(experiment, each.with);
         if (each.than.empty()) {
-            orThrowAt(each.location, parseFigure(each.figure, experiment.measure.unit));
+            orThrowAt(each.location, parseMetricValue(each.figure, experiment.measure.unit));
         } else if (cases.size() > 1 || bindCases(experiment, each.than).size() > 1) {
             throw failAt(each.location,
                          "expected a value of each varied setting on both sides of 'than'");
@@ -194,7 +194,7 @@ void bindReferences(Experiment& experiment)
 /// A closed loop sends nothing during an outage, and so hides it from percentiles.
 void openLoad(Experiment& experiment, scenario::parser::Line& line)
 {
-    auto* load = formOf<faults::actions::Load>(line);
+    auto* load = actAs<faults::actions::Load>(line);
     if (experiment.measure.needs != MeasureCard::Needs::OpenLoad || load == nullptr || load->stop
         || valueOf(load->settings, "loop") == "open") {
         return;
@@ -205,7 +205,7 @@ void openLoad(Experiment& experiment, scenario::parser::Line& line)
                      "or another measure");
     }
     std::erase_if(load->settings, [](const Setting& each) { return each.key == "think"; });
-    assign(load->settings, "loop", "open");
+    assignSetting(load->settings, "loop", "open");
     experiment.opensLoad = true;
 }
 
@@ -221,7 +221,7 @@ void provideClients(Experiment& experiment)
     const auto own = experiment.cluster->settings.clients;
     auto clients = own;
     for (const auto& each : design.lines) {
-        const auto* load = formOf<faults::actions::Load>(each.line);
+        const auto* load = actAs<faults::actions::Load>(each.line);
         if (load != nullptr && !load->stop && valueOf(load->settings, "clients").empty()
             && (experiment.measure.needs == MeasureCard::Needs::OpenLoad
                 || valueOf(load->settings, "loop") == "open")) {
@@ -229,25 +229,25 @@ void provideClients(Experiment& experiment)
         }
     }
     if (clients > own) {
-        Design larger{.cluster = design.cluster};
-        assign(larger.cluster.settings, "clients", std::to_string(clients));
+        ExperimentDesign larger{.cluster = design.cluster};
+        assignSetting(larger.cluster.settings, "clients", std::to_string(clients));
         experiment.cluster = orThrowAt(design.cluster.position, clusterOf(larger));
-        experiment.ownClients = own;
+        experiment.originalClients = own;
     }
 }
 
 /// More clients would make a closed loop heavier.
 void keepClosedLoad(const Experiment& experiment, scenario::parser::Line& line)
 {
-    auto* load = formOf<faults::actions::Load>(line);
-    if (experiment.ownClients != 0 && load != nullptr && !load->stop
+    auto* load = actAs<faults::actions::Load>(line);
+    if (experiment.originalClients != 0 && load != nullptr && !load->stop
         && valueOf(load->settings, "loop") != "open"
         && valueOf(load->settings, "clients").empty()) {
-        assign(load->settings, "clients", std::to_string(experiment.ownClients));
+        assignSetting(load->settings, "clients", std::to_string(experiment.originalClients));
     }
 }
 
-scenario::parser::Scenario scenarioOfCase(Experiment& experiment, const Case& which)
+scenario::parser::Scenario scenarioOfCase(Experiment& experiment, const ExperimentCase& which)
 {
     auto design = experiment.design;
     design.cluster = experiment.cluster->scenario.cluster;
@@ -266,7 +266,7 @@ scenario::parser::Scenario scenarioOfCase(Experiment& experiment, const Case& wh
             until != nullptr && !countsEvents) {
             until->mayTimeOut = true;
         }
-        if (const auto* reseed = formOf<faults::actions::Reseed>(each.line)) {
+        if (const auto* reseed = actAs<faults::actions::Reseed>(each.line)) {
             experiment.firstSeed = reseed->seed;
         }
         if (!each.isProposed || design.takesProposal) {
@@ -276,7 +276,7 @@ scenario::parser::Scenario scenarioOfCase(Experiment& experiment, const Case& wh
     return made;
 }
 
-void planCase(Experiment& experiment, Case& which)
+void planCase(Experiment& experiment, ExperimentCase& which)
 {
     const auto plan = scenario::parser::preparePlan(scenarioOfCase(experiment, which));
     if (!plan) {
@@ -299,7 +299,7 @@ void planCase(Experiment& experiment, Case& which)
     which.plan = std::move(lean);
 }
 
-Error inDesign(const Design& design, Error error)
+Error inDesign(const ExperimentDesign& design, Error error)
 {
     error.line = design.file.empty() ? 0 : error.line;
     error.column = error.line == 0 ? 0 : error.column;
@@ -311,19 +311,19 @@ scenario::parser::Scenario seeded(const Experiment& experiment, std::size_t run)
 {
     auto made = experiment.caseOf(run).plan->scenario;
     for (auto line = made.lines.rbegin(); line != made.lines.rend(); ++line) {
-        if (auto* reseed = formOf<faults::actions::Reseed>(*line)) {
+        if (auto* reseed = actAs<faults::actions::Reseed>(*line)) {
             reseed->seed = experiment.seedOf(run);
             return made;
         }
     }
-    assign(made.cluster.settings, "seed", std::to_string(experiment.seedOf(run)));
+    assignSetting(made.cluster.settings, "seed", std::to_string(experiment.seedOf(run)));
     return made;
 }
 
 Result<Sample> sampleOfRun(const Experiment& experiment, std::size_t run, const Progress& progress)
 {
     try {
-        return sampleOf(planOf(experiment, run), experiment.measure, experiment.caseOf(run).query,
+        return runAndMeasure(planOf(experiment, run), experiment.measure, experiment.caseOf(run).query,
                         Instant(experiment.design.from), progress);
     } catch (const std::bad_alloc&) {
         return fail(outOfMemory);
@@ -334,7 +334,7 @@ Result<Sample> sampleOfRun(const Experiment& experiment, std::size_t run, const 
 
 } // namespace
 
-Result<Experiment> prepare(Design design)
+Result<Experiment> prepare(ExperimentDesign design)
 {
     const auto cluster = clusterOf(design);
     if (!cluster) {
@@ -355,7 +355,7 @@ Result<Experiment> prepare(Design design)
     } catch (const Error& error) {
         return inDesign(experiment.design, error);
     }
-    if (std::ranges::all_of(experiment.cases, std::logical_not(), &Case::plan)) {
+    if (std::ranges::all_of(experiment.cases, std::logical_not(), &ExperimentCase::plan)) {
         const auto& why = experiment.cases.front().whyNot;
         const auto& varied = experiment.design.variations;
         return inDesign(
@@ -378,7 +378,7 @@ std::vector<std::size_t> casesWith(const Experiment& experiment, const std::vect
     return places;
 }
 
-Result<double> parseFigure(std::string_view text, analysis::metrics::Unit unit)
+Result<double> parseMetricValue(std::string_view text, analysis::metrics::Unit unit)
 {
     if (unit == analysis::metrics::Unit::Time) {
         const auto time = parseDuration(text);
@@ -415,12 +415,12 @@ std::string scenarioOf(const Experiment& experiment, std::size_t run)
     return text;
 }
 
-std::string freeScenarioOf(const Experiment& experiment, std::size_t run)
+std::string faultFreeScenarioOf(const Experiment& experiment, std::size_t run)
 {
     auto made = seeded(experiment, run);
     auto text = toText(made.cluster) + "\n";
     for (auto& line : made.lines) {
-        if (auto* load = formOf<faults::actions::Load>(line)) {
+        if (auto* load = actAs<faults::actions::Load>(line)) {
             std::erase_if(load->settings,
                           [](const Setting& each) { return each.key == "duration"; });
             return text + scenario::parser::toText(line.statement) + "\n";
@@ -429,7 +429,7 @@ std::string freeScenarioOf(const Experiment& experiment, std::size_t run)
     return text;
 }
 
-Result<void> runMissing(const Experiment& experiment, Samples& samples, const Work& work,
+Result<void> runMissing(const Experiment& experiment, Samples& samples, const ExecutionOptions& work,
                         const Progress& progress)
 {
     samples.resize(experiment.runs());
@@ -442,7 +442,7 @@ Result<void> runMissing(const Experiment& experiment, Samples& samples, const Wo
             || run / experiment.cases.size() % work.shards != work.shard) {
             return;
         }
-        if (work.pauses() || progress.cancelled()) {
+        if (work.shouldPause() || progress.cancelled()) {
             end = 0;
         } else if (auto sample = sampleOfRun(experiment, run, progress)) {
             samples[run] = std::move(*sample);
@@ -460,7 +460,7 @@ Result<void> runMissing(const Experiment& experiment, Samples& samples, const Wo
     }
     const auto& [run, error] = *errors.begin();
     auto values = experiment.caseOf(run).values;
-    assign(values, "seed", std::to_string(experiment.seedOf(run)));
+    assignSetting(values, "seed", std::to_string(experiment.seedOf(run)));
     return Error{faults::actions::toText(values) + ": " + error.message, experiment.design.file};
 }
 

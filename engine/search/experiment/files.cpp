@@ -18,7 +18,7 @@ constexpr std::array<std::string_view, 4> stateNames{"missing", "measured", "not
 
 std::string_view stateWord(const Sample& sample)
 {
-    return sample.figure == never ? "never" : stateNames.at(static_cast<std::size_t>(sample.state));
+    return sample.value == never ? "never" : stateNames.at(static_cast<std::size_t>(sample.state));
 }
 
 json::value figureJson(double figure)
@@ -50,8 +50,8 @@ json::object caseJson(const ExperimentResults& results, std::size_t place)
                      {"measured", own.ranked.size()},
                      {"never", own.nevers},
                      {"notApplied", own.notApplied},
-                     {"noFigure", own.withoutFigure},
-                     {"broken", own.broken}};
+                     {"noFigure", own.withoutValue},
+                     {"broken", own.failedRuns}};
     if (!which.plan) {
         all["cannotRun"] = which.whyNot.message;
     }
@@ -84,10 +84,10 @@ json::object runJson(const ExperimentResults& results, std::size_t run)
                      {"events", sample.events},
                      {"failedPercent", sample.failedPercent},
                      {"state", stateWord(sample)},
-                     {"figure", figureJson(sample.isMeasured() ? sample.figure : never)}};
+                     {"figure", figureJson(sample.isMeasured() ? sample.value : never)}};
     if (sample.trouble) {
         all.insert(
-            {{"broken", sample.trouble->broken}, {"notApplied", sample.trouble->notApplied}});
+            {{"broken", sample.trouble->failedCheck}, {"notApplied", sample.trouble->notApplied}});
     }
     if (sample.remarks) {
         auto& remarks = all["remarks"].emplace_array();
@@ -101,19 +101,19 @@ json::object runJson(const ExperimentResults& results, std::size_t run)
 /// A line for each member, case and run. The runs never stand in memory as one value.
 std::string jsonFile(const ExperimentResults& results)
 {
-    const auto reported = tellingOf(results, {});
+    const auto reported = summaryTextOf(results, {});
     const auto& outcome = results.outcome;
     json::array expectations;
-    for (std::size_t i = 0; i < outcome.held.size(); ++i) {
+    for (std::size_t i = 0; i < outcome.expectationsMet.size(); ++i) {
         expectations.push_back(json::object{{"text", results.experiment.design.expectations[i].text},
-                                            {"held", bool(outcome.held[i])}});
+                                            {"held", bool(outcome.expectationsMet[i])}});
     }
     const json::object head{
         {"experiment", textOf(results.experiment.design)},
         {"behaviour", results.experiment.cluster->about.card.behaviour},
         {"measure", results.experiment.measure.name},
         {"complete", outcome.done == outcome.requested},
-        {"broken", outcome.broken},
+        {"broken", outcome.failedRuns},
         {"result", reported.result},
         {"method", reported.method},
         {"assumptions", reported.assumptions},
@@ -159,8 +159,8 @@ std::string csvFile(const ExperimentResults& results)
             text += describe::csvField(each.value) + ",";
         }
         text += fmt::format("{},{},{},{}\n", experiment.seedOf(run), stateWord(sample),
-                            sample.isMeasured() ? fmt::format("{}", sample.figure) : "",
-                            sample.isBroken() ? describe::csvField(sample.trouble->broken) : "");
+                            sample.isMeasured() ? fmt::format("{}", sample.value) : "",
+                            sample.hasFailedCheck() ? describe::csvField(sample.trouble->failedCheck) : "");
     }
     return text;
 }
@@ -168,7 +168,7 @@ std::string csvFile(const ExperimentResults& results)
 std::string chartFile(const ExperimentResults& results, ChartKind kind, const ExportStyle& look,
                       const std::vector<std::string>& captions = {})
 {
-    const auto chart = chartOf(results, kind, look.say);
+    const auto chart = chartOf(results, kind, look.translate);
     return render::toSvg(drawingOf(chart, captions, render::SvgMeasure()), look.palette,
                          chart.title);
 }
@@ -184,9 +184,9 @@ std::string element(std::string_view tag, std::string_view text)
 
 std::string reportFile(const ExperimentResults& results, const ExportStyle& look)
 {
-    const auto& say = look.say;
+    const auto& say = look.translate;
     const auto& design = results.experiment.design;
-    const auto reported = tellingOf(results, say);
+    const auto reported = summaryTextOf(results, say);
     const auto title =
         design.title.empty() ? chartOf(results, ChartKind::Curve, say).title : say(design.title);
     auto page = "<!doctype html>\n<html lang=\"" + say.code + R"(">
@@ -202,7 +202,7 @@ td, th { text-align: left; padding: .3em .8em; border-bottom: 1px solid silver }
 )";
     page += element("title", title) + element("h1", title) + element("p", reported.cluster)
         + element("p", say(design.summary))
-        + element(results.outcome.broken > 0 ? "h2" : "p", reported.checks) + element("h2", reported.result);
+        + element(results.outcome.failedRuns > 0 ? "h2" : "p", reported.checks) + element("h2", reported.result);
     for (const auto& remark : reported.remarks) {
         page += element("p", remark);
     }
@@ -238,10 +238,10 @@ Sample sampleIn(const json::value& run, analysis::metrics::Unit unit)
         throw std::invalid_argument("run");
     }
     sample.failedPercent = run.at("failedPercent").to_number<std::uint8_t>();
-    sample.figure = word == "never" ? never : rounded(figure, unit);
+    sample.value = word == "never" ? never : rounded(figure, unit);
     if (sample.state == Sample::State::NotApplied || run.as_object().contains("broken")) {
-        sample.trouble = std::make_shared<const Sample::Trouble>(
-            Sample::Trouble{std::string(run.at("broken").as_string()),
+        sample.trouble = std::make_shared<const Sample::Problems>(
+            Sample::Problems{std::string(run.at("broken").as_string()),
                             std::string(run.at("notApplied").as_string())});
     }
     if (const auto* given = run.as_object().if_contains("remarks")) {
@@ -287,10 +287,10 @@ Result<void> mergeShard(std::optional<ExperimentResults>& results, const json::v
 
 } // namespace
 
-std::string fileOf(const ExperimentResults& results, std::string_view format, const ExportStyle& look)
+std::string exportResults(const ExperimentResults& results, std::string_view format, const ExportStyle& look)
 {
     if (format == "svg") {
-        const auto reported = tellingOf(results, look.say);
+        const auto reported = summaryTextOf(results, look.translate);
         return chartFile(results, look.chart, look, {reported.checks, reported.result, reported.assumptions});
     }
     return format == "html" ? reportFile(results, look)
@@ -299,7 +299,7 @@ std::string fileOf(const ExperimentResults& results, std::string_view format, co
                             : textOf(results.experiment.design);
 }
 
-Result<void> mergeInto(std::optional<ExperimentResults>& results, std::string_view text)
+Result<void> mergeShard(std::optional<ExperimentResults>& results, std::string_view text)
 {
     try {
         return mergeShard(results, json::parse(text));

@@ -11,14 +11,14 @@ struct ExportStyle
 {
     render::Palette palette{};
     ChartKind chart = ChartKind::Curve;
-    Language say{};
+    TextTranslator translate{};
 };
 
 /// The content of a file in one of the fileFormats.
-std::string fileOf(const ExperimentResults&, std::string_view format, const ExportStyle&);
+std::string exportResults(const ExperimentResults&, std::string_view format, const ExportStyle&);
 
 /// Adds the runs in the JSON of a shard. The first one also brings the experiment. Any input is
 /// safe.
-Result<void> mergeInto(std::optional<ExperimentResults>&, std::string_view json);
+Result<void> mergeShard(std::optional<ExperimentResults>&, std::string_view json);
 
 } // namespace lightcone::search::experiment

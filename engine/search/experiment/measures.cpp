@@ -273,11 +273,11 @@ private:
     Instant m_newestAt{};
 };
 
-std::shared_ptr<const Sample::Trouble> troubleOf(const session::Runner& runner,
+std::shared_ptr<const Sample::Problems> troubleOf(const session::Runner& runner,
                                                  const std::string& lateFault)
 {
     const auto failures = runner.failures();
-    Sample::Trouble trouble{.notApplied = lateFault};
+    Sample::Problems trouble{.notApplied = lateFault};
     for (const auto& failure : failures) {
         const auto line = scenario::parser::parseLine(failure.rule);
         if (line && std::holds_alternative<scenario::parser::Ask>(line->statement)) {
@@ -285,12 +285,12 @@ std::shared_ptr<const Sample::Trouble> troubleOf(const session::Runner& runner,
         }
         const bool isCheck = failure.line == 0
             || (line && std::holds_alternative<scenario::parser::Expect>(line->statement));
-        if (auto& text = isCheck ? trouble.broken : trouble.notApplied; text.empty()) {
+        if (auto& text = isCheck ? trouble.failedCheck : trouble.notApplied; text.empty()) {
             text = isCheck ? failure.rule : failure.text;
         }
     }
     return failures.empty() && lateFault.empty() ? nullptr
-                                                 : std::make_shared<const Sample::Trouble>(trouble);
+                                                 : std::make_shared<const Sample::Problems>(trouble);
 }
 
 bool majorityWaitedForClients(const MeasuredRun& run)
@@ -390,12 +390,12 @@ double rounded(double figure, Unit unit)
     return unit == Unit::Time ? std::round(figure) : std::round(figure * 1e6) / 1e6;
 }
 
-Result<Sample> sampleOf(const scenario::parser::PlanPtr& plan, const MeasureCard& card,
+Result<Sample> runAndMeasure(const scenario::parser::PlanPtr& plan, const MeasureCard& card,
                         const std::optional<analysis::query::Query>& query, Instant from,
                         const Progress& progress)
 {
     const auto events = std::make_shared<trace::Trace>(plan->about);
-    EventsOnly sink(*events);
+    EventsOnlySink sink(*events);
     const session::RunOutput output{&sink, events};
     session::Runner runner(plan);
     MeasuredRun run{runner, events, from};
@@ -416,7 +416,7 @@ Result<Sample> sampleOf(const scenario::parser::PlanPtr& plan, const MeasureCard
             return Sample{};
         }
     }
-    Sample sample{Sample::State::NoFigure,
+    Sample sample{Sample::State::NoValue,
                   static_cast<std::uint32_t>(runner.last().value),
                   0,
                   0,
@@ -426,7 +426,7 @@ Result<Sample> sampleOf(const scenario::parser::PlanPtr& plan, const MeasureCard
         sample.state = Sample::State::NotApplied;
     } else if (const auto figure = runner.now() >= from ? card.read(run) : std::nullopt) {
         sample.state = Sample::State::Measured;
-        sample.figure = rounded(*figure, card.unit);
+        sample.value = rounded(*figure, card.unit);
         if (card.needs == MeasureCard::Needs::OpenLoad
             && !plan->about.card.pictures.failures.empty()) {
             const auto share = ofRequests<Measure::FailedShare>(run).value_or(0);

@@ -36,10 +36,10 @@ std::span<const MeasureCard> measureCards();
 Result<void> checkMeasure(const MeasureCard&, const scenario::parser::Plan& cluster);
 
 /// No measure reads marks or reasons, so the protocol is spared them.
-class EventsOnly final : public trace::Sink
+class EventsOnlySink final : public trace::Sink
 {
 public:
-    explicit EventsOnly(trace::Trace& trace)
+    explicit EventsOnlySink(trace::Trace& trace)
         : m_trace(trace)
     {
     }
@@ -52,23 +52,23 @@ private:
 /// All that is kept of a run.
 struct Sample
 {
-    enum class State : std::uint8_t { Missing, Measured, NotApplied, NoFigure };
-    struct Trouble
+    enum class State : std::uint8_t { Missing, Measured, NotApplied, NoValue };
+    struct Problems
     {
-        std::string broken{}; ///< the first check or `expect` line that failed
+        std::string failedCheck{}; ///< the first check or `expect` line that failed
         std::string notApplied{}; ///< why a line could not be done, or not at its time
     };
 
     State state = State::Missing;
     std::uint32_t events = 0;
-    double figure = 0;
+    double value = 0;
     std::uint8_t failedPercent = 0; ///< of its requests, beside a latency: failing can be quick
-    std::shared_ptr<const Trouble> trouble{};
+    std::shared_ptr<const Problems> trouble{};
     std::shared_ptr<const std::vector<scenario::interpreter::RunWarning>>
         remarks{}; ///< the first of each line
 
     [[nodiscard]] bool isMeasured() const { return state == State::Measured; }
-    [[nodiscard]] bool isBroken() const { return trouble && !trouble->broken.empty(); }
+    [[nodiscard]] bool hasFailedCheck() const { return trouble && !trouble->failedCheck.empty(); }
 };
 
 /// To whole nanoseconds or to six decimals, so that a figure comes back from a file as it was.
@@ -76,7 +76,7 @@ double rounded(double figure, analysis::metrics::Unit);
 
 /// Runs a plan and measures it. A cancelled run is Missing. The error says that the run is too
 /// long, or that the query cannot be judged.
-Result<Sample> sampleOf(const scenario::parser::PlanPtr&, const MeasureCard&,
+Result<Sample> runAndMeasure(const scenario::parser::PlanPtr&, const MeasureCard&,
                         const std::optional<analysis::query::Query>&, Instant from,
                         const Progress&);
 

@@ -7,7 +7,7 @@ extern "C" const void* lightconeModule()
         readDesign,     designOfRun,   designOfFork,   addLine,      valuesText,
         clusterOf,      variablesOf,   proposedValues, targetsOf,    measureCards,
         checkMeasure,   prepare,       runMissing,     outcomeOf,    scenarioOf,
-        freeScenarioOf, tellingOf,     caseText,       runText,      chartOf,
-        plotOf,         dotsAndLabels, fileOf,         findMitigations, mitigationsText};
+        faultFreeScenarioOf, summaryTextOf,     caseText,       runText,      chartOf,
+        plotRectOf,         dotsAndLabels, exportResults,         findMitigations, mitigationsText};
     return &module;
 }

@@ -26,14 +26,14 @@ struct Module
     decltype(&experiment::runMissing) runMissing;
     decltype(&experiment::outcomeOf) outcomeOf;
     decltype(&experiment::scenarioOf) scenarioOf;
-    decltype(&experiment::freeScenarioOf) freeScenarioOf;
-    decltype(&experiment::tellingOf) tellingOf;
+    decltype(&experiment::faultFreeScenarioOf) faultFreeScenarioOf;
+    decltype(&experiment::summaryTextOf) summaryTextOf;
     decltype(&experiment::caseText) caseText;
     decltype(&experiment::runText) runText;
     decltype(&experiment::chartOf) chartOf;
-    decltype(&experiment::plotOf) plotOf;
+    decltype(&experiment::plotRectOf) plotRectOf;
     decltype(&experiment::dotsAndLabels) dotsAndLabels;
-    decltype(&experiment::fileOf) fileOf;
+    decltype(&experiment::exportResults) exportResults;
     decltype(&experiment::findMitigations) findMitigations;
     decltype(&experiment::mitigationsText) mitigationsText;
 };

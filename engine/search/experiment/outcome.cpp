@@ -12,29 +12,29 @@ double costOf(const Experiment& experiment, double figure)
     return experiment.measure.moreIsBetter ? -figure : figure;
 }
 
-void countRun(Outcome& outcome, std::size_t run, const Sample& sample)
+void countRun(ExperimentOutcome& outcome, std::size_t run, const Sample& sample)
 {
     auto& own = outcome.cases[run % outcome.cases.size()];
     outcome.done += sample.state != Sample::State::Missing ? 1 : 0;
-    own.withoutFigure += sample.state == Sample::State::NoFigure ? 1 : 0;
-    if (sample.isBroken()) {
-        ++own.broken;
-        ++outcome.broken;
-        outcome.firstBroken = outcome.firstBroken.value_or(run);
+    own.withoutValue += sample.state == Sample::State::NoValue ? 1 : 0;
+    if (sample.hasFailedCheck()) {
+        ++own.failedRuns;
+        ++outcome.failedRuns;
+        outcome.firstFailedRun = outcome.firstFailedRun.value_or(run);
     }
     if (sample.state == Sample::State::NotApplied) {
         ++own.notApplied;
         outcome.firstNotApplied = outcome.firstNotApplied.value_or(run);
     } else if (sample.isMeasured()) {
         own.ranked.push_back(run);
-        own.nevers += sample.figure == never ? 1 : 0;
-        own.aboveZero += sample.figure > 0 ? 1 : 0;
+        own.nevers += sample.value == never ? 1 : 0;
+        own.aboveZero += sample.value > 0 ? 1 : 0;
     }
 }
 
 void summarise(CaseOutcome& own, const Experiment& experiment, const Samples& samples)
 {
-    const auto figureOf = [&](std::size_t run) { return samples[run].figure; };
+    const auto figureOf = [&](std::size_t run) { return samples[run].value; };
     std::ranges::stable_sort(own.ranked, {}, figureOf);
     std::vector<double> figures(own.ranked.size());
     std::ranges::transform(own.ranked, figures.begin(), figureOf);
@@ -55,7 +55,7 @@ void summarise(CaseOutcome& own, const Experiment& experiment, const Samples& sa
 class CaseComparer
 {
 public:
-    CaseComparer(const Experiment& experiment, const Samples& samples, Outcome& outcome)
+    CaseComparer(const Experiment& experiment, const Samples& samples, ExperimentOutcome& outcome)
         : m_experiment(experiment)
         , m_samples(samples)
         , m_outcome(outcome)
@@ -79,7 +79,7 @@ public:
                     std::get<bool>(ranks[other]) = true;
                     --std::get<int>(ranks[one]);
                     beaten[one].set(other);
-                    cases[one].beatsOwn = cases[one].beatsOwn || m_experiment.cases[other].isOwn;
+                    cases[one].beatsBaseline = cases[one].beatsBaseline || m_experiment.cases[other].isBaseline;
                 }
             }
         }
@@ -106,14 +106,14 @@ public:
             return beats(cases.front(), casesWith(m_experiment, expected.than).front());
         }
         return std::ranges::all_of(cases, [&](std::size_t place) {
-            return meets(m_experiment, m_samples, m_outcome.cases[place], expected);
+            return meetsExpectation(m_experiment, m_samples, m_outcome.cases[place], expected);
         });
     }
 
 private:
     [[nodiscard]] bool mayWin(std::size_t one) const
     {
-        return m_outcome.cases[one].isComparable() && m_outcome.cases[one].broken == 0;
+        return m_outcome.cases[one].isComparable() && m_outcome.cases[one].failedRuns == 0;
     }
 
     /// All pairs share the risk (Bonferroni), because the data choose the best case.
@@ -121,14 +121,14 @@ private:
     {
         std::vector<double> gains;
         for (const auto run : m_outcome.cases[one].ranked) {
-            const auto own = m_samples[run].figure;
+            const auto own = m_samples[run].value;
             if (const auto& paired = m_samples[run - one + other]; paired.isMeasured()) {
-                gains.push_back(own == paired.figure ? 0
-                                                     : costOf(m_experiment, paired.figure - own));
+                gains.push_back(own == paired.value ? 0
+                                                     : costOf(m_experiment, paired.value - own));
             }
         }
         return signTest(std::move(gains),
-                        risk / static_cast<double>(std::max<std::size_t>(m_outcome.pairs, 1)));
+                        significanceLevel / static_cast<double>(std::max<std::size_t>(m_outcome.pairs, 1)));
     }
 
     /// Winning most seeds is not enough if the figure that people see is worse.
@@ -142,38 +142,38 @@ private:
 
     const Experiment& m_experiment;
     const Samples& m_samples;
-    Outcome& m_outcome;
+    ExperimentOutcome& m_outcome;
 };
 
 } // namespace
 
-double figureFor(const Samples& samples, const CaseOutcome& own, const Expectation& expected)
+double measuredValueFor(const Samples& samples, const CaseOutcome& own, const Expectation& expected)
 {
-    if (expected.what == "worst") {
-        return samples[own.worst].figure;
+    if (expected.statistic == "worst") {
+        return samples[own.worst].value;
     }
-    return expected.what == "median" ? own.median : expected.what == "mean" ? own.mean : own.centre;
+    return expected.statistic == "median" ? own.median : expected.statistic == "mean" ? own.mean : own.centre;
 }
 
-bool meets(const Experiment& experiment, const Samples& samples, const CaseOutcome& own,
+bool meetsExpectation(const Experiment& experiment, const Samples& samples, const CaseOutcome& own,
            const Expectation& expected)
 {
     if (!own.isComparable()) {
         return false;
     }
-    const auto limit = parseFigure(expected.figure, experiment.measure.unit).value();
-    const auto figure = figureFor(samples, own, expected);
+    const auto limit = parseMetricValue(expected.figure, experiment.measure.unit).value();
+    const auto figure = measuredValueFor(samples, own, expected);
     const char found = figure < limit ? '<' : figure > limit ? '>' : '=';
     return expected.relation.find(found) != std::string::npos;
 }
 
-Outcome outcomeOf(const Experiment& experiment, const Samples& samples, CompareCases cases)
+ExperimentOutcome outcomeOf(const Experiment& experiment, const Samples& samples, CompareCases cases)
 {
-    Outcome outcome{std::vector<CaseOutcome>(experiment.cases.size())};
+    ExperimentOutcome outcome{std::vector<CaseOutcome>(experiment.cases.size())};
     for (std::size_t run = 0; run < samples.size(); ++run) {
         countRun(outcome, run, samples[run]);
     }
-    const auto cost = [&](std::size_t run) { return costOf(experiment, samples[run].figure); };
+    const auto cost = [&](std::size_t run) { return costOf(experiment, samples[run].value); };
     for (auto& own : outcome.cases) {
         if (!own.ranked.empty()) {
             summarise(own, experiment, samples);
@@ -181,11 +181,11 @@ Outcome outcomeOf(const Experiment& experiment, const Samples& samples, CompareC
                 std::ranges::max(outcome.worst.value_or(own.worst), own.worst, {}, cost);
         }
     }
-    outcome.worst = outcome.firstBroken ? outcome.firstBroken
+    outcome.worst = outcome.firstFailedRun ? outcome.firstFailedRun
         : outcome.worst                 ? outcome.worst
                                         : outcome.firstNotApplied;
     const auto running = static_cast<std::size_t>(std::ranges::count_if(
-        experiment.cases, [](const Case& each) { return each.plan != nullptr; }));
+        experiment.cases, [](const ExperimentCase& each) { return each.plan != nullptr; }));
     outcome.requested = running * experiment.design.seeds;
     if (cases == CompareCases::Now) {
         outcome.hasVerdict = true;
@@ -193,7 +193,7 @@ Outcome outcomeOf(const Experiment& experiment, const Samples& samples, CompareC
         CaseComparer comparer(experiment, samples, outcome);
         comparer.findBest();
         for (const auto& each : experiment.design.expectations) {
-            outcome.held.push_back(comparer.holds(each));
+            outcome.expectationsMet.push_back(comparer.holds(each));
         }
     }
     return outcome;

@@ -11,8 +11,8 @@ struct CaseOutcome
     std::size_t nevers = 0; ///< of those
     std::size_t aboveZero = 0;
     std::size_t notApplied = 0;
-    std::size_t withoutFigure = 0;
-    std::size_t broken = 0;
+    std::size_t withoutValue = 0;
+    std::size_t failedRuns = 0;
 
     // If a run was measured:
     double median = 0;
@@ -26,19 +26,19 @@ struct CaseOutcome
     SignTest againstBest{}; ///< the gains are those of the best case
     bool isWorse = false; ///< the seeds show that
     bool isWinner = false; ///< none beats it, and it beats all that are worse than the best
-    bool beatsOwn = false; ///< the case with the scenario's values
+    bool beatsBaseline = false; ///< the case with the scenario's values
 
     /// Most of its runs were measured.
-    [[nodiscard]] bool isComparable() const { return ranked.size() > notApplied + withoutFigure; }
+    [[nodiscard]] bool isComparable() const { return ranked.size() > notApplied + withoutValue; }
 };
 
-struct Outcome
+struct ExperimentOutcome
 {
     std::vector<CaseOutcome> cases{};
     std::size_t done = 0; ///< runs
     std::size_t requested = 0;
-    std::size_t broken = 0;
-    std::optional<std::size_t> firstBroken{};
+    std::size_t failedRuns = 0;
+    std::optional<std::size_t> firstFailedRun{};
     std::optional<std::size_t> firstNotApplied{};
     std::optional<std::size_t> worst{}; ///< a run: the first broken one, or else by its figure
 
@@ -47,26 +47,26 @@ struct Outcome
     std::size_t pairs = 0; ///< of cases; they share the risk
     std::optional<std::size_t> best{}; ///< the case with which the others are compared
     bool hasWinner = false; ///< it is better than at least one
-    std::vector<bool> held{}; ///< by expectation
+    std::vector<bool> expectationsMet{}; ///< by expectation
 };
 
 /// The figure of a measured case that an expectation is about.
-double figureFor(const Samples&, const CaseOutcome&, const Expectation&);
+double measuredValueFor(const Samples&, const CaseOutcome&, const Expectation&);
 
 /// For an expectation with a limit. A case that could not run or be measured meets none.
-bool meets(const Experiment&, const Samples&, const CaseOutcome&, const Expectation&);
+bool meetsExpectation(const Experiment&, const Samples&, const CaseOutcome&, const Expectation&);
 
 /// Judging compares all pairs of cases, so it waits until the runs end or are stopped.
 enum class CompareCases : bool { NotYet, Now };
 
-Outcome outcomeOf(const Experiment&, const Samples&, CompareCases);
+ExperimentOutcome outcomeOf(const Experiment&, const Samples&, CompareCases);
 
 /// An experiment with its runs so far.
 struct ExperimentResults
 {
     Experiment experiment;
     Samples samples{};
-    Outcome outcome{};
+    ExperimentOutcome outcome{};
 };
 
 } // namespace lightcone::search::experiment

@@ -11,14 +11,14 @@ namespace {
 
 using render::withThousandsSeparators;
 
-class Remarker
+class RemarkWriter
 {
 public:
-    Remarker(const ExperimentResults& results, const Language& words)
+    RemarkWriter(const ExperimentResults& results, const TextTranslator& words)
         : m_results(results)
         , m_experiment(results.experiment)
         , m_outcome(results.outcome)
-        , m_say(words)
+        , m_translate(words)
     {
     }
 
@@ -37,12 +37,12 @@ public:
 private:
     [[nodiscard]] std::string figure(double number) const
     {
-        return figureText(number, m_experiment.measure.unit, m_say);
+        return metricText(number, m_experiment.measure.unit, m_translate);
     }
 
     [[nodiscard]] std::string name(std::size_t place) const
     {
-        return caseText(m_experiment, m_experiment.cases[place], m_say);
+        return caseText(m_experiment, m_experiment.cases[place], m_translate);
     }
 
     /// "3 with 75 ms and 1 with 100 ms"; empty if no case has any.
@@ -51,10 +51,10 @@ private:
         std::vector<std::string> parts;
         for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
             if (const auto count = m_outcome.cases[i].*member; count > 0) {
-                parts.push_back(m_say("{a} with {b}", {withThousandsSeparators(count), name(i)}));
+                parts.push_back(m_translate("{a} with {b}", {withThousandsSeparators(count), name(i)}));
             }
         }
-        return listText(parts, m_say);
+        return listText(parts, m_translate);
     }
 
     void addFailures(std::vector<std::string>& remarks) const
@@ -62,43 +62,43 @@ private:
         std::map<double, std::string> shares;
         for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
             if (const auto& own = m_outcome.cases[i]; own.isComparable()) {
-                shares[own.failedShare] = m_say(
+                shares[own.failedShare] = m_translate(
                     "{a} with {b}", {fmt::format("{:.0f} %", 100 * own.failedShare), name(i)});
             }
         }
         if (!shares.empty() && shares.rbegin()->first - shares.begin()->first > 0.05) {
             remarks.push_back(
-                m_say("Note that the share of failed requests differs: {a}.",
-                      {listText({shares.rbegin()->second, shares.begin()->second}, m_say)}));
+                m_translate("Note that the share of failed requests differs: {a}.",
+                      {listText({shares.rbegin()->second, shares.begin()->second}, m_translate)}));
         }
     }
 
     void addRunsApart(std::vector<std::string>& remarks) const
     {
         if (m_outcome.hasVerdict && m_outcome.done < m_outcome.requested) {
-            remarks.push_back(m_say("Stopped after {a} of {b} runs.",
+            remarks.push_back(m_translate("Stopped after {a} of {b} runs.",
                                     {withThousandsSeparators(m_outcome.done), withThousandsSeparators(m_outcome.requested)}));
         }
         if (const auto list = counts(&CaseOutcome::nevers); !list.empty()) {
             remarks.push_back(
                 m_experiment.measure.needs == MeasureCard::Needs::Query
-                    ? m_say("Runs in which the query never holds count as the longest: {a}.",
+                    ? m_translate("Runs in which the query never holds count as the longest: {a}.",
                             {list})
-                    : m_say(
+                    : m_translate(
                         "Runs in which too many requests are never served count as the worst: {a}.",
                         {list}));
         }
         if (const auto run = m_outcome.firstNotApplied) {
-            remarks.push_back(m_say(
+            remarks.push_back(m_translate(
                 "Runs in which a fault could not be applied are excluded: {a}. The first: {b}.",
                 {counts(&CaseOutcome::notApplied),
-                 m_say(m_results.samples[*run].trouble->notApplied)}));
+                 m_translate(m_results.samples[*run].trouble->notApplied)}));
         }
-        if (const auto list = counts(&CaseOutcome::withoutFigure); !list.empty()) {
-            remarks.push_back(m_say("Runs with nothing to measure are excluded: {a}.", {list}));
+        if (const auto list = counts(&CaseOutcome::withoutValue); !list.empty()) {
+            remarks.push_back(m_translate("Runs with nothing to measure are excluded: {a}.", {list}));
             if (m_experiment.measure.needs == MeasureCard::Needs::Keys) {
                 remarks.push_back(
-                    m_say("No read completed in those runs. To send reads, give the load {a}.",
+                    m_translate("No read completed in those runs. To send reads, give the load {a}.",
                           {"mix=\"put:1 get:1\""}));
             }
         }
@@ -107,46 +107,46 @@ private:
     /// One for each line on which runs have remarked, with the words of the first.
     void addRemarksOfRuns(std::vector<std::string>& remarks) const
     {
-        struct Seen
+        struct CountedRemark
         {
             std::size_t run = 0;
             std::string text{};
             std::size_t count = 0;
         };
-        std::map<std::size_t, Seen> byLine;
+        std::map<std::size_t, CountedRemark> byLine;
         const auto& samples = m_results.samples;
         for (std::size_t run = 0; run < samples.size(); ++run) {
             if (!samples[run].remarks) {
                 continue;
             }
             for (const auto& each : *samples[run].remarks) {
-                ++byLine.try_emplace(each.line, Seen{run, each.text}).first->second.count;
+                ++byLine.try_emplace(each.line, CountedRemark{run, each.text}).first->second.count;
             }
         }
         for (const auto& [line, seen] : byLine) {
             remarks.push_back(
-                m_say("In {a} of {b} runs, first with {c} and seed {d}: {e}.",
+                m_translate("In {a} of {b} runs, first with {c} and seed {d}: {e}.",
                       {withThousandsSeparators(seen.count), withThousandsSeparators(m_outcome.done),
                        name(seen.run % m_outcome.cases.size()),
-                       std::to_string(m_experiment.seedOf(seen.run)), m_say(seen.text)}));
+                       std::to_string(m_experiment.seedOf(seen.run)), m_translate(seen.text)}));
         }
     }
 
     void addRemarksOnPreparing(std::vector<std::string>& remarks) const
     {
-        if (m_experiment.ownClients != 0) {
+        if (m_experiment.originalClients != 0) {
             remarks.push_back(
-                m_say("The cluster has {a} clients here, so that requests need not wait "
+                m_translate("The cluster has {a} clients here, so that requests need not wait "
                       "for a free one. The setting “clients” changes that.",
                       {withThousandsSeparators(m_experiment.cluster->settings.clients)}));
         }
         for (const auto& each : m_experiment.design.variations) {
             if (const auto share =
-                    parseFigure(each.withoutPercent, analysis::metrics::Unit::Share)) {
+                    parseMetricValue(each.withoutPercent, analysis::metrics::Unit::Share)) {
                 remarks.push_back(
-                    m_say("{a} has no % sign, so it means {b}.",
+                    m_translate("{a} has no % sign, so it means {b}.",
                           {each.key + "=" + each.withoutPercent,
-                           figureText(*share, analysis::metrics::Unit::Share, m_say)}));
+                           metricText(*share, analysis::metrics::Unit::Share, m_translate)}));
             }
         }
     }
@@ -171,7 +171,7 @@ private:
              || (variesLoad && measure.needs == MeasureCard::Needs::OpenLoad))
             && !anyCase(
                 [](const sim::Settings& each) { return each.cpuTime > Duration::zero(); })) {
-            remarks.push_back(m_say("Steps take no CPU time here, so the result does not show a "
+            remarks.push_back(m_translate("Steps take no CPU time here, so the result does not show a "
                                     "node's capacity. Lightcone's real nodes have about {a}.",
                                     {faults::actions::toText(limits)}));
         } else if (measure.name == "throughput") {
@@ -179,22 +179,22 @@ private:
             const auto front = std::ranges::find(members, true, &node::Member::takesRequests);
             if (front != members.end() && !front->role.empty()) {
                 remarks.push_back(
-                    m_say("Every request passes through {a} or a node of the same role. Once those "
+                    m_translate("Every request passes through {a} or a node of the same role. Once those "
                           "nodes are saturated, adding other nodes does not raise throughput.",
                           {front->name}));
             }
         }
         const bool crashes = std::ranges::any_of(design.lines, [](const RunLine& each) {
-            const auto* act = formOf<faults::actions::NodeAction>(each.line);
+            const auto* act = actAs<faults::actions::NodeAction>(each.line);
             return act != nullptr && act->verb == faults::actions::Verb::Crash;
         });
         if (crashes && measure.needs == MeasureCard::Needs::LossWitness) {
             remarks.push_back(
                 anyCase([](const sim::Settings& each) { return !each.hasLimits(); })
-                    ? m_say("Here, everything that a node has sent survives its crash. With {a} "
+                    ? m_translate("Here, everything that a node has sent survives its crash. With {a} "
                             "and a low-bandwidth link, its unsent bytes are lost.",
                             {faults::actions::toText(limits)})
-                    : m_say("A crash loses only the bytes that wait for bandwidth "
+                    : m_translate("A crash loses only the bytes that wait for bandwidth "
                             "here. Real connections also hold bytes back after a "
                             "lost packet, and while their window is full."));
         }
@@ -208,65 +208,65 @@ private:
             const auto& each = m_experiment.cases[i];
             if (!each.plan) {
                 remarks.push_back(
-                    m_say("{a} cannot run: {b}.", {name(i), m_say(each.whyNot.message)}));
+                    m_translate("{a} cannot run: {b}.", {name(i), m_translate(each.whyNot.message)}));
             } else if (each.published && !m_outcome.cases[i].ranked.empty()) {
                 published.push_back(
-                    m_say("{a} (here {b})",
+                    m_translate("{a} (here {b})",
                           {figure(*each.published), figure(m_outcome.cases[i].centre)}));
             }
         }
         if (!published.empty()) {
             std::set<std::string> sources;
             for (const auto& each : design.published) {
-                sources.insert(m_say(each.source));
+                sources.insert(m_translate(each.source));
             }
-            remarks.push_back(m_say(
+            remarks.push_back(m_translate(
                 "Published: {a}. Source: {b}.",
-                {listText(published, m_say), listText({sources.begin(), sources.end()}, m_say)}));
+                {listText(published, m_translate), listText({sources.begin(), sources.end()}, m_translate)}));
         }
         if (!design.leftOut.empty()) {
-            remarks.push_back(m_say("Not transferable to other runs, and left out: {a}.",
-                                    {listText(design.leftOut, m_say)}));
+            remarks.push_back(m_translate("Not transferable to other runs, and left out: {a}.",
+                                    {listText(design.leftOut, m_translate)}));
         }
         if (m_experiment.measure.name == "unavailable"
             && std::ranges::any_of(m_outcome.cases, [](const CaseOutcome& each) {
                    return each.aboveZero < each.ranked.size();
                })) {
             remarks.push_back(
-                m_say("An outage counts as 0 s unless it exceeds both 100 ms and four times the "
+                m_translate("An outage counts as 0 s unless it exceeds both 100 ms and four times the "
                       "baseline latency, so a slow cluster hides longer outages."));
         }
         if (hasFork(design)) {
-            remarks.push_back(m_say("All runs share the same events up to the fork, including the "
+            remarks.push_back(m_translate("All runs share the same events up to the fork, including the "
                                     "pending timers, so they may differ little."));
         }
         if (design.isDelayed) {
-            remarks.push_back(m_say("Your faults are delayed by 2 s here, so that clusters with "
+            remarks.push_back(m_translate("Your faults are delayed by 2 s here, so that clusters with "
                                     "slower settings have time to start."));
         }
         if (m_experiment.opensLoad) {
-            remarks.push_back(m_say(
+            remarks.push_back(m_translate(
                 "The load is open-loop here, because a closed loop hides outages from latencies."));
         }
-        for (std::size_t i = 0; i < m_outcome.held.size(); ++i) {
-            if (const auto& expected = design.expectations[i]; !m_outcome.held[i]) {
-                remarks.push_back(m_say("“{a}” does not hold: {b}.",
-                                        {expected.text, foundText(m_results, expected, m_say)}));
+        for (std::size_t i = 0; i < m_outcome.expectationsMet.size(); ++i) {
+            if (const auto& expected = design.expectations[i]; !m_outcome.expectationsMet[i]) {
+                remarks.push_back(m_translate("“{a}” does not hold: {b}.",
+                                        {expected.text, measuredValueText(m_results, expected, m_translate)}));
             }
         }
     }
 
     const ExperimentResults& m_results;
     const Experiment& m_experiment;
-    const Outcome& m_outcome;
-    const Language& m_say;
+    const ExperimentOutcome& m_outcome;
+    const TextTranslator& m_translate;
 };
 
 } // namespace
 
-std::vector<std::string> remarksBesideVerdict(const ExperimentResults& results, const Language& say)
+std::vector<std::string> remarksBesideVerdict(const ExperimentResults& results, const TextTranslator& say)
 {
-    return Remarker(results, say).all();
+    return RemarkWriter(results, say).all();
 }
 
 } // namespace lightcone::search::experiment

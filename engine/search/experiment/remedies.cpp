@@ -73,7 +73,7 @@ bool isTunable(const Variable& variable)
                                                  "retryRefused"};
     static const std::set<std::string> ofWork{"service",   "serviceTime", "spread",   "slowShare",
                                               "slowTimes", "warmUp",      "coldTimes"};
-    return variable.of == Variable::Of::Protocol
+    return variable.scope == Variable::Scope::Protocol
         ? variable.isOffered && !ofWork.contains(variable.card.name)
         : ofClients.contains(variable.card.name);
 }
@@ -81,7 +81,7 @@ bool isTunable(const Variable& variable)
 Result<scenario::parser::PlanPtr> clusterWith(const Variable& variable, const std::string& value,
                                               const scenario::parser::Plan& cluster)
 {
-    Design design{.cluster = cluster.scenario.cluster};
+    ExperimentDesign design{.cluster = cluster.scenario.cluster};
     applyValue(variable, value, cluster, design);
     return clusterOf(design);
 }
@@ -99,7 +99,7 @@ std::optional<std::int64_t> countOrTimeOf(const std::string& value)
 /// Whether `one` changes the same setting in the same direction, but by less.
 bool isSmallerChange(const Mitigation& one, const Mitigation& other)
 {
-    const auto own = countOrTimeOf(one.variable.own);
+    const auto own = countOrTimeOf(one.variable.baselineValue);
     const auto near = countOrTimeOf(one.value);
     const auto far = countOrTimeOf(other.value);
     return one.variable.card.name == other.variable.card.name && own && near && far
@@ -113,15 +113,15 @@ std::set<std::string> otherValuesOf(const Variable& variable, const scenario::pa
         const auto proposed = proposedValues(variable, cluster);
         values = {proposed.begin(), proposed.end()};
     }
-    if (values.size() > 1 && faults::actions::isNumber(variable.own)) {
+    if (values.size() > 1 && faults::actions::isNumber(variable.baselineValue)) {
         values.insert("0"); // it often turns a mechanism off
-        const auto next = std::to_string(std::strtoull(variable.own.c_str(), nullptr, 10) + 1);
+        const auto next = std::to_string(std::strtoull(variable.baselineValue.c_str(), nullptr, 10) + 1);
         if (const auto larger = clusterWith(variable, next, cluster);
             larger && (*larger)->about.members.size() > cluster.about.members.size()) {
             values.insert(next); // one more node is the least that can be added
         }
     }
-    values.erase(variable.own);
+    values.erase(variable.baselineValue);
     return values;
 }
 
@@ -194,7 +194,7 @@ public:
         while (!m_candidates.empty() && !m_candidates.front().mitigation.isConfirmed
                && m_result.freshSeeds < maxFreshSeeds) {
             grown(result());
-            confirm(risk / static_cast<double>(finalists));
+            confirm(significanceLevel / static_cast<double>(finalists));
         }
         m_result.isDone = true;
         return result();
@@ -218,7 +218,7 @@ private:
     void propose()
     {
         const auto& cluster = *m_run.cluster;
-        const Design unchanged{.cluster = cluster.scenario.cluster};
+        const ExperimentDesign unchanged{.cluster = cluster.scenario.cluster};
         for (const auto& variable : variablesOf(unchanged, cluster)) {
             if (!isTunable(variable)) {
                 continue;
@@ -263,7 +263,7 @@ private:
         forEachCandidate(share, [&](MitigationCandidate& trial) {
             for (auto seed = trial.samples.size(); seed < seeds && !m_progress.cancelled();
                  ++seed) {
-                const auto made = rerun(m_run, *trial.plan, seed, Faults::Kept, m_progress);
+                const auto made = rerun(m_run, *trial.plan, seed, FaultMode::Kept, m_progress);
                 if (!made) {
                     trial.samples.emplace_back(made.error());
                     continue;
@@ -467,7 +467,7 @@ private:
             auto& costs = trial.mitigation.costs;
             costs.fill(0.0);
             for (std::size_t seed = 0; seed < firstFreshSeed; ++seed) {
-                const auto made = rerun(m_run, *trial.plan, seed, Faults::LeftOut, m_progress);
+                const auto made = rerun(m_run, *trial.plan, seed, FaultMode::LeftOut, m_progress);
                 if (!made) {
                     costs.fill(std::nullopt);
                     return;
@@ -563,7 +563,7 @@ void completeScenarios(MitigationResults& found, const session::RunSoFar& run, c
             }
         }
         if (whole && end > timed.end) {
-            if (const auto made = rerun(*whole, *cluster, 0, Faults::Kept, progress)) {
+            if (const auto made = rerun(*whole, *cluster, 0, FaultMode::Kept, progress)) {
                 mitigation.scenario = made->scenario;
             }
         }

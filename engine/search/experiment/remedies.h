@@ -73,7 +73,7 @@ struct MitigationsText
         std::string caveat{};
         std::vector<std::string> cells{};
     };
-    std::string answer{};
+    std::string conclusion{};
     std::string impactHeading{}; ///< above the first columns
     std::string costHeading{}; ///< above those of the costMeasures
     std::vector<std::string> columns{};
@@ -81,6 +81,6 @@ struct MitigationsText
     std::vector<std::string> remarks{};
 };
 
-MitigationsText mitigationsText(const MitigationResults&, const Language&);
+MitigationsText mitigationsText(const MitigationResults&, const TextTranslator&);
 
 } // namespace lightcone::search::experiment

@@ -5,35 +5,35 @@ namespace {
 
 using explain::incidents::ImpactMetric;
 
-std::string impactLabel(ImpactMetric column, const Language& say)
+std::string impactLabel(ImpactMetric column, const TextTranslator& say)
 {
     const std::array labels{say("lost writes"), say("outage"),        say("errors"),
                             say("stale reads"), say("slow requests"), say("waiting requests")};
     return labels.at(static_cast<std::size_t>(column));
 }
 
-std::string impactText(double figure, ImpactMetric column, const Language& say)
+std::string impactText(double figure, ImpactMetric column, const TextTranslator& say)
 {
-    return figureText(figure,
+    return metricText(figure,
                       column == ImpactMetric::Outage ? analysis::metrics::Unit::Time
                                                : analysis::metrics::Unit::Count,
                       say);
 }
 
-std::string impactText(const Mitigation& mitigation, ImpactMetric column, const Language& say)
+std::string impactText(const Mitigation& mitigation, ImpactMetric column, const TextTranslator& say)
 {
     const auto figure = mitigation.impact.valueOf(column);
     return column == ImpactMetric::Outage ? impactText(static_cast<double>(figure), column, say)
                                     : std::to_string(figure);
 }
 
-std::string variableLabel(const Variable& variable, const Language& say)
+std::string variableLabel(const Variable& variable, const TextTranslator& say)
 {
     return variable.card.words.empty() ? variable.card.name : say(variable.card.words);
 }
 
 std::string variableValueText(const Variable& variable, const std::string& value,
-                              const Language& say)
+                              const TextTranslator& say)
 {
     const auto time = parseDuration(value);
     const bool isZero = value == "0" || (time && *time == Duration::zero());
@@ -41,15 +41,15 @@ std::string variableValueText(const Variable& variable, const std::string& value
                                                    : valueText(value, say);
 }
 
-std::string mitigationLabel(const Mitigation& mitigation, const Language& say)
+std::string mitigationLabel(const Mitigation& mitigation, const TextTranslator& say)
 {
     return say("{a} = {b} (was {c})",
                {variableLabel(mitigation.variable, say),
                 variableValueText(mitigation.variable, mitigation.value, say),
-                variableValueText(mitigation.variable, mitigation.variable.own, say)});
+                variableValueText(mitigation.variable, mitigation.variable.baselineValue, say)});
 }
 
-std::string mitigationsConclusion(const MitigationResults& found, const Language& say)
+std::string mitigationsConclusion(const MitigationResults& found, const TextTranslator& say)
 {
     if (!found.isDone) {
         return found.ranked.empty() ? say("Trying other settings…")
@@ -75,7 +75,7 @@ std::string mitigationsConclusion(const MitigationResults& found, const Language
                                  : say("None of these settings helps without side effects.");
 }
 
-MitigationsText::Row mitigationRow(const MitigationResults& found, const Mitigation& mitigation, const Language& say)
+MitigationsText::Row mitigationRow(const MitigationResults& found, const Mitigation& mitigation, const TextTranslator& say)
 {
     const bool isBaseline = &mitigation == &found.baseline;
     MitigationsText::Row row{isBaseline ? say("unchanged") : mitigationLabel(mitigation, say),
@@ -100,13 +100,13 @@ MitigationsText::Row mitigationRow(const MitigationResults& found, const Mitigat
     for (std::size_t i = 0; i < costMeasures.size(); ++i) {
         const auto& cost = mitigation.costs[i];
         row.cells.push_back(
-            cost ? figureText(*cost, analysis::metrics::definitionOf(costMeasures[i]).unit, say)
+            cost ? metricText(*cost, analysis::metrics::definitionOf(costMeasures[i]).unit, say)
                  : "");
     }
     return row;
 }
 
-std::vector<std::string> mitigationsRemarks(const MitigationResults& found, const Language& say)
+std::vector<std::string> mitigationsRemarks(const MitigationResults& found, const TextTranslator& say)
 {
     using Drawback = Mitigation::Drawback;
     std::vector<std::string> remarks;
@@ -158,10 +158,10 @@ std::vector<std::string> mitigationsRemarks(const MitigationResults& found, cons
 
 } // namespace
 
-MitigationsText mitigationsText(const MitigationResults& found, const Language& say)
+MitigationsText mitigationsText(const MitigationResults& found, const TextTranslator& say)
 {
     const auto timeText = [&](Instant at) {
-        return figureText(static_cast<double>((at - Instant()).count()),
+        return metricText(static_cast<double>((at - Instant()).count()),
                           analysis::metrics::Unit::Time, say);
     };
     MitigationsText text{

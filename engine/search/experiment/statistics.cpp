@@ -73,7 +73,7 @@ Interval bandOf(std::span<const double> sorted)
 
 std::optional<Interval> intervalOfMedian(std::span<const double> sorted)
 {
-    return intervalAtRank(sorted, binomialRank(sorted.size(), 0.5, risk / 2));
+    return intervalAtRank(sorted, binomialRank(sorted.size(), 0.5, significanceLevel / 2));
 }
 
 Interval intervalOfShare(std::size_t part, std::size_t whole, double chance)
@@ -82,7 +82,7 @@ Interval intervalOfShare(std::size_t part, std::size_t whole, double chance)
             highestChance(part, whole, chance / 2)};
 }
 
-Interval sequentialShare(std::size_t part, std::size_t whole, double chance)
+Interval sequentialIntervalOfShare(std::size_t part, std::size_t whole, double chance)
 {
     const auto wins = static_cast<double>(part);
     const auto losses = static_cast<double>(whole - part);
@@ -108,7 +108,7 @@ std::optional<Interval> intervalOfMean(std::span<const double> sorted, bool isCo
     const auto zeros = static_cast<std::size_t>(std::ranges::count(sorted, 0.0));
     const auto ones = static_cast<std::size_t>(std::ranges::count(sorted, 1.0));
     if (isCount && zeros + ones == n) {
-        return intervalOfShare(ones, n, risk);
+        return intervalOfShare(ones, n, significanceLevel);
     }
     const auto mean = meanOf(sorted);
     if (n < 30 || std::isinf(mean) || sorted.front() == sorted.back()) {
@@ -125,10 +125,10 @@ std::optional<Interval> intervalOfMean(std::span<const double> sorted, bool isCo
     return Interval{std::max(mean - reach, 0.0), mean + reach};
 }
 
-std::size_t fewestSeeds(std::size_t comparisons)
+std::size_t minSeedsFor(std::size_t comparisons)
 {
     std::size_t seeds = 1;
-    while (sequentialRank(seeds, risk / std::max(static_cast<double>(comparisons), 1.0)) == 0) {
+    while (sequentialRank(seeds, significanceLevel / std::max(static_cast<double>(comparisons), 1.0)) == 0) {
         ++seeds;
     }
     return seeds;

@@ -8,7 +8,7 @@
 namespace lightcone::search::experiment {
 
 /// The chance that a statement of an experiment is wrong.
-constexpr double risk = 0.05;
+constexpr double significanceLevel = 0.05;
 
 struct Interval
 {
@@ -21,7 +21,7 @@ Interval intervalOfShare(std::size_t part, std::size_t whole, double chance);
 
 /// It misses the true share with at most that chance, for all looks at a growing sample together.
 /// It leaves out a half just when the sign test shows a difference.
-Interval sequentialShare(std::size_t part, std::size_t whole, double chance);
+Interval sequentialIntervalOfShare(std::size_t part, std::size_t whole, double chance);
 
 // These take at least one figure, in rising order. Figures may be infinite.
 
@@ -53,7 +53,7 @@ struct SignTest
 };
 
 /// With fewer, even winning all of them shows nothing if so many comparisons share the risk.
-std::size_t fewestSeeds(std::size_t comparisons);
+std::size_t minSeedsFor(std::size_t comparisons);
 
 SignTest signTest(std::vector<double> gains, double chance);
 

@@ -243,7 +243,7 @@ private:
     }
 
     std::shared_ptr<trace::Trace> m_trace;
-    EventsOnly m_sink;
+    EventsOnlySink m_sink;
     session::RunOutput m_output;
     session::Runner m_run;
     std::uint64_t m_maxEvents;
@@ -294,16 +294,16 @@ Result<TimedRun> timedRunOf(const session::RunSoFar& run, Instant end, const Pro
 }
 
 Result<Rerun> rerun(const TimedRun& timed, const scenario::parser::Plan& cluster,
-                    std::uint64_t seedOffset, Faults faults, const Progress& progress)
+                    std::uint64_t seedOffset, FaultMode faults, const Progress& progress)
 {
     const auto plan = std::make_shared<scenario::parser::Plan>(cluster);
     plan->about.seed = plan->settings.seed += seedOffset;
-    assign(plan->scenario.cluster.settings, "seed", std::to_string(plan->settings.seed));
+    assignSetting(plan->scenario.cluster.settings, "seed", std::to_string(plan->settings.seed));
     // A setting that floods the network must not hold up the others.
     RerunDriver driver(plan, 10 * timed.events + 10'000, progress);
     NodeMapping nodes(timed.keyOwners, seedOffset);
     for (const auto& step : timed.steps) {
-        if (step.isFault && faults == Faults::LeftOut) {
+        if (step.isFault && faults == FaultMode::LeftOut) {
             continue;
         }
         if (const auto reached = driver.approach(step.at, step.position); !reached) {

@@ -42,12 +42,12 @@ struct Rerun
     std::size_t brokenChecks = 0;
 };
 
-enum class Faults : std::uint8_t { Kept, LeftOut };
+enum class FaultMode : std::uint8_t { Kept, LeftOut };
 
 /// Does the acts on another cluster, with `seedOffset` added to each seed. A fault hits the node
 /// that has the role of its first victim, and the repair follows that node. The error says that an
 /// act does not apply, that the run has too many events, or that this was cancelled.
 Result<Rerun> rerun(const TimedRun&, const scenario::parser::Plan& cluster,
-                    std::uint64_t seedOffset, Faults, const Progress&);
+                    std::uint64_t seedOffset, FaultMode, const Progress&);
 
 } // namespace lightcone::search::experiment

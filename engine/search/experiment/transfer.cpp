@@ -60,10 +60,10 @@ scenario::parser::Until untilRole(const describe::FieldShape& field, const std::
 }
 
 /// A scenario that has run to the end of its lines and of its clicks.
-class PastRun
+class FinishedRun
 {
 public:
-    static Result<PastRun> of(const std::string& text, const Progress& progress)
+    static Result<FinishedRun> of(const std::string& text, const Progress& progress)
     {
         auto parsed = scenario::parser::parseScenario(text);
         const auto saved = parsed
@@ -91,7 +91,7 @@ public:
                 return fail("this run is too long to be repeated many times");
             }
         }
-        PastRun past;
+        FinishedRun past;
         past.m_view = simulation.view();
         past.m_end = std::make_unique<session::Runner>(run);
         return past;
@@ -134,10 +134,10 @@ std::size_t seedsFor(double events)
     return 10 * static_cast<std::size_t>(std::clamp(3e5 / (events + 1), 3.0, 20.0));
 }
 
-class Transfer
+class DesignBuilder
 {
 public:
-    explicit Transfer(PastRun& past)
+    explicit DesignBuilder(FinishedRun& past)
         : m_past(past)
         , m_plan(past.end().plan())
         , m_acts(actsAfter(past.events(), {}))
@@ -145,10 +145,10 @@ public:
         m_design.cluster = m_plan.scenario.cluster;
     }
 
-    Design design() &&
+    ExperimentDesign design() &&
     {
         m_keepsNames = std::ranges::any_of(m_plan.lines, [](const auto& each) {
-            return formOf<faults::actions::TimerAction>(each.line) != nullptr;
+            return actAs<faults::actions::TimerAction>(each.line) != nullptr;
         });
         keepScript();
         m_keepsNames = false;
@@ -188,7 +188,7 @@ private:
             return false;
         }
         const auto roles = changingRoles(m_past.before(id));
-        const auto calm = PastRun::of(toText(m_design.cluster) + "\nrun 2s", {});
+        const auto calm = FinishedRun::of(toText(m_design.cluster) + "\nrun 2s", {});
         return calm && !roles.empty() && roles == changingRoles(calm->end());
     }
 
@@ -319,21 +319,21 @@ private:
         const auto proposal = scenario::parser::newRunDefaultsFor(m_design.cluster);
         const auto usual = scenario::parser::readAct(m_plan, proposal.loadLine(proposal.rate));
         const bool adds = usual && std::ranges::none_of(lines, [](const RunLine& each) {
-                              return formOf<faults::actions::Load>(each.line) != nullptr;
+                              return actAs<faults::actions::Load>(each.line) != nullptr;
                           });
         if (adds) {
             lines.insert(lines.begin(), RunLine{usual->line});
         }
         auto clients = m_plan.settings.clients;
         for (const auto& each : lines) {
-            if (const auto* load = formOf<faults::actions::Load>(each.line);
+            if (const auto* load = actAs<faults::actions::Load>(each.line);
                 load != nullptr && valueOf(load->settings, "loop") == "open") {
                 clients = std::max(clients, clientsFor(*load));
             }
         }
         // Without the setting, prepare() can still add clients for a load that it opens.
         if (clients > m_plan.settings.clients) {
-            assign(m_design.cluster.settings, "clients", std::to_string(clients));
+            assignSetting(m_design.cluster.settings, "clients", std::to_string(clients));
         }
         return adds;
     }
@@ -344,8 +344,8 @@ private:
         auto& lines = m_design.lines;
         const auto* field = roleFieldOf(m_plan.about.card);
         const auto next = std::ranges::find_if(lines, [](const RunLine& each) {
-            return formOf<faults::actions::Load>(each.line) == nullptr
-                && formOf<faults::actions::Request>(each.line) == nullptr;
+            return actAs<faults::actions::Load>(each.line) == nullptr
+                && actAs<faults::actions::Request>(each.line) == nullptr;
         });
         if (field == nullptr || next == lines.begin() || next == lines.end()) {
             return;
@@ -362,7 +362,7 @@ private:
         if (timeout < 1s) {
             return;
         }
-        const auto calm = PastRun::of(
+        const auto calm = FinishedRun::of(
             toText(m_design.cluster) + "\nrun " + toScenarioText(std::min<Duration>(due, 4s)), {});
         const auto role = calm ? soleRoleIn(calm->end()) : std::nullopt;
         if (!role) {
@@ -398,10 +398,10 @@ private:
         runFor(4s);
     }
 
-    PastRun& m_past;
+    FinishedRun& m_past;
     const scenario::parser::Plan& m_plan;
     std::map<EventId, faults::actions::Act> m_acts; ///< that are left
-    Design m_design;
+    ExperimentDesign m_design;
     std::map<NodeId, Alias> m_aliases;
     std::map<std::string, int> m_named; ///< how many names each role has given
     Instant m_reached; ///< by the lines so far
@@ -411,7 +411,7 @@ private:
 };
 
 /// The lines that repeat a run up to the moment before that act, and reseed it there.
-std::vector<RunLine> linesUpTo(PastRun& past, EventId act)
+std::vector<RunLine> linesUpTo(FinishedRun& past, EventId act)
 {
     const auto& run = past.before(act);
     const EventId fork(act.value - 1);
@@ -452,7 +452,7 @@ faults::actions::Act withNamesOf(faults::actions::Act act, const session::Runner
 }
 
 /// The gravest harm in which the first few seeds differ.
-std::string tellingMeasure(Design design, const Progress& progress)
+std::string tellingMeasure(ExperimentDesign design, const Progress& progress)
 {
     design.seeds = 3;
     for (const auto* name : {"lostWrites", "staleReads", "unavailable", "failed", "p99"}) {
@@ -463,7 +463,7 @@ std::string tellingMeasure(Design design, const Progress& progress)
             continue;
         }
         for (std::size_t run = 0; run < samples.size(); run += 2) {
-            if (samples[run].figure != samples[run + 1].figure) {
+            if (samples[run].value != samples[run + 1].value) {
                 return name;
             }
         }
@@ -507,22 +507,22 @@ void leaveLargestGroupUnnamed(faults::actions::Partition& partition, const trace
     }
 }
 
-Result<Design> designOfRun(const std::string& scenario, const Progress& progress)
+Result<ExperimentDesign> designOfRun(const std::string& scenario, const Progress& progress)
 {
-    auto past = PastRun::of(scenario, progress);
-    return past ? Result<Design>(Transfer(*past).design()) : past.error();
+    auto past = FinishedRun::of(scenario, progress);
+    return past ? Result<ExperimentDesign>(DesignBuilder(*past).design()) : past.error();
 }
 
-Result<Design> designOfFork(const std::string& scenario, const session::WhatIf& whatIf,
+Result<ExperimentDesign> designOfFork(const std::string& scenario, const session::WhatIf& whatIf,
                             const Progress& progress)
 {
-    auto past = PastRun::of(scenario, progress);
+    auto past = FinishedRun::of(scenario, progress);
     const EventId omitted(whatIf.fork.value + 1);
     if (!past || omitted > past->end().last()) {
         return past ? fail("the run no longer has this action") : past.error();
     }
     const auto forkAt = past->timeOf(omitted);
-    Design design{.cluster = past->end().plan().scenario.cluster,
+    ExperimentDesign design{.cluster = past->end().plan().scenario.cluster,
                   .lines = linesUpTo(*past, omitted),
                   .variations = {{"act", {"with", "without"}}},
                   .seeds = seedsFor(static_cast<double>(whatIf.run.last().value) / 2),
@@ -537,10 +537,10 @@ Result<Design> designOfFork(const std::string& scenario, const session::WhatIf& 
                                           .statement = act};
         const auto [first, last] = later.equal_range(at);
         const auto twin = std::find_if(first, last, [&](const auto& each) {
-            return each.second.line == line && each.second.only && each.second.only->value != value;
+            return each.second.line == line && each.second.condition && each.second.condition->value != value;
         });
         if (twin != last) {
-            twin->second.only.reset();
+            twin->second.condition.reset();
         } else if (isTransferable(act)) {
             later.emplace(at, RunLine{line, Setting{"act", value}});
         }
@@ -566,7 +566,7 @@ Result<Design> designOfFork(const std::string& scenario, const session::WhatIf& 
     return design;
 }
 
-Result<Design> readDesign(const std::string& text, const std::string& file,
+Result<ExperimentDesign> readDesign(const std::string& text, const std::string& file,
                           const Progress& progress)
 {
     auto design = parseDesign(text, file);
@@ -576,12 +576,12 @@ Result<Design> readDesign(const std::string& text, const std::string& file,
     // Clicks before a fork are part of the past that all runs share.
     auto& lines = design->lines;
     const auto click = std::find_if(lines.rbegin(), lines.rend(), [](const RunLine& each) {
-        return isAtEvent(each.line) && !each.only;
+        return isAtEvent(each.line) && !each.condition;
     });
-    if (click == lines.rend() || formOf<faults::actions::Reseed>(click->line) != nullptr) {
+    if (click == lines.rend() || actAs<faults::actions::Reseed>(click->line) != nullptr) {
         return design;
     }
-    if (std::ranges::any_of(lines, [](const RunLine& each) { return each.only.has_value(); })) {
+    if (std::ranges::any_of(lines, [](const RunLine& each) { return each.condition.has_value(); })) {
         return Error{"event numbers differ between runs: expected a time, as in: at 2s", file,
                      click->line.position.line, 1};
     }

@@ -7,13 +7,13 @@ namespace lightcone::search::experiment {
 
 /// Turns the scenario of one run into lines that mean the same under other seeds and settings.
 /// Clicks become times, and nodes become the roles that they had. It varies nothing yet.
-Result<Design> designOfRun(const std::string& scenario, const Progress&);
+Result<ExperimentDesign> designOfRun(const std::string& scenario, const Progress&);
 
 /// Compares that run with a what-if of it, over many seeds from their fork on.
-Result<Design> designOfFork(const std::string& scenario, const session::WhatIf&, const Progress&);
+Result<ExperimentDesign> designOfFork(const std::string& scenario, const session::WhatIf&, const Progress&);
 
 /// Reads a file's text. The clicks of a saved session are transferred, unless it has a fork.
-Result<Design> readDesign(const std::string& text, const std::string& file, const Progress&);
+Result<ExperimentDesign> readDesign(const std::string& text, const std::string& file, const Progress&);
 
 /// The roles and the members that a fault can be aimed at.
 std::vector<std::string> targetsOf(const scenario::parser::Plan& cluster);

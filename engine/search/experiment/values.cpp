@@ -72,16 +72,16 @@ Result<void> sharePercent(Variation& variation, const std::function<bool(std::st
 
 } // namespace
 
-Result<void> spellOutValues(Variation& variation, const Variable& variable,
+Result<void> expandValues(Variation& variation, const Variable& variable,
                             const scenario::parser::Plan& cluster)
 {
     // The values of a load are checked later. None of them is a range.
     const bool isChecked =
-        variable.of == Variable::Of::Protocol || variable.of == Variable::Of::World;
+        variable.scope == Variable::Scope::Protocol || variable.scope == Variable::Scope::World;
     const auto isValue = [&](const std::string& value) {
         return isChecked && canonicalValue(variable, value, cluster).has_value();
     };
-    if (variable.of == Variable::Of::Lines) {
+    if (variable.scope == Variable::Scope::Lines) {
         return {};
     }
     const auto done = spellOutRanges(variation, isValue);

@@ -105,18 +105,18 @@ Texts candidatesOf(const Variable& variable, const scenario::parser::Plan& clust
     if (const auto found = usual.find(name); found != usual.end()) {
         return found->second;
     }
-    if (variable.own == "true" || variable.own == "false") {
+    if (variable.baselineValue == "true" || variable.baselineValue == "false") {
         return {"true", "false"};
     }
-    if (variable.of == Variable::Of::Protocol) {
+    if (variable.scope == Variable::Scope::Protocol) {
         return candidatesOfParameter(
             *cluster.about.parameters.find(variable.card.parameters.front()));
     }
-    if (const auto time = parseDuration(variable.own)) {
+    if (const auto time = parseDuration(variable.baselineValue)) {
         return magnitudesAround(ShapeKind::Duration, static_cast<double>(time->count()) / 2);
     }
     if (name == "load.rate") {
-        const auto rate = scenario::parser::parseRate(variable.own);
+        const auto rate = scenario::parser::parseRate(variable.baselineValue);
         return magnitudesAround(ShapeKind::Real, rate ? *rate : 100);
     }
     Texts values;
@@ -128,38 +128,38 @@ Texts candidatesOf(const Variable& variable, const scenario::parser::Plan& clust
     return values;
 }
 
-std::vector<Variable> singleVariables(const Design& design, const scenario::parser::Plan& cluster)
+std::vector<Variable> singleVariables(const ExperimentDesign& design, const scenario::parser::Plan& cluster)
 {
     std::vector<Variable> all;
     std::set<std::string> known{"seed"};
-    const auto add = [&](Variable::Of of, const std::string& key, const std::string& text,
+    const auto add = [&](Variable::Scope of, const std::string& key, const std::string& text,
                          const std::string& own) {
-        const auto name = of == Variable::Of::Load ? "load." + key : key;
+        const auto name = of == Variable::Scope::Load ? "load." + key : key;
         if (known.insert(name).second) {
             all.push_back({of, {name, "", "", {key}}, text, own});
         }
     };
     for (const auto& each : cluster.about.card.parameters) {
-        add(Variable::Of::Protocol, each.name, each.text,
+        add(Variable::Scope::Protocol, each.name, each.text,
             parameterText(*cluster.about.parameters.find(each.name)));
         if (each.forOldSteps) {
             all.back().isOffered = false;
         }
     }
     for (const auto& each : sim::settingCards()) {
-        add(Variable::Of::World, each.name, each.text,
+        add(Variable::Scope::World, each.name, each.text,
             sim::settingText(cluster.settings, each.name));
     }
     for (const auto& each : design.lines) {
-        if (each.only) {
-            add(Variable::Of::Lines, each.only->key, "", "");
+        if (each.condition) {
+            add(Variable::Scope::Lines, each.condition->key, "", "");
         }
-        if (const auto* load = formOf<faults::actions::Load>(each.line);
+        if (const auto* load = actAs<faults::actions::Load>(each.line);
             load != nullptr && !load->stop) {
             const auto rate = rateOf(*load);
-            add(Variable::Of::Load, "rate", "", rate ? fmt::format("{}/s", *rate) : "");
+            add(Variable::Scope::Load, "rate", "", rate ? fmt::format("{}/s", *rate) : "");
             for (const auto* key : {"keys", "distribution", "mix", "arrivals", "length", "seed"}) {
-                add(Variable::Of::Load, key, "", valueOf(load->settings, key));
+                add(Variable::Scope::Load, key, "", valueOf(load->settings, key));
             }
         }
     }
@@ -168,32 +168,32 @@ std::vector<Variable> singleVariables(const Design& design, const scenario::pars
 
 /// Several loads keep the ratio of their rates, and a faster one gets more clients.
 void applyToLoads(const Variable& variable, const std::string& value, std::uint32_t clients,
-                  Design& design)
+                  ExperimentDesign& design)
 {
     const auto& key = variable.card.parameters.front();
-    const auto own = scenario::parser::parseRate(variable.own);
+    const auto own = scenario::parser::parseRate(variable.baselineValue);
     const auto requested = scenario::parser::parseRate(value);
     const auto factor = key == "rate" && own && requested ? *requested / *own : 0;
     for (auto& each : design.lines) {
-        if (auto* load = formOf<faults::actions::Load>(each.line); load != nullptr && !load->stop) {
+        if (auto* load = actAs<faults::actions::Load>(each.line); load != nullptr && !load->stop) {
             const auto rate = factor * rateOf(*load).value_or(0);
-            assign(load->settings, key, rate > 0 ? fmt::format("{:.10g}/s", rate) : value);
+            assignSetting(load->settings, key, rate > 0 ? fmt::format("{:.10g}/s", rate) : value);
         }
     }
     if (factor > 1 && std::ranges::count(design.variations, "clients", &Variation::key) == 0) {
-        assign(design.cluster.settings, "clients",
+        assignSetting(design.cluster.settings, "clients",
                magnitudeText(ShapeKind::UInt, std::min(1000.0, clients * factor)));
     }
 }
 
-bool hasFaults(const Design& design)
+bool hasFaults(const ExperimentDesign& design)
 {
     return std::ranges::any_of(design.lines, [&](const RunLine& each) {
         return std::holds_alternative<faults::actions::Act>(each.line.statement)
             && (!each.isProposed || design.takesProposal)
-            && formOf<faults::actions::Load>(each.line) == nullptr
-            && formOf<faults::actions::Request>(each.line) == nullptr
-            && formOf<faults::actions::Reseed>(each.line) == nullptr;
+            && actAs<faults::actions::Load>(each.line) == nullptr
+            && actAs<faults::actions::Request>(each.line) == nullptr
+            && actAs<faults::actions::Reseed>(each.line) == nullptr;
     });
 }
 
@@ -220,12 +220,12 @@ std::string zeroMeaningOf(const Variable& variable, const std::vector<Variable>&
                                    "splitLoad",    "mergeKeys",   "catchUpLog"};
     constexpr std::array unlimitedAtZero{"lease", "maxStaleness", "dropAfter"};
     const auto& name = variable.card.name;
-    if (variable.of != Variable::Of::Protocol) {
+    if (variable.scope != Variable::Scope::Protocol) {
         return {};
     }
     if (name == "q1" || name == "q2") {
         const bool isOtherSet = std::ranges::any_of(all, [&](const Variable& other) {
-            return other.card.name == (name == "q1" ? "q2" : "q1") && other.own != "0";
+            return other.card.name == (name == "q1" ? "q2" : "q1") && other.baselineValue != "0";
         });
         return isOtherSet ? "the minimum" : "a majority";
     }
@@ -250,7 +250,7 @@ std::uint32_t clientsFor(const faults::actions::Load& load)
     return static_cast<std::uint32_t>(std::lround(std::min(rateOf(load).value_or(0), 64.0)));
 }
 
-Result<scenario::parser::PlanPtr> clusterOf(const Design& design)
+Result<scenario::parser::PlanPtr> clusterOf(const ExperimentDesign& design)
 {
     scenario::parser::Scenario bare;
     bare.file = design.file;
@@ -258,7 +258,7 @@ Result<scenario::parser::PlanPtr> clusterOf(const Design& design)
     return scenario::parser::preparePlan(std::move(bare));
 }
 
-std::vector<Variable> variablesOf(const Design& design, const scenario::parser::Plan& cluster)
+std::vector<Variable> variablesOf(const ExperimentDesign& design, const scenario::parser::Plan& cluster)
 {
     auto singles = singleVariables(design, cluster);
     const auto single = [&](const std::string& name) {
@@ -278,7 +278,7 @@ std::vector<Variable> variablesOf(const Design& design, const scenario::parser::
         if ((card.measure == "p50" || card.measure == "p90") && hasFaults(design)) {
             card.measure = card.name == "nodes" ? "unavailable" : "p99";
         }
-        all.push_back({first->of, card, first->text, first->own});
+        all.push_back({first->scope, card, first->text, first->baselineValue});
         if (first->card.name == card.name) {
             singles.erase(first);
         }
@@ -295,19 +295,19 @@ Result<std::string> canonicalValue(const Variable& variable, const std::string& 
 {
     const auto& key = variable.card.parameters.front();
     auto text = value;
-    if (variable.of == Variable::Of::World) {
+    if (variable.scope == Variable::Scope::World) {
         auto settings = cluster.settings;
         if (const auto done = sim::assign(settings, key, value); !done) {
             return done.error();
         }
         text = sim::settingText(settings, key);
-    } else if (variable.of == Variable::Of::Protocol) {
+    } else if (variable.scope == Variable::Scope::Protocol) {
         const auto parsed = node::parseParameter(cluster.about.card, key, value);
         if (!parsed) {
             return parsed.error();
         }
         text = parameterText(*parsed);
-    } else if (variable.of == Variable::Of::Load && key == "rate" && value != "max") {
+    } else if (variable.scope == Variable::Scope::Load && key == "rate" && value != "max") {
         const auto rate = scenario::parser::parseRate(value);
         if (!rate) {
             return rate.error();
@@ -318,16 +318,16 @@ Result<std::string> canonicalValue(const Variable& variable, const std::string& 
 }
 
 void applyValue(const Variable& variable, const std::string& value,
-                const scenario::parser::Plan& cluster, Design& design)
+                const scenario::parser::Plan& cluster, ExperimentDesign& design)
 {
     std::erase_if(design.lines, [&](const RunLine& each) {
-        return each.only && each.only->key == variable.card.name && each.only->value != value;
+        return each.condition && each.condition->key == variable.card.name && each.condition->value != value;
     });
     const auto& keys = variable.card.parameters;
-    if (variable.of == Variable::Of::Load) {
+    if (variable.scope == Variable::Scope::Load) {
         applyToLoads(variable, value, cluster.settings.clients, design);
-    } else if (variable.of != Variable::Of::Lines) {
-        assign(design.cluster.settings, keys.front(), value);
+    } else if (variable.scope != Variable::Scope::Lines) {
+        assignSetting(design.cluster.settings, keys.front(), value);
     }
     const auto& written = cluster.scenario.cluster;
     if (!valueOf(written.settings, "regions").empty()
@@ -335,7 +335,7 @@ void applyValue(const Variable& variable, const std::string& value,
         && std::ranges::none_of(design.variations, tellsOfRegions, &Variation::key)) {
         design.cluster = withRegionParameters(design.cluster);
     }
-    if (variable.of != Variable::Of::Protocol) {
+    if (variable.scope != Variable::Scope::Protocol) {
         return;
     }
     const auto own = magnitudeOf(*cluster.about.parameters.find(keys.front()));
@@ -344,7 +344,7 @@ void applyValue(const Variable& variable, const std::string& value,
         const auto* other = cluster.about.parameters.find(key);
         if (other != nullptr && requested && own > 0
             && std::ranges::count(design.variations, key, &Variation::key) == 0) {
-            assign(design.cluster.settings, key,
+            assignSetting(design.cluster.settings, key,
                    magnitudeText(other->kind(), magnitudeOf(*other) / own * magnitudeOf(*requested)));
         }
     }
@@ -359,21 +359,21 @@ std::vector<std::string> proposedValues(const Variable& variable,
         if (!value || std::ranges::count(values, *value) > 0) {
             continue;
         }
-        Design tried{.cluster = cluster.scenario.cluster};
+        ExperimentDesign tried{.cluster = cluster.scenario.cluster};
         applyValue(variable, *value, cluster, tried);
         if (clusterOf(tried)) {
             values.push_back(*value);
         }
     }
-    if (!variable.own.empty() && std::ranges::count(values, variable.own) == 0) {
+    if (!variable.baselineValue.empty() && std::ranges::count(values, variable.baselineValue) == 0) {
         const auto size = [](const std::string& text) {
             const auto delay = faults::network::parseLatency(text);
             return delay ? delay->typical.count() : std::strtoll(text.c_str(), nullptr, 10);
         };
         values.insert(
             std::ranges::find_if(values,
-                                 [&](const auto& each) { return size(each) > size(variable.own); }),
-            variable.own);
+                                 [&](const auto& each) { return size(each) > size(variable.baselineValue); }),
+            variable.baselineValue);
     }
     return values;
 }

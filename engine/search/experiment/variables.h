@@ -8,21 +8,21 @@ namespace lightcone::search::experiment {
 /// Something that an experiment can vary.
 struct Variable
 {
-    enum class Of : std::uint8_t { Protocol, World, Load, Lines };
+    enum class Scope : std::uint8_t { Protocol, World, Load, Lines };
 
-    Of of = Of::Protocol;
+    Scope scope = Scope::Protocol;
     node::VariableCard card{}; ///< with at least one parameter; without words if few people ask
     std::string text{}; ///< a sentence on it
-    std::string own{}; ///< its value in the scenario; empty if it has none
+    std::string baselineValue{}; ///< its value in the scenario; empty if it has none
     bool isOffered = true; ///< if not, only a `vary` line can name it
     std::string zeroMeaning{}; ///< what the value 0 stands for, such as "a majority"; often empty
 };
 
 /// The plan of the cluster line alone.
-Result<scenario::parser::PlanPtr> clusterOf(const Design&);
+Result<scenario::parser::PlanPtr> clusterOf(const ExperimentDesign&);
 
 /// Those with words come first. The measures that they propose see the design's faults.
-std::vector<Variable> variablesOf(const Design&, const scenario::parser::Plan& cluster);
+std::vector<Variable> variablesOf(const ExperimentDesign&, const scenario::parser::Plan& cluster);
 
 /// The one way to write that value. The error says that it is no value of this type.
 Result<std::string> canonicalValue(const Variable&, const std::string& value,
@@ -30,7 +30,7 @@ Result<std::string> canonicalValue(const Variable&, const std::string& value,
 
 /// Sets it, and what moves with it. Requires a canonical value.
 void applyValue(const Variable&, const std::string& value, const scenario::parser::Plan& cluster,
-                Design&);
+                ExperimentDesign&);
 
 /// A few values around its own, with which the cluster can start.
 std::vector<std::string> proposedValues(const Variable&, const scenario::parser::Plan& cluster);

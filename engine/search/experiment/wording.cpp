@@ -24,17 +24,17 @@ std::string threeDigits(double number)
 std::optional<double> sizeOfValue(const std::string& value)
 {
     if (const auto time =
-            parseFigure(value.substr(0, value.find("..")), analysis::metrics::Unit::Time)) {
+            parseMetricValue(value.substr(0, value.find("..")), analysis::metrics::Unit::Time)) {
         return *time;
     }
-    const auto number = parseFigure(value,
+    const auto number = parseMetricValue(value,
                                     value.ends_with("/s") ? analysis::metrics::Unit::PerSecond
                                                           : analysis::metrics::Unit::Share);
     return number ? std::optional(*number) : std::nullopt;
 }
 
 /// "eu-us 40 ms"; empty for one site.
-std::string distancesText(const std::string& geography, const Language& say)
+std::string distancesText(const std::string& geography, const TextTranslator& say)
 {
     const auto* known = std::ranges::find(faults::actions::geographies, geography,
                                           &faults::actions::Geography::name);
@@ -52,7 +52,7 @@ std::string distancesText(const std::string& geography, const Language& say)
 }
 
 /// Without the time from which it is taken.
-std::string measureName(const Experiment& experiment, const Language& say)
+std::string measureName(const Experiment& experiment, const TextTranslator& say)
 {
     const auto& query = experiment.design.measure.query.text;
     const auto words = say(experiment.measure.label);
@@ -60,7 +60,7 @@ std::string measureName(const Experiment& experiment, const Language& say)
 }
 
 /// Also names the setting where the value does not: "election time-out 150 ms".
-std::string fullCaseText(const Experiment& experiment, const Case& which, const Language& say)
+std::string fullCaseText(const Experiment& experiment, const ExperimentCase& which, const TextTranslator& say)
 {
     auto text = caseText(experiment, which, say);
     if (which.values.empty()) {
@@ -73,22 +73,22 @@ std::string fullCaseText(const Experiment& experiment, const Case& which, const 
     return isBare ? (card.words.empty() ? card.name : say(card.words)) + " " + text : text;
 }
 
-class Teller
+class SummaryWriter
 {
 public:
-    Teller(const ExperimentResults& results, const Language& words)
+    SummaryWriter(const ExperimentResults& results, const TextTranslator& words)
         : m_results(results)
         , m_experiment(results.experiment)
         , m_outcome(results.outcome)
-        , m_say(words)
+        , m_translate(words)
     {
     }
 
-    [[nodiscard]] Telling telling() const
+    [[nodiscard]] SummaryText summaryText() const
     {
         const auto& about = m_experiment.cluster->about;
-        Telling reported{.cluster = m_say("{a} · nodes: {b} · clients: {c}",
-                                      {m_say(about.card.title), withThousandsSeparators(about.members.size()),
+        SummaryText reported{.cluster = m_translate("{a} · nodes: {b} · clients: {c}",
+                                      {m_translate(about.card.title), withThousandsSeparators(about.members.size()),
                                        withThousandsSeparators(about.clients.size())}),
                      .checks = checks(),
                      .assumptions = assumptions(),
@@ -96,30 +96,30 @@ public:
         if (m_outcome.best) {
             addVerdict(*m_outcome.best, reported);
         } else if (m_outcome.hasVerdict) {
-            reported.result = m_outcome.broken > 0
-                ? m_say("Every value that could be measured violates an invariant.")
-                : m_say("Too few runs could be measured for a result.");
+            reported.result = m_outcome.failedRuns > 0
+                ? m_translate("Every value that could be measured violates an invariant.")
+                : m_translate("Too few runs could be measured for a result.");
         }
-        std::ranges::move(remarksBesideVerdict(m_results, m_say), std::back_inserter(reported.remarks));
+        std::ranges::move(remarksBesideVerdict(m_results, m_translate), std::back_inserter(reported.remarks));
         return reported;
     }
 
 private:
     [[nodiscard]] std::string figure(double number) const
     {
-        return figureText(number, m_experiment.measure.unit, m_say);
+        return metricText(number, m_experiment.measure.unit, m_translate);
     }
 
     [[nodiscard]] std::string range(Interval interval) const
     {
         const auto low = figure(interval.low);
         const auto high = figure(interval.high);
-        return low == high ? low : m_say("{a} to {b}", {low, high});
+        return low == high ? low : m_translate("{a} to {b}", {low, high});
     }
 
     [[nodiscard]] std::string name(std::size_t place) const
     {
-        return caseText(m_experiment, m_experiment.cases[place], m_say);
+        return caseText(m_experiment, m_experiment.cases[place], m_translate);
     }
 
     [[nodiscard]] std::string names(bool CaseOutcome::*member) const
@@ -130,13 +130,13 @@ private:
                 all.push_back(name(i));
             }
         }
-        return listText(all, m_say);
+        return listText(all, m_translate);
     }
 
     [[nodiscard]] std::string centre(const std::string& figures) const
     {
-        return m_experiment.takesMean() ? m_say("a mean of {a}", {figures})
-                                        : m_say("a median of {a}", {figures});
+        return m_experiment.takesMean() ? m_translate("a mean of {a}", {figures})
+                                        : m_translate("a median of {a}", {figures});
     }
 
     /// Nobody knows whether a query asks for something good.
@@ -147,24 +147,24 @@ private:
 
     [[nodiscard]] std::string checks() const
     {
-        if (!m_outcome.firstBroken) {
+        if (!m_outcome.firstFailedRun) {
             return m_outcome.done == 0 || m_experiment.cluster->about.card.invariants.empty() ? ""
                 : m_outcome.done == 1
-                ? m_say("No invariant is violated in this run.")
-                : m_say("No invariant is violated in {a} runs.", {withThousandsSeparators(m_outcome.done)});
+                ? m_translate("No invariant is violated in this run.")
+                : m_translate("No invariant is violated in {a} runs.", {withThousandsSeparators(m_outcome.done)});
         }
-        const auto run = *m_outcome.firstBroken;
-        return m_say(
+        const auto run = *m_outcome.firstFailedRun;
+        return m_translate(
             "An invariant is violated in {a} of {b} runs, first “{c}” with {d} and seed {e}.",
-            {withThousandsSeparators(m_outcome.broken), withThousandsSeparators(m_outcome.done),
-             m_say(m_results.samples[run].trouble->broken), name(run % m_outcome.cases.size()),
+            {withThousandsSeparators(m_outcome.failedRuns), withThousandsSeparators(m_outcome.done),
+             m_translate(m_results.samples[run].trouble->failedCheck), name(run % m_outcome.cases.size()),
              std::to_string(m_experiment.seedOf(run))});
     }
 
     /// For an experiment on one act; otherwise empty.
     [[nodiscard]] std::string withAndWithout() const
     {
-        const auto* act = lineInQuestion(m_experiment.design);
+        const auto* act = comparedLine(m_experiment.design);
         if (act == nullptr || !std::ranges::all_of(m_outcome.cases, &CaseOutcome::isComparable)) {
             return {};
         }
@@ -172,22 +172,22 @@ private:
         const auto& without = m_outcome.cases[1];
         const auto& incidence = m_experiment.measure.incidence;
         const bool counts = !incidence.empty() && without.aboveZero < without.ranked.size();
-        return m_say("With “{a}”, {b}; without it, {c}.",
+        return m_translate("With “{a}”, {b}; without it, {c}.",
                      {scenario::parser::toText(act->line.statement),
                       counts
-                          ? m_say(incidence, {withThousandsSeparators(with.aboveZero), withThousandsSeparators(with.ranked.size())})
-                          : m_say("{a} for {b}",
-                                  {centre(figure(with.centre)), measureName(m_experiment, m_say)}),
+                          ? m_translate(incidence, {withThousandsSeparators(with.aboveZero), withThousandsSeparators(with.ranked.size())})
+                          : m_translate("{a} for {b}",
+                                  {centre(figure(with.centre)), measureName(m_experiment, m_translate)}),
                       !counts ? figure(without.centre)
                           : without.aboveZero == 0
-                          ? m_say("none")
-                          : m_say("{a} of {b}",
+                          ? m_translate("none")
+                          : m_translate("{a} of {b}",
                                   {withThousandsSeparators(without.aboveZero), withThousandsSeparators(without.ranked.size())})});
     }
 
     [[nodiscard]] std::string yours(std::size_t place, const std::string& text) const
     {
-        return m_experiment.cases[place].isOwn ? m_say("{a} (yours)", {text}) : text;
+        return m_experiment.cases[place].isBaseline ? m_translate("{a} (yours)", {text}) : text;
     }
 
     [[nodiscard]] std::string victory(std::size_t best, std::size_t other) const
@@ -195,18 +195,18 @@ private:
         const auto won = m_outcome.cases[best].centre;
         const auto lost = m_outcome.cases[other].centre;
         const std::vector parts{
-            measureName(m_experiment, m_say),
-            yours(best, fullCaseText(m_experiment, m_experiment.cases[best], m_say)),
+            measureName(m_experiment, m_translate),
+            yours(best, fullCaseText(m_experiment, m_experiment.cases[best], m_translate)),
             centre(figure(won)), figure(lost), yours(other, name(other))};
         if (won == lost || std::abs(won - lost) < 0.05 * lost) {
             return isNeutral()
-                ? m_say("For {a}, {b} gives less, but by under 5 %: {c}, against {d} with {e}.",
+                ? m_translate("For {a}, {b} gives less, but by under 5 %: {c}, against {d} with {e}.",
                         parts)
-                : m_say("For {a}, {b} is better, but by under 5 %: {c}, against {d} with {e}.",
+                : m_translate("For {a}, {b} is better, but by under 5 %: {c}, against {d} with {e}.",
                         parts);
         }
-        return isNeutral() ? m_say("For {a}, {b} gives less: {c}, against {d} with {e}.", parts)
-                           : m_say("For {a}, {b} is better: {c}, against {d} with {e}.", parts);
+        return isNeutral() ? m_translate("For {a}, {b} gives less: {c}, against {d} with {e}.", parts)
+                           : m_translate("For {a}, {b} is better: {c}, against {d} with {e}.", parts);
     }
 
     /// Of the cases that the best one beats: people's own, or else the nearest.
@@ -214,7 +214,7 @@ private:
     {
         const auto rank = [&](std::size_t place) {
             const auto own = m_outcome.cases[place].centre;
-            return std::pair(!m_experiment.cases[place].isOwn,
+            return std::pair(!m_experiment.cases[place].isBaseline,
                              m_experiment.measure.moreIsBetter ? -own : own);
         };
         std::optional<std::size_t> found;
@@ -238,13 +238,13 @@ private:
             if (sizes.size() < 3 || sizes.contains(std::nullopt) || own == 0.0) {
                 continue;
             }
-            const auto text = settingText(m_experiment, i, value, m_say);
+            const auto text = settingText(m_experiment, i, value, m_translate);
             if (own == *sizes.begin()) {
                 remarks.push_back(
-                    m_say("{a} is the lowest value tried, so the best may lie below it.", {text}));
+                    m_translate("{a} is the lowest value tried, so the best may lie below it.", {text}));
             } else if (own == *sizes.rbegin()) {
                 remarks.push_back(
-                    m_say("{a} is the highest value tried, so the best may lie above it.", {text}));
+                    m_translate("{a} is the highest value tried, so the best may lie above it.", {text}));
             }
         }
     }
@@ -266,7 +266,7 @@ private:
     [[nodiscard]] bool isTradeOff(std::size_t place) const
     {
         const auto& own = m_outcome.cases[place];
-        return !own.isWorse && own.isComparable() && own.broken == 0
+        return !own.isWorse && own.isComparable() && own.failedRuns == 0
             && (own.againstBest.showsGain() || own.againstBest.showsLoss());
     }
 
@@ -277,27 +277,27 @@ private:
         const auto usual = test.showsGain() ? best : other;
         const auto steady = test.showsGain() ? other : best;
         const auto worst = [&](std::size_t place) {
-            return m_results.samples[cases[place].worst].figure;
+            return m_results.samples[cases[place].worst].value;
         };
-        const auto evidence = m_say(
+        const auto evidence = m_translate(
             "It is ahead of {a} in {b} of {c} seeds, but has {d} against {e}, and at worst {f} "
             "against {g}.",
             {yours(steady, name(steady)), withThousandsSeparators(std::max(test.wins, test.losses)),
              withThousandsSeparators(test.pairs), centre(figure(cases[usual].centre)), figure(cases[steady].centre),
              figure(worst(usual)), figure(worst(steady))});
         const std::vector parts{
-            measureName(m_experiment, m_say),
-            yours(usual, fullCaseText(m_experiment, m_experiment.cases[usual], m_say)), evidence};
+            measureName(m_experiment, m_translate),
+            yours(usual, fullCaseText(m_experiment, m_experiment.cases[usual], m_translate)), evidence};
         if (isNeutral()) {
-            return m_say("For {a}, {b} usually gives less, but more on the whole. {c}", parts);
+            return m_translate("For {a}, {b} usually gives less, but more on the whole. {c}", parts);
         }
         return isWorse(tail(usual), tail(steady)) || isWorse(worst(usual), worst(steady))
-            ? m_say("For {a}, {b} is usually better, but worse in the worst runs. {c}", parts)
-            : m_say("For {a}, {b} is usually better, but worse on the whole. {c}", parts);
+            ? m_translate("For {a}, {b} is usually better, but worse in the worst runs. {c}", parts)
+            : m_translate("For {a}, {b} is usually better, but worse on the whole. {c}", parts);
     }
 
     /// The first one is the result, unless there is one already.
-    void addTradeOffs(std::size_t best, Telling& reported) const
+    void addTradeOffs(std::size_t best, SummaryText& reported) const
     {
         for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
             if (isTradeOff(i)) {
@@ -308,7 +308,7 @@ private:
         }
     }
 
-    void addVictory(std::size_t best, std::size_t other, Telling& reported) const
+    void addVictory(std::size_t best, std::size_t other, SummaryText& reported) const
     {
         reported.result = reported.result.empty() ? victory(best, other) : reported.result;
         reported.method = method(best, other);
@@ -317,25 +317,25 @@ private:
         }
         if (isWorse(tail(best), tail(other))) {
             reported.remarks.push_back(
-                m_say("But {a} is worse in the worst runs: the range of 9 in 10 ends at {b}, "
+                m_translate("But {a} is worse in the worst runs: the range of 9 in 10 ends at {b}, "
                       "against {c} with {d}.",
                       {name(best), figure(tail(best)), figure(tail(other)), name(other)}));
         }
         addEdges(best, reported.remarks);
-        if (const auto better = names(&CaseOutcome::beatsOwn);
+        if (const auto better = names(&CaseOutcome::beatsBaseline);
             !better.empty() && better != name(best)) {
-            reported.remarks.push_back(m_say("Better than yours: {a}.", {better}));
+            reported.remarks.push_back(m_translate("Better than yours: {a}.", {better}));
         }
     }
 
-    void addVerdict(std::size_t best, Telling& reported) const
+    void addVerdict(std::size_t best, SummaryText& reported) const
     {
         const auto& cases = m_outcome.cases;
         std::vector<std::string> tied;
         std::optional<std::size_t> rival;
         Interval centres{cases[best].centre, cases[best].centre};
         for (std::size_t i = 0; i < cases.size(); ++i) {
-            if (i != best && !cases[i].isWorse && cases[i].isComparable() && cases[i].broken == 0
+            if (i != best && !cases[i].isWorse && cases[i].isComparable() && cases[i].failedRuns == 0
                 && !isTradeOff(i)) {
                 tied.push_back(name(i));
                 rival = rival.value_or(i);
@@ -343,12 +343,12 @@ private:
                            std::max(centres.high, cases[i].centre)};
             }
         }
-        const auto what = measureName(m_experiment, m_say);
+        const auto what = measureName(m_experiment, m_translate);
         const auto figures = centre(range(centres));
         const auto seeds = withThousandsSeparators(cases[best].ranked.size());
-        if (const auto needed = fewestSeeds(m_outcome.pairs);
+        if (const auto needed = minSeedsFor(m_outcome.pairs);
             rival && cases[best].ranked.size() < needed) {
-            reported.result = m_say("For {a}, a verdict needs at least {b} seeds, not {c}: so far {d}.",
+            reported.result = m_translate("For {a}, a verdict needs at least {b} seeds, not {c}: so far {d}.",
                                 {what, withThousandsSeparators(needed), seeds, figures});
             return;
         }
@@ -362,14 +362,14 @@ private:
         }
         if (reported.result.empty()) {
             reported.result = rival
-                ? m_say("For {a}, the values cannot be told apart with {b} seeds: {c}.",
+                ? m_translate("For {a}, the values cannot be told apart with {b} seeds: {c}.",
                         {what, seeds, figures})
-                : m_say("With {a}: {b}.",
-                        {fullCaseText(m_experiment, m_experiment.cases[best], m_say),
-                         m_say("{a} for {b}", {figures, what})});
+                : m_translate("With {a}: {b}.",
+                        {fullCaseText(m_experiment, m_experiment.cases[best], m_translate),
+                         m_translate("{a} for {b}", {figures, what})});
         } else if (rival) {
-            reported.remarks.push_back(m_say("With {a} seeds, {b} cannot be told apart from {c}.",
-                                         {seeds, name(best), listText(tied, m_say)}));
+            reported.remarks.push_back(m_translate("With {a} seeds, {b} cannot be told apart from {c}.",
+                                         {seeds, name(best), listText(tied, m_translate)}));
         }
     }
 
@@ -383,29 +383,29 @@ private:
         };
         return end(test.gain->low) == end(test.gain->high)
             ? end(test.gain->low)
-            : m_say("{a} to {b}", {end(test.gain->low), end(test.gain->high)});
+            : m_translate("{a} to {b}", {end(test.gain->low), end(test.gain->high)});
     }
 
     [[nodiscard]] std::string method(std::size_t best, std::size_t other) const
     {
         const auto& test = m_outcome.cases[other].againstBest;
-        auto text = m_say("Sign test on {a} paired seeds: {b} is ahead in {c}, and {d} in {e}.",
+        auto text = m_translate("Sign test on {a} paired seeds: {b} is ahead in {c}, and {d} in {e}.",
                           {withThousandsSeparators(test.pairs), name(best), withThousandsSeparators(test.wins), name(other),
                            withThousandsSeparators(test.losses)});
         if (!test.gain) {
             return text;
         }
         const auto level = m_outcome.pairs == 1
-            ? m_say("95 % interval")
-            : m_say("95 % for all {a} pairs together", {withThousandsSeparators(m_outcome.pairs)});
+            ? m_translate("95 % interval")
+            : m_translate("95 % for all {a} pairs together", {withThousandsSeparators(m_outcome.pairs)});
         if (!m_experiment.takesMean()) {
-            return m_say("{a} Where they differ, the median lead is {b} ({c}).",
+            return m_translate("{a} Where they differ, the median lead is {b} ({c}).",
                          {text, gain(test), level});
         }
         // A median lead would say little beside means.
-        const auto share = sequentialShare(test.wins, test.wins + test.losses,
-                                           risk / static_cast<double>(m_outcome.pairs));
-        return m_say("{a} Where they differ, the first is ahead in {b} to {c} % of seeds ({d}).",
+        const auto share = sequentialIntervalOfShare(test.wins, test.wins + test.losses,
+                                           significanceLevel / static_cast<double>(m_outcome.pairs));
+        return m_translate("{a} Where they differ, the first is ahead in {b} to {c} % of seeds ({d}).",
                      {text, threeDigits(100 * share.low), threeDigits(100 * share.high), level});
     }
 
@@ -417,18 +417,18 @@ private:
                 continue;
             }
             const auto geography = sim::settingText(each.plan->settings, "geography");
-            if (const auto distances = distancesText(geography, m_say);
+            if (const auto distances = distancesText(geography, m_translate);
                 seen.insert(geography).second && !distances.empty()) {
-                text = m_say("{a} Between {b}, each way: {c}.",
-                             {text, valueText(geography, m_say), distances});
+                text = m_translate("{a} Between {b}, each way: {c}.",
+                             {text, valueText(geography, m_translate), distances});
             }
         }
         return seen.size() < 2
             ? text
-            : m_say(
+            : m_translate(
                 "{a} Timeouts do not scale with distance: they keep their values for {b}.",
                 {text,
-                 valueText(sim::settingText(m_experiment.cluster->settings, "geography"), m_say)});
+                 valueText(sim::settingText(m_experiment.cluster->settings, "geography"), m_translate)});
     }
 
     [[nodiscard]] std::string assumptions() const
@@ -436,63 +436,63 @@ private:
         const auto& design = m_experiment.design;
         const auto setting = [&](const std::string& key) {
             return std::ranges::count(design.variations, key, &Variation::key) > 0
-                ? m_say("as varied")
-                : valueText(sim::settingText(m_experiment.cluster->settings, key), m_say);
+                ? m_translate("as varied")
+                : valueText(sim::settingText(m_experiment.cluster->settings, key), m_translate);
         };
         const bool changes = std::ranges::any_of(design.lines, [](const RunLine& each) {
-            return formOf<faults::actions::ConfigureLink>(each.line) != nullptr
-                || formOf<faults::actions::SetDisk>(each.line) != nullptr;
+            return actAs<faults::actions::ConfigureLink>(each.line) != nullptr
+                || actAs<faults::actions::SetDisk>(each.line) != nullptr;
         });
-        auto text = withDistances(m_say("Simulated: network latency {a}, loss {b}, bandwidth {c}, "
+        auto text = withDistances(m_translate("Simulated: network latency {a}, loss {b}, bandwidth {c}, "
                                         "regions: {d}, disk latency {e}.",
                                         {setting("latency"), setting("loss"), setting("bandwidth"),
                                          setting("geography"), setting("sync")}));
         if (std::ranges::any_of(m_experiment.cases, [](const auto& each) {
                 return each.plan && each.plan->settings.hasLimits();
             })) {
-            text = m_say("{a} Each node: CPU time per step {b}, bandwidth {c}.",
+            text = m_translate("{a} Each node: CPU time per step {b}, bandwidth {c}.",
                          {text, setting("cpuTime"), setting("nodeBandwidth")});
         }
-        return changes ? m_say("{a} The scenario changes links or disks later.", {text}) : text;
+        return changes ? m_translate("{a} The scenario changes links or disks later.", {text}) : text;
     }
 
     [[nodiscard]] std::string statusText(std::size_t place) const
     {
         const auto& own = m_outcome.cases[place];
         if (!m_experiment.cases[place].plan) {
-            return m_say("cannot run");
+            return m_translate("cannot run");
         }
         if (isTradeOff(place) && own.againstBest.showsLoss()) {
-            return m_say("usually ahead");
+            return m_translate("usually ahead");
         }
-        if (!m_outcome.hasWinner || !own.isComparable() || (own.broken > 0 && !own.isWorse)) {
+        if (!m_outcome.hasWinner || !own.isComparable() || (own.failedRuns > 0 && !own.isWorse)) {
             return {};
         }
-        return own.isWinner            ? m_say("ahead")
-            : isTradeOff(place)        ? m_say("usually behind")
-            : !own.isWorse             ? m_say("inconclusive")
-            : m_experiment.takesMean() ? m_say("behind")
-                                       : m_say("behind by {a}", {gain(own.againstBest)});
+        return own.isWinner            ? m_translate("ahead")
+            : isTradeOff(place)        ? m_translate("usually behind")
+            : !own.isWorse             ? m_translate("inconclusive")
+            : m_experiment.takesMean() ? m_translate("behind")
+                                       : m_translate("behind by {a}", {gain(own.againstBest)});
     }
 
     /// Without the columns that are empty.
     [[nodiscard]] std::vector<std::vector<std::string>> table() const
     {
         std::vector<std::vector<std::string>> rows{
-            {m_say("value"), m_say("runs"), m_say("violated"),
-             m_experiment.takesMean() ? m_say("mean") : m_say("median"), m_say("95 % interval"),
-             m_say("published"), m_say("9 of 10 runs"), m_say("worst"), m_say("never"),
-             m_say("excluded"), m_say("verdict")}};
+            {m_translate("value"), m_translate("runs"), m_translate("violated"),
+             m_experiment.takesMean() ? m_translate("mean") : m_translate("median"), m_translate("95 % interval"),
+             m_translate("published"), m_translate("9 of 10 runs"), m_translate("worst"), m_translate("never"),
+             m_translate("excluded"), m_translate("verdict")}};
         const auto some = [](std::size_t count) { return count > 0 ? withThousandsSeparators(count) : ""; };
         for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
             const auto& own = m_outcome.cases[i];
             const auto& published = m_experiment.cases[i].published;
             const bool any = !own.ranked.empty();
-            rows.push_back({name(i), withThousandsSeparators(own.ranked.size()), some(own.broken),
+            rows.push_back({name(i), withThousandsSeparators(own.ranked.size()), some(own.failedRuns),
                             any ? figure(own.centre) : "", own.interval ? range(*own.interval) : "",
                             published ? figure(*published) : "", any ? range(own.band) : "",
-                            any ? figure(m_results.samples[own.worst].figure) : "", some(own.nevers),
-                            some(own.notApplied + own.withoutFigure), statusText(i)});
+                            any ? figure(m_results.samples[own.worst].value) : "", some(own.nevers),
+                            some(own.notApplied + own.withoutValue), statusText(i)});
         }
         for (auto column = std::ssize(rows.front()) - 1; column > 0; --column) {
             if (std::all_of(rows.begin() + 1, rows.end(),
@@ -507,13 +507,13 @@ private:
 
     const ExperimentResults& m_results;
     const Experiment& m_experiment;
-    const Outcome& m_outcome;
-    const Language& m_say;
+    const ExperimentOutcome& m_outcome;
+    const TextTranslator& m_translate;
 };
 
 } // namespace
 
-std::string listText(std::vector<std::string> items, const Language& say)
+std::string listText(std::vector<std::string> items, const TextTranslator& say)
 {
     if (const auto count = items.size(); count > 4) {
         items.resize(3);
@@ -528,7 +528,7 @@ std::string listText(std::vector<std::string> items, const Language& say)
     return text;
 }
 
-std::string figureText(double figure, analysis::metrics::Unit unit, const Language& say)
+std::string metricText(double figure, analysis::metrics::Unit unit, const TextTranslator& say)
 {
     if (figure == never) {
         return say("never");
@@ -543,7 +543,7 @@ std::string figureText(double figure, analysis::metrics::Unit unit, const Langua
         : threeDigits(figure) + (unit == analysis::metrics::Unit::PerSecond ? "/s" : "");
 }
 
-std::string valueText(const std::string& value, const Language& say)
+std::string valueText(const std::string& value, const TextTranslator& say)
 {
     if (value == "true" || value == "false") {
         return value == "true" ? say("on") : say("off");
@@ -558,13 +558,13 @@ std::string valueText(const std::string& value, const Language& say)
         words = known->title;
         words[0] = ascii::toLower(words[0]);
     }
-    return say.own(words);
+    return say.phrases(words);
 }
 
 std::string settingText(const Experiment& experiment, std::size_t variation,
-                        const std::string& value, const Language& say)
+                        const std::string& value, const TextTranslator& say)
 {
-    if (const auto* act = lineInQuestion(experiment.design)) {
+    if (const auto* act = comparedLine(experiment.design)) {
         const auto line = scenario::parser::toText(act->line.statement);
         return value == "with" ? "“" + line + "”" : say("no “{a}”", {line});
     }
@@ -575,11 +575,11 @@ std::string settingText(const Experiment& experiment, std::size_t variation,
         return (card.words.empty() ? card.name : say(card.words)) + " " + text;
     }
     return faults::actions::isNumber(value) || value == "none" ? card.name + "=" + value
-        : variable.of == Variable::Of::Lines && faults::actions::isName(value) ? "“" + text + "”"
+        : variable.scope == Variable::Scope::Lines && faults::actions::isName(value) ? "“" + text + "”"
                                                                                : text;
 }
 
-std::string caseText(const Experiment& experiment, const Case& which, const Language& say)
+std::string caseText(const Experiment& experiment, const ExperimentCase& which, const TextTranslator& say)
 {
     std::string text;
     for (std::size_t i = 0; i < which.values.size(); ++i) {
@@ -588,7 +588,7 @@ std::string caseText(const Experiment& experiment, const Case& which, const Lang
     return text.empty() ? say("these settings") : text;
 }
 
-std::string measureText(const Experiment& experiment, const Language& say)
+std::string measureText(const Experiment& experiment, const TextTranslator& say)
 {
     const auto& design = experiment.design;
     auto text = say(experiment.measure.label);
@@ -598,31 +598,31 @@ std::string measureText(const Experiment& experiment, const Language& say)
                                            : say("{a}, from {b} on", {text, toText(design.from)});
 }
 
-std::string runText(const ExperimentResults& results, std::size_t run, const Language& say)
+std::string runText(const ExperimentResults& results, std::size_t run, const TextTranslator& say)
 {
     const auto& experiment = results.experiment;
     const auto& sample = results.samples[run];
-    auto text = sample.isMeasured() ? figureText(sample.figure, experiment.measure.unit, say)
+    auto text = sample.isMeasured() ? metricText(sample.value, experiment.measure.unit, say)
                                     : say("excluded");
-    if (sample.figure == never && experiment.measure.needs != MeasureCard::Needs::Query) {
+    if (sample.value == never && experiment.measure.needs != MeasureCard::Needs::Query) {
         text = say("too many requests are never served");
     }
     text = say("{a}: {b}", {say(experiment.measure.label), text});
-    if (sample.isBroken()) {
-        text = say("{a}, and “{b}” is violated", {text, say(sample.trouble->broken)});
+    if (sample.hasFailedCheck()) {
+        text = say("{a}, and “{b}” is violated", {text, say(sample.trouble->failedCheck)});
     }
     return say("Seed {a} with {b} · {c}",
                {std::to_string(experiment.seedOf(run)),
                 fullCaseText(experiment, experiment.caseOf(run), say), text});
 }
 
-std::string foundText(const ExperimentResults& results, const Expectation& expected, const Language& say)
+std::string measuredValueText(const ExperimentResults& results, const Expectation& expected, const TextTranslator& say)
 {
     const auto& experiment = results.experiment;
     auto places = casesWith(experiment, expected.with);
     if (expected.than.empty()) {
         std::erase_if(places, [&](std::size_t place) {
-            return meets(experiment, results.samples, results.outcome.cases[place], expected);
+            return meetsExpectation(experiment, results.samples, results.outcome.cases[place], expected);
         });
     } else {
         places.push_back(casesWith(experiment, expected.than).front());
@@ -635,7 +635,7 @@ std::string foundText(const ExperimentResults& results, const Expectation& expec
                             : !own.isComparable()
                             ? say("too few runs with {a} could be measured", {name})
                             : say("{a} with {b}",
-                                  {figureText(figureFor(results.samples, own, expected),
+                                  {metricText(measuredValueFor(results.samples, own, expected),
                                               experiment.measure.unit, say),
                                    name}));
     }
@@ -643,9 +643,9 @@ std::string foundText(const ExperimentResults& results, const Expectation& expec
     return expected.than.empty() ? text : say("the seeds do not show it ({a})", {text});
 }
 
-Telling tellingOf(const ExperimentResults& results, const Language& say)
+SummaryText summaryTextOf(const ExperimentResults& results, const TextTranslator& say)
 {
-    return Teller(results, say).telling();
+    return SummaryWriter(results, say).summaryText();
 }
 
 } // namespace lightcone::search::experiment

@@ -6,9 +6,9 @@
 namespace lightcone::search::experiment {
 
 /// English by default.
-struct Language
+struct TextTranslator
 {
-    language::Phrases own{}; ///< resources/experiments/words.LANGUAGE.txt
+    language::Phrases phrases{}; ///< resources/experiments/words.LANGUAGE.txt
     render::Vocabulary protocol{};
     std::string code = "en";
 
@@ -16,7 +16,7 @@ struct Language
     [[nodiscard]] std::string operator()(std::string_view text,
                                          const std::vector<std::string>& parts = {}) const
     {
-        const auto found = own.find(text);
+        const auto found = phrases.find(text);
         const auto pattern = found ? *found : protocol.translate(text);
         std::string filled;
         for (std::size_t i = 0; i < pattern.size(); ++i) {
@@ -35,28 +35,28 @@ struct Language
 };
 
 /// "a, b and c". Of many it names the first three.
-std::string listText(std::vector<std::string> items, const Language&);
+std::string listText(std::vector<std::string> items, const TextTranslator&);
 
 /// Three significant digits: "350 ms", "5.2 %", "never".
-std::string figureText(double, analysis::metrics::Unit, const Language&);
+std::string metricText(double, analysis::metrics::Unit, const TextTranslator&);
 
 /// "150 ms", "on", "two regions"
-std::string valueText(const std::string& value, const Language&);
+std::string valueText(const std::string& value, const TextTranslator&);
 
 /// The same where no axis says what it is: "150 ms", "pre-vote on", "nodes=3".
 std::string settingText(const Experiment&, std::size_t variation, const std::string& value,
-                        const Language&);
-std::string caseText(const Experiment&, const Case&, const Language&);
-std::string measureText(const Experiment&, const Language&);
+                        const TextTranslator&);
+std::string caseText(const Experiment&, const ExperimentCase&, const TextTranslator&);
+std::string measureText(const Experiment&, const TextTranslator&);
 
 /// What was measured where an expectation fails: "612 ms with nodes=3".
-std::string foundText(const ExperimentResults&, const Expectation&, const Language&);
+std::string measuredValueText(const ExperimentResults&, const Expectation&, const TextTranslator&);
 
 /// "Seed 87 with nodes=3 · time without answers: 1.15 s"
-std::string runText(const ExperimentResults&, std::size_t run, const Language&);
+std::string runText(const ExperimentResults&, std::size_t run, const TextTranslator&);
 
 /// What window, terminal and report say. A part that does not apply is empty.
-struct Telling
+struct SummaryText
 {
     std::string cluster{}; ///< "Raft · 5 nodes · 20 clients"
     std::string checks{}; ///< comes first if one is broken
@@ -67,6 +67,6 @@ struct Telling
     std::vector<std::vector<std::string>> table{}; ///< the headings, and a row for each case
 };
 
-Telling tellingOf(const ExperimentResults&, const Language&);
+SummaryText summaryTextOf(const ExperimentResults&, const TextTranslator&);
 
 } // namespace lightcone::search::experiment

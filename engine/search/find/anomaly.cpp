@@ -7,7 +7,7 @@
 
 namespace lightcone::search::find {
 
-Result<void> checkJudgeable(Anomaly anomaly, const scenario::parser::Plan& plan)
+Result<void> requireCheckable(Anomaly anomaly, const scenario::parser::Plan& plan)
 {
     if (anomaly == Anomaly::LostWrite) {
         return scenario::parser::checkWatchesWrites(plan);

@@ -29,7 +29,7 @@ constexpr Anomaly anomalyOf(std::string_view line)
 }
 
 /// The error says why no run of this protocol can be judged for it.
-Result<void> checkJudgeable(Anomaly, const scenario::parser::Plan&);
+Result<void> requireCheckable(Anomaly, const scenario::parser::Plan&);
 
 /// Broken if the run so far has the anomaly. Only NotLinearizable needs the trace.
 analysis::checkers::Verdict checkAnomaly(Anomaly, const sim::World&,

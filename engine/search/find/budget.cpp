@@ -7,22 +7,22 @@ namespace lightcone::search::find {
 std::span<const BudgetCard> budgetCards()
 {
     static constexpr std::array cards{
-        BudgetCard{"crashes", &Budget::crashes, "node crashes"},
-        BudgetCard{"restarts", &Budget::restarts, "restarts of crashed nodes"},
-        BudgetCard{"pauses", &Budget::pauses, "process pauses"},
-        BudgetCard{"cuts", &Budget::cuts, "cut links, isolated nodes and partitions"},
-        BudgetCard{"lost", &Budget::lost, "lost messages"},
-        BudgetCard{"doubled", &Budget::doubled, "duplicated messages"},
-        BudgetCard{"late", &Budget::late, "messages delayed by up to 2s"},
-        BudgetCard{"reordered", &Budget::reordered, "reordered messages"},
-        BudgetCard{"disks", &Budget::disks, "slow or full disks"},
-        BudgetCard{"clocks", &Budget::clocks, "clock skew or drift"},
-        BudgetCard{"forgetful", &Budget::forgetful, "disks that lose writes in a crash"},
-        BudgetCard{"requests", &Budget::requests, "client requests"},
-        BudgetCard{"narrow", &Budget::narrow, "links with reduced bandwidth"},
-        BudgetCard{"closed", &Budget::closed, "closed connections"},
-        BudgetCard{"replaced", &Budget::replaced, "disks that are replaced by empty ones"},
-        BudgetCard{"restored", &Budget::restored, "disks that are restored from a backup"},
+        BudgetCard{"crashes", &FaultBudget::crashes, "node crashes"},
+        BudgetCard{"restarts", &FaultBudget::restarts, "restarts of crashed nodes"},
+        BudgetCard{"pauses", &FaultBudget::pauses, "process pauses"},
+        BudgetCard{"cuts", &FaultBudget::cuts, "cut links, isolated nodes and partitions"},
+        BudgetCard{"lost", &FaultBudget::lost, "lost messages"},
+        BudgetCard{"doubled", &FaultBudget::doubled, "duplicated messages"},
+        BudgetCard{"late", &FaultBudget::late, "messages delayed by up to 2s"},
+        BudgetCard{"reordered", &FaultBudget::reordered, "reordered messages"},
+        BudgetCard{"disks", &FaultBudget::disks, "slow or full disks"},
+        BudgetCard{"clocks", &FaultBudget::clocks, "clock skew or drift"},
+        BudgetCard{"forgetful", &FaultBudget::forgetful, "disks that lose writes in a crash"},
+        BudgetCard{"requests", &FaultBudget::requests, "client requests"},
+        BudgetCard{"narrow", &FaultBudget::narrow, "links with reduced bandwidth"},
+        BudgetCard{"closed", &FaultBudget::closed, "closed connections"},
+        BudgetCard{"replaced", &FaultBudget::replaced, "disks that are replaced by empty ones"},
+        BudgetCard{"restored", &FaultBudget::restored, "disks that are restored from a backup"},
     };
     return cards;
 }

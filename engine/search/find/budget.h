@@ -8,7 +8,7 @@ namespace lightcone::search::find {
 
 /// How often each kind of act may happen in one run of a search. Repairs (heal, resume, a healthy
 /// disk) do not count.
-struct Budget
+struct FaultBudget
 {
     std::uint32_t crashes = 3;
     std::uint32_t restarts = 3;
@@ -28,15 +28,15 @@ struct Budget
     std::uint32_t restored = 0; ///< or put back from an older copy
 };
 
-constexpr Budget noBudget{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};
+constexpr FaultBudget noBudget{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};
 
 /// Which faults end before the recovery of a run is judged.
-enum class Repairs : std::uint8_t { All, AllButCrashes, None };
+enum class RepairPolicy : std::uint8_t { All, AllButCrashes, None };
 
 struct BudgetCard
 {
     std::string_view name;
-    std::uint32_t Budget::*amount;
+    std::uint32_t FaultBudget::*amount;
     std::string_view text;
 };
 

@@ -12,8 +12,8 @@ struct Module
     static constexpr const char* name = "find";
 
     decltype(&find::search) search;
-    Result<Lesson> (*shrink)(const scenario::parser::PlanPtr&, const Progress&);
-    decltype(&find::reenact) reenact;
+    Result<FailingScenario> (*shrink)(const scenario::parser::PlanPtr&, const Progress&);
+    decltype(&find::reproduceInSimulation) reproduceInSimulation;
     decltype(&find::budgetCards) budgetCards;
 };
 

@@ -25,10 +25,10 @@ struct StateAfterLine : faults::actions::StateAfterAct
 };
 
 /// The nodes' roles during a run.
-class Roles
+class RoleTracker
 {
 public:
-    explicit Roles(const scenario::parser::Plan& plan)
+    explicit RoleTracker(const scenario::parser::Plan& plan)
         : m_plan(plan)
     {
         const auto& state = plan.protocol->card().state;
@@ -149,7 +149,7 @@ std::vector<StateAfterLine> statesAfterLines(const scenario::parser::PlanPtr& pl
     const auto trace = std::make_shared<trace::Trace>(plan->about);
     const session::RunOutput output{trace.get(), trace};
     session::Runner run(plan);
-    Roles roles(*plan);
+    RoleTracker roles(*plan);
     const auto recorded = session::recordScenario(plan).value();
     LeaderTracker leaders(recorded.trace);
     const auto& lines = run.lines();
@@ -174,9 +174,9 @@ std::vector<StateAfterLine> statesAfterLines(const scenario::parser::PlanPtr& pl
 
 } // namespace
 
-std::string narrated(const Draft& draft, const Symptom& violation, bool explained)
+std::string narratedScenario(const ScenarioDraft& scenarioDraft, const Symptom& violation, bool explained)
 {
-    const auto plan = planOfText(textOf(draft)).value();
+    const auto plan = planOfText(textOf(scenarioDraft)).value();
     const auto after = statesAfterLines(plan);
     std::string text;
     if (violation.isInvariant) {
@@ -184,24 +184,24 @@ std::string narrated(const Draft& draft, const Symptom& violation, bool explaine
         const auto card = std::ranges::find(cards, violation.what, &node::InvariantCard::name);
         text = fmt::format("# Invariant violated: {}\n", violation.what);
         text += card != cards.end() ? "# The invariant: " + card->text + "\n" : "";
-        text += "# What happens: " + violation.how + "\n";
+        text += "# What happens: " + violation.details + "\n";
     } else {
         text = "# Failed expectation\n# This line fails: " + violation.what + "\n";
-        text += violation.anomaly() != Anomaly::None ? "# What happens: " + violation.how + "\n" : "";
+        text += violation.anomaly() != Anomaly::None ? "# What happens: " + violation.details + "\n" : "";
     }
     if (!explained) {
         text += "# The run also fails without its actions, and without any single action or "
                 "setting.\n# So no cause is known, and nothing was left out.\n";
     }
-    text += toText(draft.cluster) + "\n";
-    for (std::size_t i = 0; i < draft.lines.size(); ++i) {
-        auto line = draft.lines[i];
+    text += toText(scenarioDraft.cluster) + "\n";
+    for (std::size_t i = 0; i < scenarioDraft.lines.size(); ++i) {
+        auto line = scenarioDraft.lines[i];
         std::string sentence;
         if (const auto* act = std::get_if<scenario::parser::Act>(&line.statement)) {
             sentence = faults::actions::narrationOf(*act, after[i]);
         } else if (std::holds_alternative<scenario::parser::Stop>(line.statement)
                    && violation.isInvariant) {
-            sentence = fmt::format("This violates {}: {}.", violation.what, violation.how);
+            sentence = fmt::format("This violates {}: {}.", violation.what, violation.details);
         }
         if (!sentence.empty()) {
             // At the time of the act, so that nothing is told before it happens.

@@ -31,14 +31,14 @@ Settings withClients(Settings added, const scenario::parser::Scenario& scenario)
     return added;
 }
 
-void addFaults(const node::MistakeCard& mistake, Search& goal, MistakeNeeds& needs)
+void addFaults(const node::MistakeCard& mistake, SearchGoal& goal, BugRequirements& needs)
 {
     for (const auto& card : budgetCards()) {
         const std::string name(card.name);
         if (std::ranges::count(mistake.faults, name) == 0 || goal.budget.*card.amount > 0) {
             continue;
         }
-        if (goal.strategy == Strategy::All || std::ranges::count(goal.chosen, name) > 0) {
+        if (goal.strategy == Strategy::All || std::ranges::count(goal.explicitBudgets, name) > 0) {
             needs.missingFaults.push_back(name);
         } else {
             goal.budget.*card.amount = neededAmount;
@@ -49,7 +49,7 @@ void addFaults(const node::MistakeCard& mistake, Search& goal, MistakeNeeds& nee
 
 /// Nothing if a line or the question does not work with these settings.
 std::optional<SearchContext> contextWith(const Settings& added, const SearchContext& written,
-                                         const Search& goal)
+                                         const SearchGoal& goal)
 {
     const std::array known{written.plan->protocol};
     const auto plan = added.empty() ? Result<scenario::parser::PlanPtr>(written.plan)
@@ -62,10 +62,10 @@ std::optional<SearchContext> contextWith(const Settings& added, const SearchCont
 
 } // namespace
 
-Result<CompletedSearch> completed(const SearchContext& written, Search goal)
+Result<PreparedSearch> addBugRequirements(const SearchContext& written, SearchGoal goal)
 {
     const auto& scenario = written.plan->scenario;
-    MistakeNeeds needs;
+    BugRequirements needs;
     std::vector<Settings> choices;
     if (const auto* mistake = injectedBugOf(*written.plan)) {
         needs.mistake = mistake->name;
@@ -94,7 +94,7 @@ Result<CompletedSearch> completed(const SearchContext& written, Search goal)
         if (context) {
             needs.settings = toText(added);
             needs.cannotAct = whyBugCannotTrigger(*context->plan).value_or("");
-            return CompletedSearch{std::move(goal), std::move(*context), std::move(needs)};
+            return PreparedSearch{std::move(goal), std::move(*context), std::move(needs)};
         }
     }
     return contextOf(written.plan, goal).error();

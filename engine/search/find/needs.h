@@ -8,15 +8,15 @@
 namespace lightcone::search::find {
 
 /// A search with what the scenario's known mistake needs, and with clients for added requests.
-struct CompletedSearch
+struct PreparedSearch
 {
-    Search goal;
+    SearchGoal goal;
     SearchContext context;
-    MistakeNeeds needs{};
+    BugRequirements needs{};
 };
 
 /// Adds only what the scenario's lines and the question still work with. The context is that of
 /// the scenario as it is written.
-Result<CompletedSearch> completed(const SearchContext& written, Search);
+Result<PreparedSearch> addBugRequirements(const SearchContext& written, SearchGoal);
 
 } // namespace lightcone::search::find

@@ -125,7 +125,7 @@ std::optional<Error> unreachedLineOf(const session::Runner& run)
 
 } // namespace
 
-Result<Past> pastOf(const scenario::parser::PlanPtr& plan, const PastOptions& options)
+Result<ScenarioActs> recordActs(const scenario::parser::PlanPtr& plan, const RecordActsOptions& options)
 {
     const auto trace = std::make_shared<trace::Trace>(plan->about);
     const session::RunOutput output{trace.get(), trace};
@@ -133,7 +133,7 @@ Result<Past> pastOf(const scenario::parser::PlanPtr& plan, const PastOptions& op
     auto names = numberedMessagesOf(*plan);
     auto awaited = options.line.value_or(plan->lines.size());
     ActClock clock;
-    Past past;
+    ScenarioActs past;
     for (bool goesOn = true; goesOn;) {
         if (awaited < plan->lines.size() && run.lines()[awaited].status != LineIs::NotReached) {
             past.acts.push_back({clock.timeOfAct(run.now()), plan->lines[awaited].text});

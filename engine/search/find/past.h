@@ -21,7 +21,7 @@ struct TimedAct
 
 /// What the scenario itself does, with fixed times. A line with a time runs before the events of
 /// that instant. So an act that followed an event of its instant is some nanoseconds later here.
-struct Past
+struct ScenarioActs
 {
     std::vector<TimedAct> acts{};
     Instant end{};
@@ -30,14 +30,14 @@ struct Past
     std::optional<Error> unreached{};
 };
 
-struct PastOptions
+struct RecordActsOptions
 {
     std::optional<std::size_t> line{}; ///< this one of Plan::lines counts as an act
     Instant until = Instant::max(); ///< the run ends here at the latest
 };
 
 /// Runs the scenario once and notes its acts.
-Result<Past> pastOf(const scenario::parser::PlanPtr&, const PastOptions& = {});
+Result<ScenarioActs> recordActs(const scenario::parser::PlanPtr&, const RecordActsOptions& = {});
 
 /// The name of a message under way in a scenario: "Prepare from tm1 to p1 number 1".
 std::string nameInScenario(const sim::Packet&, const sim::World&);

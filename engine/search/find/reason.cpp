@@ -21,10 +21,10 @@ bool isFaultLine(const scenario::parser::Line& line)
 }
 
 /// Whether the failure shows by itself that something has happened.
-bool needsAnEvent(const Draft& draft, const Symptom& violation)
+bool needsAnEvent(const ScenarioDraft& scenarioDraft, const Symptom& violation)
 {
     using When = scenario::parser::Expect::Kind;
-    const auto& first = draft.lines.front();
+    const auto& first = scenarioDraft.lines.front();
     const auto* expect = std::get_if<scenario::parser::Expect>(&first.statement);
     const bool watchesAll = expect != nullptr && !first.when
         && toText(first.statement) == violation.what
@@ -34,28 +34,28 @@ bool needsAnEvent(const Draft& draft, const Symptom& violation)
 
 } // namespace
 
-Reason::Reason(const Draft& draft, const Attempt& attempt, Symptom violation)
+FailureCause::FailureCause(const ScenarioDraft& scenarioDraft, const DraftAttempt& attempt, Symptom violation)
     : m_violation(std::move(violation))
 {
     if (m_violation.isInvariant) {
         return;
     }
     std::size_t trials = 0;
-    const auto tryControl = [&](const Control& control) {
-        const bool holds = holdsWithout(draft, control, trials);
+    const auto tryControl = [&](const ControlRun& control) {
+        const bool holds = holdsWithout(scenarioDraft, control, trials);
         if (holds) {
             m_controls.push_back(control);
         }
         return holds;
     };
-    if (needsAnEvent(draft, m_violation)) {
-        tryControl({Control::Of::Acts});
+    if (needsAnEvent(scenarioDraft, m_violation)) {
+        tryControl({ControlRun::Omitted::Acts});
         return;
     }
-    for (std::size_t i = 0; i < draft.lines.size(); ++i) {
-        const auto& line = draft.lines[i];
-        if (isActLine(line) && draft.lines.size() <= maxSingleControls) {
-            tryControl({Control::Of::Line, line.position.line});
+    for (std::size_t i = 0; i < scenarioDraft.lines.size(); ++i) {
+        const auto& line = scenarioDraft.lines[i];
+        if (isActLine(line) && scenarioDraft.lines.size() <= maxSingleControls) {
+            tryControl({ControlRun::Omitted::Line, line.position.line});
         }
         if (actOfKind<scenario::parser::Request>(line) != nullptr
             && !attempt.result.unserved.contains(i)) {
@@ -63,63 +63,63 @@ Reason::Reason(const Draft& draft, const Attempt& attempt, Symptom violation)
         }
     }
     const bool needsGroup = m_controls.empty();
-    for (const auto& setting : draft.cluster.settings) {
+    for (const auto& setting : scenarioDraft.cluster.settings) {
         if (setting.key != "seed" && setting.key != "clients") {
-            tryControl({Control::Of::Setting, 0, setting.key});
+            tryControl({ControlRun::Omitted::Setting, 0, setting.key});
         }
     }
-    if (needsGroup && !tryControl({Control::Of::Faults})) {
-        tryControl({Control::Of::Acts});
+    if (needsGroup && !tryControl({ControlRun::Omitted::Faults})) {
+        tryControl({ControlRun::Omitted::Acts});
     }
     m_known = !m_controls.empty();
 }
 
-bool Reason::mayExplain(const Draft& draft) const
+bool FailureCause::mayExplain(const ScenarioDraft& scenarioDraft) const
 {
-    return std::ranges::all_of(m_controls, [&](const Control& control) {
+    return std::ranges::all_of(m_controls, [&](const ControlRun& control) {
         const auto isIt = [&](const scenario::parser::Line& line) {
             return line.position.line == control.line;
         };
-        const auto& settings = draft.cluster.settings;
-        return control.of == Control::Of::Setting
+        const auto& settings = scenarioDraft.cluster.settings;
+        return control.omitted == ControlRun::Omitted::Setting
             ? std::ranges::count(settings, control.setting, &scenario::parser::Setting::key) > 0
-            : control.of != Control::Of::Line || std::ranges::any_of(draft.lines, isIt);
+            : control.omitted != ControlRun::Omitted::Line || std::ranges::any_of(scenarioDraft.lines, isIt);
     });
 }
 
-bool Reason::explains(const Draft& draft, const Attempt& attempt, std::size_t& trials) const
+bool FailureCause::explains(const ScenarioDraft& scenarioDraft, const DraftAttempt& attempt, std::size_t& trials) const
 {
     const auto wasServed = [&](std::size_t index) {
-        return index < draft.lines.size()
-            && std::ranges::count(m_served, draft.lines[index].position.line) > 0;
+        return index < scenarioDraft.lines.size()
+            && std::ranges::count(m_served, scenarioDraft.lines[index].position.line) > 0;
     };
-    return mayExplain(draft) && std::ranges::none_of(attempt.result.unserved, wasServed)
-        && std::ranges::all_of(m_controls, [&](const Control& control) {
-               return holdsWithout(draft, control, trials);
+    return mayExplain(scenarioDraft) && std::ranges::none_of(attempt.result.unserved, wasServed)
+        && std::ranges::all_of(m_controls, [&](const ControlRun& control) {
+               return holdsWithout(scenarioDraft, control, trials);
            });
 }
 
-bool Reason::holdsWithout(Draft draft, const Control& control, std::size_t& trials) const
+bool FailureCause::holdsWithout(ScenarioDraft scenarioDraft, const ControlRun& control, std::size_t& trials) const
 {
-    switch (control.of) {
-    case Control::Of::Line:
-        std::erase_if(draft.lines, [&](const scenario::parser::Line& line) {
+    switch (control.omitted) {
+    case ControlRun::Omitted::Line:
+        std::erase_if(scenarioDraft.lines, [&](const scenario::parser::Line& line) {
             return line.position.line == control.line;
         });
         break;
-    case Control::Of::Setting:
-        std::erase_if(draft.cluster.settings, [&](const scenario::parser::Setting& each) {
+    case ControlRun::Omitted::Setting:
+        std::erase_if(scenarioDraft.cluster.settings, [&](const scenario::parser::Setting& each) {
             return each.key == control.setting;
         });
         break;
-    case Control::Of::Faults:
-        std::erase_if(draft.lines, isFaultLine);
+    case ControlRun::Omitted::Faults:
+        std::erase_if(scenarioDraft.lines, isFaultLine);
         break;
-    case Control::Of::Acts:
-        std::erase_if(draft.lines, isActLine);
+    case ControlRun::Omitted::Acts:
+        std::erase_if(scenarioDraft.lines, isActLine);
         break;
     }
-    const auto attempt = tryPossibleLines(draft, m_violation);
+    const auto attempt = tryPossibleLines(scenarioDraft, m_violation);
     trials += attempt.runCount;
     return attempt.result.held;
 }

@@ -14,36 +14,36 @@ namespace lightcone::search::find {
 /// by control runs: the draft without some acts or settings, in which the line holds.
 ///
 /// Lines are recognised by `place.line`, which must differ for all lines of the draft.
-class Reason
+class FailureCause
 {
 public:
     /// The attempt is that of the draft, and shows the breach.
-    Reason(const Draft&, const Attempt&, Symptom);
+    FailureCause(const ScenarioDraft&, const DraftAttempt&, Symptom);
 
     /// False if the line fails in every control run. Then nothing may be left out.
     [[nodiscard]] bool isKnown() const { return m_known; }
 
     /// Whether the draft still has each act and setting that caused the failure.
-    [[nodiscard]] bool mayExplain(const Draft&) const;
+    [[nodiscard]] bool mayExplain(const ScenarioDraft&) const;
 
     /// Whether a draft that shows the breach does so for this reason. Adds its runs to `trials`.
-    [[nodiscard]] bool explains(const Draft&, const Attempt&, std::size_t& trials) const;
+    [[nodiscard]] bool explains(const ScenarioDraft&, const DraftAttempt&, std::size_t& trials) const;
 
 private:
     /// What a control run leaves out.
-    struct Control
+    struct ControlRun
     {
-        enum class Of : std::uint8_t { Line, Setting, Faults, Acts };
-        Of of = Of::Line;
+        enum class Omitted : std::uint8_t { Line, Setting, Faults, Acts };
+        Omitted omitted = Omitted::Line;
         std::size_t line = 0;
         std::string setting{};
     };
 
-    [[nodiscard]] bool holdsWithout(Draft, const Control&, std::size_t& trials) const;
+    [[nodiscard]] bool holdsWithout(ScenarioDraft, const ControlRun&, std::size_t& trials) const;
 
     Symptom m_violation;
     bool m_known = true;
-    std::vector<Control> m_controls; ///< those in which the line holds
+    std::vector<ControlRun> m_controls; ///< those in which the line holds
     std::vector<std::size_t> m_served; ///< the requests that got their answer
 };
 

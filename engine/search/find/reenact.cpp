@@ -184,37 +184,37 @@ private:
     std::map<NodeId, std::size_t> m_clients;
 };
 
-Draft draftOf(const trace::Trace& trace, const RecordedSymptom& failure)
+ScenarioDraft draftOf(const trace::Trace& trace, const RecordedSymptom& failure)
 {
     ActCollector collector(trace);
     for (EventId id(1); id <= failure.by; ++id.value) {
         collector.take(id);
     }
-    Draft draft;
+    ScenarioDraft scenarioDraft;
     Instant end{};
     for (const auto& act : collector.acts()) {
-        draft.add(act.text, act.at);
+        scenarioDraft.add(act.text, act.at);
         end = act.at;
     }
-    draft.add(failure.violation.isInvariant ? "stop" : failure.violation.what, end + longestPause);
+    scenarioDraft.add(failure.violation.isInvariant ? "stop" : failure.violation.what, end + longestPause);
     const auto& about = trace.about();
-    draft.cluster.protocol = about.card.id;
+    scenarioDraft.cluster.protocol = about.card.id;
     const auto* protocol = node::findProtocol(about.card.id);
     for (auto& [name, text] : node::changedParameters(protocol->card(), about.parameters)) {
-        draft.cluster.settings.push_back({std::move(name), std::move(text)});
+        scenarioDraft.cluster.settings.push_back({std::move(name), std::move(text)});
     }
-    draft.set("clients", collector.clients());
-    return draft;
+    scenarioDraft.set("clients", collector.clients());
+    return scenarioDraft;
 }
 
 /// Adds random faults: the run may have had some that no event shows, such as a late message.
-std::optional<Lesson> searchNear(Draft draft, const Symptom& violation, const Progress& work)
+std::optional<FailingScenario> searchNear(ScenarioDraft scenarioDraft, const Symptom& violation, const Progress& work)
 {
-    const auto plan = tryPossibleLines(draft, violation).plan;
+    const auto plan = tryPossibleLines(scenarioDraft, violation).plan;
     if (!plan) {
         return std::nullopt;
     }
-    const Search goal{.invariant = violation.what,
+    const SearchGoal goal{.invariant = violation.what,
                       .settle = 0s,
                       .steps = stepsToReenact,
                       .strategy = Strategy::Random,
@@ -223,12 +223,12 @@ std::optional<Lesson> searchNear(Draft draft, const Symptom& violation, const Pr
     if (!found || found->list.empty()) {
         return std::nullopt;
     }
-    return Lesson{found->list.front().scenario, found->list.front().violation};
+    return FailingScenario{found->list.front().scenario, found->list.front().violation};
 }
 
 } // namespace
 
-Result<Lesson> reenact(const trace::TracePtr& trace, EventId last, const Progress& work)
+Result<FailingScenario> reproduceInSimulation(const trace::TracePtr& trace, EventId last, const Progress& work)
 {
     if (node::findProtocol(trace->about().card.id) == nullptr) {
         return fail(fmt::format("the run uses the protocol '{}', which this build cannot simulate",
@@ -244,7 +244,7 @@ Result<Lesson> reenact(const trace::TracePtr& trace, EventId last, const Progres
         draft.set("seed", seed);
         auto tried = draft;
         const auto attempt = tryPossibleLines(tried, violation);
-        if (auto lesson = attempt.shows(violation) ? shrink(tried, violation, work) : std::nullopt) {
+        if (auto lesson = attempt.reproduces(violation) ? shrink(tried, violation, work) : std::nullopt) {
             return std::move(*lesson);
         }
     }

@@ -125,10 +125,10 @@ std::string mixFor(const scenario::parser::Plan& plan)
 }
 
 /// Changes one sample.
-class Requests::Variation
+class RequestGenerator::SampleMutator
 {
 public:
-    Variation(const Requests& requests, std::uint32_t number, Dice& dice)
+    SampleMutator(const RequestGenerator& requests, std::uint32_t number, Dice& dice)
         : m_requests(requests)
         , m_number(number)
         , m_dice(dice)
@@ -228,12 +228,12 @@ private:
         return Value::text(value.shape(), std::move(key));
     }
 
-    const Requests& m_requests;
+    const RequestGenerator& m_requests;
     std::uint32_t m_number;
     Dice& m_dice;
 };
 
-Result<Requests> Requests::make(const scenario::parser::PlanPtr& plan,
+Result<RequestGenerator> RequestGenerator::make(const scenario::parser::PlanPtr& plan,
                                 const std::vector<std::string>& names)
 {
     const auto& card = plan->protocol->card();
@@ -248,7 +248,7 @@ Result<Requests> Requests::make(const scenario::parser::PlanPtr& plan,
                         + scenario::parser::suggestion(name, known));
         }
     }
-    Requests requests;
+    RequestGenerator requests;
     requests.m_plan = plan;
     const auto own = requestsOf(*plan);
     for (const auto& request : card.requests) {
@@ -265,7 +265,7 @@ Result<Requests> Requests::make(const scenario::parser::PlanPtr& plan,
     return requests;
 }
 
-std::optional<std::size_t> Requests::firstKind(bool readOnly) const
+std::optional<std::size_t> RequestGenerator::firstKind(bool readOnly) const
 {
     const auto found = std::find(m_readOnly.begin(), m_readOnly.end(), readOnly);
     return found == m_readOnly.end()
@@ -273,12 +273,12 @@ std::optional<std::size_t> Requests::firstKind(bool readOnly) const
         : std::optional(static_cast<std::size_t>(found - m_readOnly.begin()));
 }
 
-node::PayloadPtr Requests::body(std::size_t kind, std::uint32_t number, Dice& dice) const
+node::PayloadPtr RequestGenerator::body(std::size_t kind, std::uint32_t number, Dice& dice) const
 {
     const auto& samples = m_samples[kind];
     const auto& sample = samples[samples.size() == 1 ? 0 : dice.below(samples.size())];
     auto body = m_plan->protocol->payload(node::PayloadRole::Request,
-                                          Variation(*this, number, dice).of(sample, Facet::None));
+                                          SampleMutator(*this, number, dice).of(sample, Facet::None));
     return body ? std::move(*body) : nullptr;
 }
 

@@ -15,12 +15,12 @@
 namespace lightcone::search::find {
 
 /// Random requests, made from the samples on a protocol's card and from the scenario's requests.
-class Requests
+class RequestGenerator
 {
 public:
     /// names: the requests that clients may send. If empty, all requests are allowed except
     /// heuristic decisions, which override the protocol. The error names an unknown request.
-    static Result<Requests> make(const scenario::parser::PlanPtr&,
+    static Result<RequestGenerator> make(const scenario::parser::PlanPtr&,
                                  const std::vector<std::string>& names);
 
     /// The number of different requests.
@@ -34,7 +34,7 @@ public:
     [[nodiscard]] node::PayloadPtr body(std::size_t kind, std::uint32_t number, Dice&) const;
 
 private:
-    class Variation;
+    class SampleMutator;
 
     scenario::parser::PlanPtr m_plan;
     std::vector<std::vector<describe::Value>> m_samples; ///< of each kind

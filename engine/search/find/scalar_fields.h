@@ -23,7 +23,7 @@ public:
     }
 
     /// An enumerator is given by its position.
-    [[nodiscard]] std::int64_t in(describe::Object state) const
+    [[nodiscard]] std::int64_t readFrom(describe::Object state) const
     {
         using namespace describe::detail;
         const auto* address = static_cast<const std::byte*>(state.address) + m_offset;

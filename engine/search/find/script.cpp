@@ -6,7 +6,7 @@
 
 namespace lightcone::search::find {
 
-Script::Script(const Space& space)
+MoveReplayer::MoveReplayer(const StateSpace& space)
     : m_space(space)
     , m_world(space.start.world)
     , m_acts(space.start.lines())
@@ -24,7 +24,7 @@ Script::Script(const Space& space)
     perform(hold);
 }
 
-void Script::add(const State& before, const Move& move)
+void MoveReplayer::add(const SearchState& before, const Move& move)
 {
     m_world.waitUntil(before.now);
     switch (move.kind) {
@@ -32,8 +32,8 @@ void Script::add(const State& before, const Move& move)
         return perform(before.sites[move.slot]->wakes[move.index].action);
     case Move::Kind::Offered:
         return perform(m_space.offered[move.index].action);
-    case Move::Kind::Own:
-        return perform(m_space.own[move.index].action);
+    case Move::Kind::ScenarioAct:
+        return perform(m_space.scenarioActs[move.index].action);
     case Move::Kind::Wait:
     case Move::Kind::Tick:
         return;
@@ -51,14 +51,14 @@ void Script::add(const State& before, const Move& move)
     if (move.kind == Move::Kind::Lose) {
         return perform(sim::DropMessage{packet.name}, "drop " + nameInScenario(packet, m_world));
     }
-    if (move.kind == Move::Kind::Double) {
+    if (move.kind == Move::Kind::Duplicate) {
         perform(sim::DuplicateMessage{packet.name}, "duplicate " + nameInScenario(packet, m_world));
         packet = m_world.packets().back(); // the copy is not held, so it arrives first
     }
     perform(sim::DeliverMessage{packet.name}, "deliver " + nameInScenario(packet, m_world));
 }
 
-void Script::perform(const sim::Action& action, std::string text)
+void MoveReplayer::perform(const sim::Action& action, std::string text)
 {
     if (text.empty()) {
         text = sim::toLine(action, m_space.context.plan->about.names(),

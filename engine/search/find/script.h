@@ -8,12 +8,12 @@ namespace lightcone::search::find {
 
 /// Repeats moves in a whole simulated world, and writes the lines that cause them. A rule holds
 /// all messages, and a line delivers each.
-class Script
+class MoveReplayer
 {
 public:
-    explicit Script(const Space&);
+    explicit MoveReplayer(const StateSpace&);
 
-    void add(const State& before, const Move&);
+    void add(const SearchState& before, const Move&);
 
     [[nodiscard]] const std::vector<TimedAct>& acts() const { return m_acts; }
     [[nodiscard]] const sim::World& world() const { return m_world; }
@@ -21,7 +21,7 @@ public:
 private:
     void perform(const sim::Action&, std::string text = {});
 
-    const Space& m_space;
+    const StateSpace& m_space;
     sim::World m_world;
     std::vector<TimedAct> m_acts;
 };

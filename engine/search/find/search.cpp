@@ -47,7 +47,7 @@ bool lacksMemory(std::uint64_t states)
 }
 
 /// Whether the whole space may be small enough.
-bool isSmall(const Budget& budget)
+bool isSmall(const FaultBudget& budget)
 {
     std::uint64_t sum = 0;
     for (const auto& card : budgetCards()) {
@@ -57,44 +57,44 @@ bool isSmall(const Budget& budget)
 }
 
 /// The scenario that repeats a run.
-Draft draftOf(const SearchContext& context, const WalkResult& run)
+ScenarioDraft draftOf(const SearchContext& context, const WalkResult& run)
 {
-    Draft draft;
-    draft.cluster = context.plan->scenario.cluster;
-    draft.set("seed", run.seed);
+    ScenarioDraft scenarioDraft;
+    scenarioDraft.cluster = context.plan->scenario.cluster;
+    scenarioDraft.set("seed", run.seed);
     const bool isAnomaly = run.violation->anomaly() != Anomaly::None;
     if (!run.violation->isInvariant && !run.violation->afterRepairs && !isAnomaly) {
-        draft.add(run.violation->what, std::nullopt);
+        scenarioDraft.add(run.violation->what, std::nullopt);
     }
     for (const auto& act : run.acts) {
-        draft.add(act.text, act.at);
+        scenarioDraft.add(act.text, act.at);
     }
     if (run.violation->afterRepairs || isAnomaly) {
-        draft.add(run.violation->what, run.violation->at - context.within);
-        return draft;
+        scenarioDraft.add(run.violation->what, run.violation->at - context.within);
+        return scenarioDraft;
     }
-    draft.add("stop",
+    scenarioDraft.add("stop",
               std::chrono::floor<std::chrono::milliseconds>(run.violation->at)
                   + std::chrono::milliseconds(1));
-    return draft;
+    return scenarioDraft;
 }
 
 /// The scenario alone, with this seed, as a run of a search.
 WalkResult undisturbedRun(const SearchContext& context, std::uint64_t seed)
 {
     const std::unordered_set<std::uint64_t> none;
-    Moment start(context, std::make_shared<const Origin>(context, seed));
-    return Walk(context, std::move(start), Dice(), none).run(Walk::Kind::Undisturbed);
+    RunSnapshot start(context, std::make_shared<const SeedSetup>(context, seed));
+    return RandomWalk(context, std::move(start), Dice(), none).run(RandomWalk::Kind::Undisturbed);
 }
 
 /// The scenario with a first line that fails when the question holds.
 Result<scenario::parser::PlanPtr> watchingFor(const std::string& line,
                                               const scenario::parser::Plan& plan)
 {
-    Draft draft{plan.scenario.cluster, {}};
-    draft.add(line, std::nullopt);
-    draft.lines.insert(draft.lines.end(), plan.scenario.lines.begin(), plan.scenario.lines.end());
-    const auto parsed = scenario::parser::parseScenario(textOf(draft));
+    ScenarioDraft scenarioDraft{plan.scenario.cluster, {}};
+    scenarioDraft.add(line, std::nullopt);
+    scenarioDraft.lines.insert(scenarioDraft.lines.end(), plan.scenario.lines.begin(), plan.scenario.lines.end());
+    const auto parsed = scenario::parser::parseScenario(textOf(scenarioDraft));
     const std::array known{plan.protocol};
     return parsed ? preparePlan(*parsed, {}, known) : parsed.error();
 }
@@ -102,7 +102,7 @@ Result<scenario::parser::PlanPtr> watchingFor(const std::string& line,
 class Searcher
 {
 public:
-    Searcher(const CompletedSearch& search, const Progress& work,
+    Searcher(const PreparedSearch& search, const Progress& work,
              const std::function<void(const Counterexample&)>& found)
         : m_context(search.context)
         , m_goal(search.goal)
@@ -123,7 +123,7 @@ public:
         } else {
             checkLines(written);
         }
-        m_exploredWell = m_findings.list.empty() && m_findings.unrepeated == 0;
+        m_exploredWell = m_findings.list.empty() && m_findings.unreproduced == 0;
         m_findings.unreached = written.past.unreached;
         if (m_findings.unreached && m_goal.needsAllLines && m_findings.list.empty()) {
             return *m_findings.unreached;
@@ -175,11 +175,11 @@ private:
             : Symptom{m_goal.invariant};
         const auto plan = written.question ? watchingFor(requested.what, *written.plan)
                                            : Result<scenario::parser::PlanPtr>(written.plan);
-        const auto trial = plan ? tryOut(*plan, &requested) : AttemptResult{};
+        const auto trial = plan ? runUntilViolation(*plan, &requested) : AttemptResult{};
         if (trial.violation && isNewViolation(*trial.violation)) {
             add(true, [&] {
                 return m_goal.shrinks ? shrink(*plan, trial, m_work)
-                                      : Lesson{(*plan)->about.scenario, *trial.violation};
+                                      : FailingScenario{(*plan)->about.scenario, *trial.violation};
             });
         }
     }
@@ -211,8 +211,8 @@ private:
         if (!space) {
             return space.error();
         }
-        if (space->early) {
-            keep(m_context, *space->early);
+        if (space->earlyFailure) {
+            keep(m_context, *space->earlyFailure);
             return {};
         }
         if (m_goal.strategy == Strategy::Orders
@@ -306,12 +306,12 @@ private:
     {
         if (round % roundsOfSeed == 0) {
             const auto seed = m_seed + round / roundsOfSeed;
-            m_fresh.emplace(m_context, std::make_shared<const Origin>(m_context, seed));
+            m_fresh.emplace(m_context, std::make_shared<const SeedSetup>(m_context, seed));
         }
         std::vector<std::optional<WalkResult>> results(runsInRound);
         std::atomic<bool> over{false};
-        const bool elects = HeldElection::isPossible(*m_context.plan, m_context.budget);
-        const bool replaces = LostVote::isPossible(*m_context.plan, m_context.budget);
+        const bool elects = HeldElectionTactic::isPossible(*m_context.plan, m_context.budget);
+        const bool replaces = LostVoteTactic::isPossible(*m_context.plan, m_context.budget);
         m_pool.run(runsInRound, [&](std::size_t i, unsigned thread) {
             if (over && i > 0) {
                 return;
@@ -319,16 +319,16 @@ private:
             const bool holds = elects && i % runsPerElection == runsPerElection - 1;
             const bool loses = replaces && i % runsPerElection == runsPerElection - 2;
             const bool rollsBack = m_context.budget.restored > 0 && i % 2 == 1 && !holds;
-            const auto kind = round == 0 && i == 0 ? Walk::Kind::Undisturbed
-                : holds                            ? Walk::Kind::HoldsElection
-                : loses                            ? Walk::Kind::LosesVote
-                : rollsBack                        ? Walk::Kind::RollsBack
-                                                   : Walk::Kind::Random;
+            const auto kind = round == 0 && i == 0 ? RandomWalk::Kind::Undisturbed
+                : holds                            ? RandomWalk::Kind::HoldsElection
+                : loses                            ? RandomWalk::Kind::LosesVote
+                : rollsBack                        ? RandomWalk::Kind::RollsBack
+                                                   : RandomWalk::Kind::Random;
             auto dice = Dice(m_seed).fork(round * runsInRound + i + 1);
             const bool goesOn =
-                !holds && !loses && !rollsBack && !m_moments.empty() && dice.chance(0.5);
-            const auto& start = goesOn ? *m_moments[dice.below(m_moments.size())] : *m_fresh;
-            results[i] = Walk(m_context, start, dice, m_known).run(kind);
+                !holds && !loses && !rollsBack && !m_snapshots.empty() && dice.chance(0.5);
+            const auto& start = goesOn ? *m_snapshots[dice.below(m_snapshots.size())] : *m_fresh;
+            results[i] = RandomWalk(m_context, start, dice, m_known).run(kind);
             // Only the caller's thread may use `m_work`.
             if (thread == 0 && isOver()) {
                 over = true;
@@ -343,19 +343,19 @@ private:
         for (const auto state : result.states) {
             isNew = m_known.insert(state).second || isNew;
         }
-        if (!isNew || !result.kept) {
+        if (!isNew || !result.snapshot) {
             return;
         }
-        if (m_moments.size() < maxSnapshots) {
-            m_moments.push_back(result.kept);
+        if (m_snapshots.size() < maxSnapshots) {
+            m_snapshots.push_back(result.snapshot);
         } else {
-            m_moments[m_replaced++ % maxSnapshots] = result.kept;
+            m_snapshots[m_replaced++ % maxSnapshots] = result.snapshot;
         }
     }
 
     [[nodiscard]] bool isNewViolation(const Symptom& violation) const
     {
-        const auto isKnown = [&](const Counterexample& each) { return each.violation.isLike(violation); };
+        const auto isKnown = [&](const Counterexample& each) { return each.violation.isSameFailure(violation); };
         return std::ranges::none_of(m_findings.list, isKnown)
             && (m_goal.invariant.empty() || m_goal.invariant == violation.what);
     }
@@ -373,11 +373,11 @@ private:
                 : WalkResult{};
             const auto& run = plain.violation ? plain : result;
             return m_goal.shrinks ? shrink(draftOf(context, run), *run.violation, m_work)
-                                  : repeat(draftOf(context, run), *run.violation);
+                                  : reproduceUnshrunk(draftOf(context, run), *run.violation);
         });
     }
 
-    void add(bool asWritten, const std::function<std::optional<Lesson>()>& makeLesson)
+    void add(bool asWritten, const std::function<std::optional<FailingScenario>()>& makeLesson)
     {
         m_findings.runs += asWritten ? 1 : 0;
         Counterexample finding;
@@ -389,7 +389,7 @@ private:
         auto lesson = makeLesson();
         m_shrinking += Clock::now() - before;
         if (!lesson) {
-            ++m_findings.unrepeated;
+            ++m_findings.unreproduced;
             return;
         }
         finding.violation = std::move(lesson->violation);
@@ -401,18 +401,18 @@ private:
     }
 
     const SearchContext& m_context;
-    const Search& m_goal;
+    const SearchGoal& m_goal;
     const Progress& m_work;
     const std::function<void(const Counterexample&)>& m_found;
     std::uint64_t m_seed;
     support::ThreadPool m_pool;
     Findings m_findings;
     std::unordered_set<std::uint64_t> m_known;
-    std::optional<Moment> m_fresh; ///< the start of a run with the current seed
-    std::vector<std::shared_ptr<const Moment>> m_moments;
+    std::optional<RunSnapshot> m_fresh; ///< the start of a run with the current seed
+    std::vector<std::shared_ptr<const RunSnapshot>> m_snapshots;
     std::size_t m_replaced = 0;
     std::string m_problem;
-    std::optional<Space> m_space;
+    std::optional<StateSpace> m_space;
     std::optional<Exploration> m_exploration;
     std::optional<std::uint32_t> m_deviations;
     std::uint64_t m_exploredSteps = 0;
@@ -423,12 +423,12 @@ private:
 
 } // namespace
 
-Result<Findings> search(const scenario::parser::PlanPtr& plan, const Search& goal,
+Result<Findings> search(const scenario::parser::PlanPtr& plan, const SearchGoal& goal,
                         const Progress& work,
                         const std::function<void(const Counterexample&)>& found)
 {
     const auto written = contextOf(plan, goal);
-    const auto whole = written ? completed(*written, goal) : written.error();
+    const auto whole = written ? addBugRequirements(*written, goal) : written.error();
     if (!whole) {
         return whole.error();
     }
@@ -438,7 +438,7 @@ Result<Findings> search(const scenario::parser::PlanPtr& plan, const Search& goa
     if (findings) {
         // Nothing was added if the scenario as written ended the search.
         const bool searched = findings->steps > 0 || findings->list.empty();
-        findings->needs = searched ? whole->needs : MistakeNeeds{whole->needs.mistake};
+        findings->needs = searched ? whole->needs : BugRequirements{whole->needs.mistake};
         findings->budget = whole->goal.budget;
     }
     return findings;

@@ -26,14 +26,14 @@ enum class Strategy : std::uint8_t {
 constexpr std::uint64_t maxStepsPerRun = 500'000;
 
 /// The goal of a search and its limits.
-struct Search
+struct SearchGoal
 {
     std::string question{}; ///< the query to satisfy; empty: any invariant violation
     std::string invariant{}; ///< if not empty, runs that break another one first do not count
     /// If not zero, the search is for a run in which the query does not come to hold within this
     /// time after the faults were repaired. With a budget of no restarts, crashed nodes stay down.
     Duration within{};
-    Budget budget{};
+    FaultBudget budget{};
     std::vector<std::string> requests{}; ///< those that clients may send; empty: the usual ones
     Duration from{}; ///< no act is added before this time of a run
     Duration settle = std::chrono::seconds(2); ///< how long a run goes on after its last line
@@ -53,7 +53,7 @@ struct Search
     bool leavesFaults = false; ///< for `within`: nothing is repaired
     /// The names of the amounts in `budget` that a person has set. A known mistake that needs such
     /// a fault does not raise them.
-    std::vector<std::string> chosen{};
+    std::vector<std::string> explicitBudgets{};
     bool needsAllLines = true; ///< an act of the scenario that is never reached is an error
 
     /// Instead of a question: the search is for a run that ends with this anomaly. A run that
@@ -72,7 +72,7 @@ struct Counterexample
 };
 
 /// What a search has taken from the card of the scenario's known mistake.
-struct MistakeNeeds
+struct BugRequirements
 {
     std::string mistake{}; ///< its name; empty: the scenario has none
     std::string settings{}; ///< added to the cluster line: "strategy=quorum"
@@ -102,12 +102,12 @@ struct Findings
     std::uint64_t runs = 0;
     std::uint64_t states = 0; ///< the number of different states; coarsely in random runs
     /// Findings dropped because their scenario did not reproduce them.
-    std::uint64_t unrepeated = 0;
+    std::uint64_t unreproduced = 0;
     Coverage coverage{};
     std::uint64_t events = 0; ///< of the random runs
     std::uint64_t unfinished = 0; ///< runs that were stopped at `mostStepsOfRun`
-    MistakeNeeds needs{};
-    Budget budget{}; ///< with the faults that the mistake needs
+    BugRequirements needs{};
+    FaultBudget budget{}; ///< with the faults that the mistake needs
     std::optional<Error> unreached{}; ///< the first act of the scenario that the runs lack
     bool repairedOwnFaults = false; ///< the scenario ends with faults, and they were repaired
     std::uint64_t unchecked = 0; ///< runs of which it is unknown whether they have the anomaly
@@ -117,7 +117,7 @@ struct Findings
 /// requests, and searches for a run that fails. The same plan, search and `steps` find the same
 /// runs with any number of threads. A cancelled search returns its findings so far. `found` is
 /// called immediately for each finding.
-Result<Findings> search(const scenario::parser::PlanPtr&, const Search&, const Progress& = {},
+Result<Findings> search(const scenario::parser::PlanPtr&, const SearchGoal&, const Progress& = {},
                         const std::function<void(const Counterexample&)>& found = {});
 
 } // namespace lightcone::search::find

@@ -41,12 +41,12 @@ public:
     }
 
     /// Begins with this draft, and finds out why it fails. Returns whether it does.
-    bool begin(Draft draft)
+    bool begin(ScenarioDraft scenarioDraft)
     {
-        for (std::size_t i = 0; i < draft.lines.size(); ++i) {
-            draft.lines[i].position.line = i + 1;
+        for (std::size_t i = 0; i < scenarioDraft.lines.size(); ++i) {
+            scenarioDraft.lines[i].position.line = i + 1;
         }
-        if (!accept(std::move(draft))) {
+        if (!accept(std::move(scenarioDraft))) {
             return false;
         }
         m_reason.emplace(m_best, tryPossibleLines(m_best, m_expected), m_expected);
@@ -57,22 +57,22 @@ public:
 
     /// Returns whether the draft reproduces the breach. If so, the draft becomes the best one.
     /// Lines that can no longer be executed and lines after the breach are removed.
-    bool accept(Draft draft)
+    bool accept(ScenarioDraft scenarioDraft)
     {
         if (m_attempts >= m_maxAttempts || m_work.cancelled()
-            || (m_reason && !m_reason->mayExplain(draft))) {
+            || (m_reason && !m_reason->mayExplain(scenarioDraft))) {
             return false;
         }
-        const auto attempt = tryPossibleLines(draft, m_expected);
+        const auto attempt = tryPossibleLines(scenarioDraft, m_expected);
         m_attempts += attempt.runCount;
-        if (!attempt.shows(m_expected)) {
+        if (!attempt.reproduces(m_expected)) {
             return false;
         }
-        dropUnreached(draft, attempt.result.reached);
-        if (m_reason && !m_reason->explains(draft, attempt, m_attempts)) {
+        dropUnreached(scenarioDraft, attempt.result.reached);
+        if (m_reason && !m_reason->explains(scenarioDraft, attempt, m_attempts)) {
             return false;
         }
-        m_best = std::move(draft);
+        m_best = std::move(scenarioDraft);
         m_violation = *attempt.result.violation;
         m_plan = attempt.plan;
         return true;
@@ -100,17 +100,17 @@ public:
         while (removeLinesOf(1)) { }
     }
 
-    [[nodiscard]] const Draft& best() const { return m_best; }
+    [[nodiscard]] const ScenarioDraft& best() const { return m_best; }
     [[nodiscard]] const Symptom& violation() const { return m_violation; }
 
 private:
     /// Leaves out what comes after the breach. A last line that lets time pass is still needed.
-    static void dropUnreached(Draft& draft, std::size_t reached)
+    static void dropUnreached(ScenarioDraft& scenarioDraft, std::size_t reached)
     {
-        const auto waits = reached < draft.lines.size()
-            && std::holds_alternative<scenario::parser::Stop>(draft.lines.back().statement);
-        draft.lines.erase(draft.lines.begin() + static_cast<std::ptrdiff_t>(reached),
-                          draft.lines.end() - (waits ? 1 : 0));
+        const auto waits = reached < scenarioDraft.lines.size()
+            && std::holds_alternative<scenario::parser::Stop>(scenarioDraft.lines.back().statement);
+        scenarioDraft.lines.erase(scenarioDraft.lines.begin() + static_cast<std::ptrdiff_t>(reached),
+                          scenarioDraft.lines.end() - (waits ? 1 : 0));
     }
 
     /// Removes groups of that many lines. Returns whether any could go.
@@ -178,9 +178,9 @@ private:
     [[nodiscard]] std::optional<std::size_t> membersWith(const std::string& key,
                                                          std::uint64_t value) const
     {
-        Draft draft{m_best.cluster, {}};
-        draft.set(key, value);
-        const auto plan = planOfText(textOf(draft));
+        ScenarioDraft scenarioDraft{m_best.cluster, {}};
+        scenarioDraft.set(key, value);
+        const auto plan = planOfText(textOf(scenarioDraft));
         return plan ? std::optional((*plan)->setup->members.size()) : std::nullopt;
     }
 
@@ -309,16 +309,16 @@ private:
     const Progress& m_work;
     std::size_t m_attempts = 0;
     std::size_t m_maxAttempts = maxShrinkAttempts;
-    Draft m_best;
+    ScenarioDraft m_best;
     Symptom m_violation;
-    std::optional<Reason> m_reason;
+    std::optional<FailureCause> m_reason;
     scenario::parser::PlanPtr m_plan;
 };
 
 /// "put x 1" for "put key=x value=1", where both mean the same.
-void usePositionalArguments(Draft& draft, const scenario::parser::Plan& plan)
+void usePositionalArguments(ScenarioDraft& scenarioDraft, const scenario::parser::Plan& plan)
 {
-    for (auto& line : draft.lines) {
+    for (auto& line : scenarioDraft.lines) {
         auto* request = actOfKind<scenario::parser::Request>(line);
         const auto meant = request != nullptr ? requestOf(request->body, plan) : fail({});
         if (!meant) {
@@ -342,47 +342,47 @@ void usePositionalArguments(Draft& draft, const scenario::parser::Plan& plan)
 }
 
 /// Nothing if the scenario does not show the breach.
-std::optional<Lesson> lessonOf(const std::string& text, const Symptom& requested)
+std::optional<FailingScenario> lessonOf(const std::string& text, const Symptom& requested)
 {
     const auto plan = planOfText(text);
-    const auto shown = plan ? tryOut(*plan, &requested).violation : std::nullopt;
-    return shown && shown->isLike(requested) ? std::optional(Lesson{text, *shown}) : std::nullopt;
+    const auto shown = plan ? runUntilViolation(*plan, &requested).violation : std::nullopt;
+    return shown && shown->isSameFailure(requested) ? std::optional(FailingScenario{text, *shown}) : std::nullopt;
 }
 
 /// The scenario's acts at fixed times, without waits and narration. A line that fails begins where
 /// it began.
-std::optional<Draft> flatDraftOf(const scenario::parser::PlanPtr& plan, const Symptom& violation,
+std::optional<ScenarioDraft> flatDraftOf(const scenario::parser::PlanPtr& plan, const Symptom& violation,
                                  std::optional<std::size_t> failed)
 {
-    const auto past = pastOf(plan, {.line = failed});
+    const auto past = recordActs(plan, {.line = failed});
     if (!past) {
         return std::nullopt;
     }
-    Draft draft{plan->scenario.cluster, {}};
+    ScenarioDraft scenarioDraft{plan->scenario.cluster, {}};
     for (const auto& act : past->acts) {
-        const bool opens = draft.lines.empty() && act.at == Instant{} && act.text == violation.what;
-        draft.add(act.text, opens ? std::nullopt : std::optional(act.at));
+        const bool opens = scenarioDraft.lines.empty() && act.at == Instant{} && act.text == violation.what;
+        scenarioDraft.add(act.text, opens ? std::nullopt : std::optional(act.at));
     }
     const bool checkedLast = !failed && violation.anomaly() != Anomaly::None;
-    draft.add(checkedLast ? violation.what : "stop", std::max(violation.at, past->end) + 10ms);
-    return draft;
+    scenarioDraft.add(checkedLast ? violation.what : "stop", std::max(violation.at, past->end) + 10ms);
+    return scenarioDraft;
 }
 
 } // namespace
 
-std::optional<Lesson> repeat(const Draft& draft, const Symptom& violation)
+std::optional<FailingScenario> reproduceUnshrunk(const ScenarioDraft& scenarioDraft, const Symptom& violation)
 {
-    return lessonOf(textOf(draft), violation);
+    return lessonOf(textOf(scenarioDraft), violation);
 }
 
-std::optional<Lesson> shrink(const Draft& draft, const Symptom& violation, const Progress& work)
+std::optional<FailingScenario> shrink(const ScenarioDraft& scenarioDraft, const Symptom& violation, const Progress& work)
 {
-    const auto whole = repeat(draft, violation);
+    const auto whole = reproduceUnshrunk(scenarioDraft, violation);
     if (!whole) {
         return std::nullopt;
     }
     Shrinker shrinker(violation, work);
-    if (!shrinker.begin(draft)) {
+    if (!shrinker.begin(scenarioDraft)) {
         return whole; // cancelled
     }
     if (shrinker.knowsReason()) {
@@ -390,12 +390,12 @@ std::optional<Lesson> shrink(const Draft& draft, const Symptom& violation, const
     }
     auto best = shrinker.best();
     usePositionalArguments(best, *planOfText(textOf(best)).value());
-    auto reported = narrated(best, shrinker.violation(), shrinker.knowsReason());
+    auto reported = narratedScenario(best, shrinker.violation(), shrinker.knowsReason());
     const bool holds = lessonOf(reported, violation).has_value();
-    return Lesson{holds ? std::move(reported) : textOf(best), shrinker.violation()};
+    return FailingScenario{holds ? std::move(reported) : textOf(best), shrinker.violation()};
 }
 
-Lesson shrink(const scenario::parser::PlanPtr& plan, const AttemptResult& result, const Progress& work)
+FailingScenario shrink(const scenario::parser::PlanPtr& plan, const AttemptResult& result, const Progress& work)
 {
     const auto& violation = result.violation.value();
     const auto flat =
@@ -403,27 +403,27 @@ Lesson shrink(const scenario::parser::PlanPtr& plan, const AttemptResult& result
     auto lesson = flat ? shrink(*flat, violation, work) : std::nullopt;
     if (!lesson && plan->interventions.empty()) {
         // The scenario fails only with its original waits.
-        Draft draft{plan->scenario.cluster, plan->scenario.lines};
-        std::erase_if(draft.lines, [&](const scenario::parser::Line& line) {
+        ScenarioDraft scenarioDraft{plan->scenario.cluster, plan->scenario.lines};
+        std::erase_if(scenarioDraft.lines, [&](const scenario::parser::Line& line) {
             return isNarration(line) && toText(line.statement) != violation.what;
         });
-        lesson = shrink(draft, violation, work);
+        lesson = shrink(scenarioDraft, violation, work);
     }
-    return lesson.value_or(Lesson{plan->about.scenario, violation});
+    return lesson.value_or(FailingScenario{plan->about.scenario, violation});
 }
 
-Result<Lesson> shrink(const scenario::parser::PlanPtr& plan, const Progress& work)
+Result<FailingScenario> shrink(const scenario::parser::PlanPtr& plan, const Progress& work)
 {
     const Symptom anyInvariant;
     for (const auto* requested : {&anyInvariant, static_cast<const Symptom*>(nullptr)}) {
-        if (const auto trial = tryOut(plan, requested); trial.violation) {
+        if (const auto trial = runUntilViolation(plan, requested); trial.violation) {
             return shrink(plan, trial, work);
         }
     }
     // A protocol need not promise linearizability, nor to keep each write.
     for (const auto line : {expectsLinearizable, expectsNoWriteLost}) {
         const Symptom anomaly{std::string(line), false};
-        const auto flat = checkJudgeable(anomaly.anomaly(), *plan)
+        const auto flat = requireCheckable(anomaly.anomaly(), *plan)
             ? flatDraftOf(plan, anomaly, std::nullopt)
             : std::nullopt;
         if (auto lesson = flat ? shrink(*flat, anomaly, work) : std::nullopt) {

@@ -11,7 +11,7 @@
 namespace lightcone::search::find {
 
 /// A scenario that shows a breach.
-struct Lesson
+struct FailingScenario
 {
     std::string scenario{};
     Symptom violation{};
@@ -21,16 +21,16 @@ struct Lesson
 /// same Reason. It has fewer lines, nodes and settings, simpler times, and narration. Returns
 /// nothing if the draft does not reproduce the breach. If cancelled, returns the best result so
 /// far.
-std::optional<Lesson> shrink(const Draft&, const Symptom&, const Progress& = {});
+std::optional<FailingScenario> shrink(const ScenarioDraft&, const Symptom&, const Progress& = {});
 
 /// The same for a scenario and its trial, which has a breach.
-Lesson shrink(const scenario::parser::PlanPtr&, const AttemptResult&, const Progress& = {});
+FailingScenario shrink(const scenario::parser::PlanPtr&, const AttemptResult&, const Progress& = {});
 
 /// The same for any failing scenario. A broken invariant comes before a line that fails. Returns an
 /// error if the scenario does not fail.
-Result<Lesson> shrink(const scenario::parser::PlanPtr&, const Progress& = {});
+Result<FailingScenario> shrink(const scenario::parser::PlanPtr&, const Progress& = {});
 
 /// The draft as it is. Nothing if it does not show the breach.
-std::optional<Lesson> repeat(const Draft&, const Symptom&);
+std::optional<FailingScenario> reproduceUnshrunk(const ScenarioDraft&, const Symptom&);
 
 } // namespace lightcone::search::find

@@ -12,7 +12,7 @@ namespace lightcone::search::find {
 
 /// The kinds of messages that members have recently sent to each other. A rule for one of them
 /// will probably meet a message. A rule for a random type between random nodes rarely does.
-class Traffic
+class RecentFlows
 {
 public:
     struct Flow
@@ -34,7 +34,7 @@ public:
     }
 
     /// Rare flows are as likely as frequent ones. Empty until a message was sent.
-    [[nodiscard]] std::optional<Flow> any(Dice& dice) const
+    [[nodiscard]] std::optional<Flow> randomFlow(Dice& dice) const
     {
         std::optional<Flow> chosen;
         std::uint64_t seen = 0;

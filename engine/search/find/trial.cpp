@@ -55,7 +55,7 @@ public:
         for (; m_next < lines.size() && lines[m_next].status != Is::NotReached; ++m_next) {
             const auto& line = run.plan().lines[m_next];
             if (std::holds_alternative<scenario::parser::Act>(line.line.statement)) {
-                result.stuck = lines[m_next].status == Is::Failed ? std::optional(m_next) : result.stuck;
+                result.stuckLine = lines[m_next].status == Is::Failed ? std::optional(m_next) : result.stuckLine;
             } else if (m_expected == nullptr
                            ? !std::holds_alternative<scenario::parser::Say>(line.line.statement)
                            : m_expected->what == line.text) {
@@ -70,7 +70,7 @@ public:
             if (lines[i].status == Is::Failed && wasChecked(run, i)) {
                 result.violation = m_expected != nullptr ? *m_expected : Symptom{run.plan().lines[i].text};
                 result.violation->isInvariant = false;
-                result.violation->how = "it failed";
+                result.violation->details = "it failed";
                 result.violation->at = run.now();
                 result.line = i;
                 return true;
@@ -80,7 +80,7 @@ public:
         std::erase_if(m_open, [&](std::size_t i) {
             return lines[i].status == Is::Passed || lines[i].status == Is::Failed;
         });
-        return result.stuck.has_value();
+        return result.stuckLine.has_value();
     }
 
     /// At the end of a run. A line that watches the whole run, or a question, is still open then.
@@ -121,7 +121,7 @@ std::set<std::size_t> unservedLinesOf(const session::Runner& run, const trace::T
 
 } // namespace
 
-void Draft::add(const std::string& text, std::optional<Instant> at)
+void ScenarioDraft::add(const std::string& text, std::optional<Instant> at)
 {
     if (auto line = scenario::parser::parseLine(text)) {
         if (at) {
@@ -132,7 +132,7 @@ void Draft::add(const std::string& text, std::optional<Instant> at)
     }
 }
 
-void Draft::set(const std::string& key, std::uint64_t value)
+void ScenarioDraft::set(const std::string& key, std::uint64_t value)
 {
     auto& all = cluster.settings;
     const auto given = std::ranges::find(all, key, &scenario::parser::Setting::key);
@@ -146,16 +146,16 @@ Result<scenario::parser::PlanPtr> planOfText(const std::string& text)
     return parsed ? preparePlan(*parsed) : parsed.error();
 }
 
-std::string textOf(const Draft& draft)
+std::string textOf(const ScenarioDraft& scenarioDraft)
 {
-    auto text = toText(draft.cluster) + "\n";
-    for (const auto& line : draft.lines) {
+    auto text = toText(scenarioDraft.cluster) + "\n";
+    for (const auto& line : scenarioDraft.lines) {
         text += toText(line) + "\n";
     }
     return text;
 }
 
-AttemptResult tryOut(const scenario::parser::PlanPtr& plan, const Symptom* requested)
+AttemptResult runUntilViolation(const scenario::parser::PlanPtr& plan, const Symptom* requested)
 {
     const bool checksInvariants = requested == nullptr || requested->isInvariant;
     std::shared_ptr<trace::Trace> trace;
@@ -175,7 +175,7 @@ AttemptResult tryOut(const scenario::parser::PlanPtr& plan, const Symptom* reque
     }
     result.held = !ends && run.over() && watch.hasHeld();
     if (result.violation && result.violation->anomaly() != Anomaly::None) {
-        result.violation->how =
+        result.violation->details =
             checkAnomaly(result.violation->anomaly(), run.world(), run.monitor(), trace).text;
     }
     if (result.violation && !checksInvariants) {
@@ -188,24 +188,24 @@ AttemptResult tryOut(const scenario::parser::PlanPtr& plan, const Symptom* reque
     return result;
 }
 
-Attempt tryPossibleLines(Draft& draft, const Symptom& requested)
+DraftAttempt tryPossibleLines(ScenarioDraft& scenarioDraft, const Symptom& requested)
 {
     for (std::size_t trials = 1;; ++trials) {
-        const auto parsed = scenario::parser::parseScenario(textOf(draft));
+        const auto parsed = scenario::parser::parseScenario(textOf(scenarioDraft));
         const auto plan = parsed ? preparePlan(*parsed) : fail({});
-        Attempt attempt{.runCount = trials};
+        DraftAttempt attempt{.runCount = trials};
         std::optional<std::size_t> useless;
         if (plan) {
             attempt.plan = *plan;
-            attempt.result = tryOut(*plan, &requested);
-            useless = attempt.result.stuck;
+            attempt.result = runUntilViolation(*plan, &requested);
+            useless = attempt.result.stuckLine;
         } else if (plan.error().line >= 2) { // The first line is the cluster.
             useless = plan.error().line - 2;
         }
-        if (!useless || *useless >= draft.lines.size()) {
+        if (!useless || *useless >= scenarioDraft.lines.size()) {
             return attempt;
         }
-        draft.lines.erase(draft.lines.begin() + static_cast<std::ptrdiff_t>(*useless));
+        scenarioDraft.lines.erase(scenarioDraft.lines.begin() + static_cast<std::ptrdiff_t>(*useless));
     }
 }
 

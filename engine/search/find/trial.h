@@ -21,20 +21,20 @@ struct Symptom
 {
     std::string what{}; ///< the invariant's name or the line's text
     bool isInvariant = true;
-    std::string how{}; ///< with nodes and values
+    std::string details{}; ///< with nodes and values
     Instant at{};
     bool afterRepairs = false; ///< the line asks for recovery, and counts only after `repairs`
-    Repairs repairs = Repairs::All;
+    RepairPolicy repairs = RepairPolicy::All;
 
     [[nodiscard]] Anomaly anomaly() const { return isInvariant ? Anomaly::None : anomalyOf(what); }
-    [[nodiscard]] bool isLike(const Symptom& other) const
+    [[nodiscard]] bool isSameFailure(const Symptom& other) const
     {
         return what == other.what && isInvariant == other.isInvariant;
     }
 };
 
 /// A scenario that is being written, without comments. Each statement has one line of its own.
-struct Draft
+struct ScenarioDraft
 {
     scenario::parser::ClusterLine cluster{};
     std::vector<scenario::parser::Line> lines{};
@@ -46,7 +46,7 @@ struct Draft
     void set(const std::string& key, std::uint64_t value);
 };
 
-std::string textOf(const Draft&);
+std::string textOf(const ScenarioDraft&);
 
 /// Parses and prepares the text of a scenario.
 Result<scenario::parser::PlanPtr> planOfText(const std::string&);
@@ -62,7 +62,7 @@ auto* actOfKind(auto& line)
 struct AttemptResult
 {
     std::optional<Symptom> violation{};
-    std::optional<std::size_t> stuck{}; ///< the line whose act could not be done; it ends the run
+    std::optional<std::size_t> stuckLine{}; ///< the line whose act could not be done; it ends the run
     std::size_t reached = 0; ///< the number of lines that were executed
 
     // For a breach that is a line:
@@ -73,22 +73,22 @@ struct AttemptResult
 
 /// Runs a scenario. If the wanted breach is a failing line, other breaches are ignored. If it is an
 /// invariant, the run ends at the first violated invariant. Lines count as in Plan::lines.
-AttemptResult tryOut(const scenario::parser::PlanPtr&, const Symptom* requested = nullptr);
+AttemptResult runUntilViolation(const scenario::parser::PlanPtr&, const Symptom* requested = nullptr);
 
-struct Attempt
+struct DraftAttempt
 {
     scenario::parser::PlanPtr plan{}; ///< nullptr if the draft is no scenario
     AttemptResult result{};
     std::size_t runCount = 0;
 
-    [[nodiscard]] bool shows(const Symptom& requested) const
+    [[nodiscard]] bool reproduces(const Symptom& requested) const
     {
-        return result.violation && result.violation->isLike(requested);
+        return result.violation && result.violation->isSameFailure(requested);
     }
 };
 
 /// Runs the draft. Lines that cannot be executed are removed from it, and it runs again.
-Attempt tryPossibleLines(Draft&, const Symptom& requested);
+DraftAttempt tryPossibleLines(ScenarioDraft&, const Symptom& requested);
 
 /// A trial ends after this many events.
 constexpr std::uint64_t maxAttemptEvents = 3'000'000;

@@ -25,7 +25,7 @@ void ThreadPool::run(std::size_t jobs, const Work& work)
         const std::lock_guard guard(m_mutex);
         while (m_threads.size() + 1 < std::min<std::size_t>(m_size, jobs)) {
             const auto thread = static_cast<unsigned>(m_threads.size() + 1);
-            m_threads.emplace_back([this, thread] { serve(thread); });
+            m_threads.emplace_back([this, thread] { workerLoop(thread); });
         }
         m_work = &work;
         m_jobs = jobs;
@@ -55,7 +55,7 @@ void ThreadPool::endBatch()
     m_idle.wait(lock, [this] { return m_busy == 0; });
 }
 
-void ThreadPool::serve(unsigned thread)
+void ThreadPool::workerLoop(unsigned thread)
 {
     std::unique_lock lock(m_mutex);
     for (std::uint64_t served = 0;;) {

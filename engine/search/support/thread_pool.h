@@ -31,7 +31,7 @@ public:
     void run(std::size_t jobs, const Work&);
 
 private:
-    void serve(unsigned thread);
+    void workerLoop(unsigned thread);
     void takeJobs(const Work&, std::size_t jobs, unsigned thread);
     void endBatch();
 

@@ -78,7 +78,7 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
     EXPECT_EQ(run().events(), sample.events);
     EXPECT_EQ(analysis::metrics::totalsBetween(run().trace(), {}, {}, run().now())
                   .outageTime.count(),
-              std::llround(sample.figure));
+              std::llround(sample.value));
 
     ASSERT_TRUE(waitUntil([&] { return window().actions()["experiment"]->isEnabled(); }));
     window().actions()["experiment"]->trigger();

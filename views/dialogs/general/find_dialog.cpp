@@ -135,7 +135,7 @@ QLayout* FindDialog::makeStrategy()
         // The usual budget has far too many states. Amounts that the user has changed stay.
         const bool all = static_cast<search::find::Strategy>(index) == search::find::Strategy::All;
         for (std::size_t i = 0; i < m_amounts.size(); ++i) {
-            const auto amount = (all ? search::find::noBudget : search::find::Budget{})
+            const auto amount = (all ? search::find::noBudget : search::find::FaultBudget{})
                 .*modules::loaded<search::find::Module>().budgetCards()[i].amount;
             if (!m_amounts[i]->property("edited").toBool()) {
                 const QSignalBlocker quiet(m_amounts[i]);
@@ -245,7 +245,7 @@ QLayout* FindDialog::makeBudget()
         grid->addWidget(box, cell / columns, cell % columns + 1);
         return box;
     };
-    const search::find::Budget usual;
+    const search::find::FaultBudget usual;
     for (const auto& card : modules::loaded<search::find::Module>().budgetCards()) {
         const auto name = q(std::string(card.name));
         m_amounts.push_back(add(labels.value(name, name), static_cast<int>(usual.*card.amount)));
@@ -262,7 +262,7 @@ void FindDialog::startOrStop()
         return;
     }
     common::run::setFieldError(*m_question, {});
-    search::find::Search search;
+    search::find::SearchGoal search;
     search.strategy = static_cast<search::find::Strategy>(m_strategy->currentIndex());
     search.anomaly = static_cast<search::find::Anomaly>(m_anomaly->currentIndex());
     if (search.anomaly == search::find::Anomaly::None) {
@@ -275,7 +275,7 @@ void FindDialog::startOrStop()
         search.budget.*modules::loaded<search::find::Module>().budgetCards()[i].amount =
             static_cast<std::uint32_t>(m_amounts[i]->value());
         if (m_amounts[i]->property("edited").toBool()) {
-            search.chosen.emplace_back(
+            search.explicitBudgets.emplace_back(
                 modules::loaded<search::find::Module>().budgetCards()[i].name);
         }
     }
@@ -329,9 +329,9 @@ void FindDialog::finish()
         const auto& about = m_trace->about();
         verdict = violation.isInvariant
             ? tr("Found a run that violates “%1”: %2")
-                  .arg(EventFormatter::protocolText(about, violation.what), EventFormatter::protocolText(about, violation.how))
+                  .arg(EventFormatter::protocolText(about, violation.what), EventFormatter::protocolText(about, violation.details))
             : violation.anomaly() != search::find::Anomaly::None
-            ? tr("Found a run: %1").arg(EventFormatter::protocolText(about, violation.how))
+            ? tr("Found a run: %1").arg(EventFormatter::protocolText(about, violation.details))
             : violation.afterRepairs
             ? tr("Found a run where the query still does not hold at %1.")
                   .arg(EventFormatter::at(violation.at))

@@ -15,7 +15,7 @@ struct Context
 {
     const common::theme::Theme& theme;
     const search::experiment::Module& engine;
-    search::experiment::Language say;
+    search::experiment::TextTranslator say;
 };
 
 inline QLabel* plainLabel(const char* kind, const QString& text = {})

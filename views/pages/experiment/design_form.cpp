@@ -58,9 +58,9 @@ std::optional<Duration> timeAfter(const scenario::parser::Line& line,
 }
 
 /// A "What if not?" measures from its fork on, where it reseeds and does the act in question.
-bool isAtFork(const search::experiment::Design& design, std::size_t line)
+bool isAtFork(const search::experiment::ExperimentDesign& design, std::size_t line)
 {
-    const auto* act = lineInQuestion(design);
+    const auto* act = comparedLine(design);
     const auto* own = &design.lines[line];
     return act != nullptr && search::experiment::isAtEvent(act->line) && design.from > Duration()
         && (own == act || own + 1 == act);
@@ -68,7 +68,7 @@ bool isAtFork(const search::experiment::Design& design, std::size_t line)
 
 } // namespace
 
-DesignForm::DesignForm(const Context& context, search::experiment::Design design,
+DesignForm::DesignForm(const Context& context, search::experiment::ExperimentDesign design,
                        scenario::parser::PlanPtr cluster)
     : m_context(context)
     , m_design(std::move(design))
@@ -266,7 +266,7 @@ void DesignForm::markErrors()
     }
 }
 
-Result<search::experiment::Design> DesignForm::design() const
+Result<search::experiment::ExperimentDesign> DesignForm::design() const
 {
     auto made = m_design;
     made.variations.clear();
@@ -284,8 +284,8 @@ Result<search::experiment::Design> DesignForm::design() const
     }
     made.measure.takesMean = m_design.measure.takesMean;
     std::erase_if(made.lines, [&](const search::experiment::RunLine& each) {
-        return each.only
-            && std::ranges::count(made.variations, each.only->key,
+        return each.condition
+            && std::ranges::count(made.variations, each.condition->key,
                                   &search::experiment::Variation::key)
             == 0;
     });
@@ -339,7 +339,7 @@ QString DesignForm::actText(std::size_t line, std::map<std::string, std::size_t>
 
 QString DesignForm::conditionalText(const QString& text, const faults::actions::Setting& only) const
 {
-    if (lineInQuestion(m_design) == nullptr) {
+    if (comparedLine(m_design) == nullptr) {
         return tr("%1 (if %2)")
             .arg(text, q(faults::actions::toText(std::vector{only})).toHtmlEscaped());
     }
@@ -380,13 +380,13 @@ void DesignForm::refresh()
         reached = isAtFork(m_design, i) ? m_design.from : timeAfter(each.line, reached);
         if (const auto* let = std::get_if<scenario::parser::Let>(&each.line.statement)) {
             unused[let->name.text] = i;
-        } else if (search::experiment::formOf<faults::actions::Reseed>(each.line) != nullptr) {
+        } else if (search::experiment::actAs<faults::actions::Reseed>(each.line) != nullptr) {
             addRow(tr("fork: each run gets its own seed"));
         } else if (std::holds_alternative<faults::actions::Act>(each.line.statement)
                    && (!each.isProposed || m_design.takesProposal) && rows.size() <= maxShown) {
             const auto text =
                 rows.size() == maxShown ? QStringLiteral("…") : actText(i, unused, newest);
-            addRow(each.only ? conditionalText(text, *each.only) : text);
+            addRow(each.condition ? conditionalText(text, *each.condition) : text);
         }
     }
     if (reached) {

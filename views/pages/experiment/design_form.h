@@ -15,11 +15,11 @@ class DesignForm final : public QWidget
 
 public:
     /// A design that neither varies nor measures anything gets the protocol's first variable.
-    DesignForm(const Context& context, search::experiment::Design design,
+    DesignForm(const Context& context, search::experiment::ExperimentDesign design,
                scenario::parser::PlanPtr cluster);
 
     /// The error is about what people have typed.
-    [[nodiscard]] Result<search::experiment::Design> design() const;
+    [[nodiscard]] Result<search::experiment::ExperimentDesign> design() const;
     void setSeeds(std::size_t seeds) { m_design.seeds = seeds; }
 
 signals:
@@ -51,7 +51,7 @@ private:
     void askTarget(const QString& link);
 
     const Context& m_context;
-    search::experiment::Design m_design;
+    search::experiment::ExperimentDesign m_design;
     scenario::parser::PlanPtr m_cluster;
     std::vector<search::experiment::Variable> m_variables;
     std::array<Row, search::experiment::maxVariations> m_rows;

@@ -45,7 +45,7 @@ void showIfAny(QLabel& label, const QString& text)
 
 } // namespace
 
-ExperimentPage::ExperimentPage(Context context, const search::experiment::Design& design,
+ExperimentPage::ExperimentPage(Context context, const search::experiment::ExperimentDesign& design,
                                const ResultsPtr& known)
     : m_context(std::move(context))
     , m_runner(m_context.engine)
@@ -148,7 +148,7 @@ QLayout* ExperimentPage::makeButtons()
     m_adopt = add("adopt", {}, 2, [this] {
         if (const auto run = favourite()) {
             const auto& made = m_results->experiment;
-            emit runRequested(q(m_context.engine.freeScenarioOf(made, *run)),
+            emit runRequested(q(m_context.engine.faultFreeScenarioOf(made, *run)),
                            q(m_context.engine.caseText(made, made.caseOf(*run), m_context.say)),
                            true);
         }
@@ -273,7 +273,7 @@ void ExperimentPage::refresh()
     m_chart->setResults(m_results, chartKind());
     m_chart->setHidden(isTable);
     m_table->setVisible(isTable);
-    m_key->setText(isTable ? tr("Click a row to select its worst run") : q(m_chart->shown().key));
+    m_key->setText(isTable ? tr("Click a row to select its worst run") : q(m_chart->shown().legend));
     m_progress->setVisible(m_isRunning);
     m_progress->setMaximum(m_results ? static_cast<int>(m_results->outcome.requested) : 1);
     m_progress->setValue(m_results ? static_cast<int>(m_results->outcome.done) : 0);
@@ -290,9 +290,9 @@ void ExperimentPage::refresh()
 
 void ExperimentPage::showTelling()
 {
-    const auto reported = m_results ? m_context.engine.tellingOf(*m_results, m_context.say)
-                              : search::experiment::Telling();
-    const bool isBroken = m_results && m_results->outcome.broken > 0;
+    const auto reported = m_results ? m_context.engine.summaryTextOf(*m_results, m_context.say)
+                              : search::experiment::SummaryText();
+    const bool isBroken = m_results && m_results->outcome.failedRuns > 0;
     QStringList remarks;
     std::ranges::transform(reported.remarks, std::back_inserter(remarks), q);
     if (m_results) {
@@ -311,7 +311,7 @@ void ExperimentPage::showTelling()
     showTable(reported);
 }
 
-void ExperimentPage::showTable(const search::experiment::Telling& reported)
+void ExperimentPage::showTable(const search::experiment::SummaryText& reported)
 {
     const QSignalBlocker quiet(m_table);
     m_table->clear();
@@ -333,7 +333,7 @@ void ExperimentPage::showTable(const search::experiment::Telling& reported)
 std::optional<std::size_t> ExperimentPage::selected() const
 {
     return m_picked || !m_results ? m_picked
-        : m_isRunning           ? m_results->outcome.firstBroken
+        : m_isRunning           ? m_results->outcome.firstFailedRun
                                 : m_results->outcome.worst;
 }
 
@@ -341,7 +341,7 @@ std::optional<std::size_t> ExperimentPage::selected() const
 std::optional<std::size_t> ExperimentPage::favourite() const
 {
     const auto isOfLines = [](const search::experiment::Variable& each) {
-        return each.of == search::experiment::Variable::Of::Lines;
+        return each.scope == search::experiment::Variable::Scope::Lines;
     };
     if (!m_results || std::ranges::all_of(m_results->experiment.variables, isOfLines)) {
         return std::nullopt;
@@ -406,7 +406,7 @@ Result<void> ExperimentPage::write(const QString& path) const
         render::ColorScheme::Light);
     return colours ? writeFile(
                path.toStdString(),
-               m_context.engine.fileOf(*m_results, format, {*colours, chartKind(), m_context.say}))
+               m_context.engine.exportResults(*m_results, format, {*colours, chartKind(), m_context.say}))
                    : colours.error();
 }
 

@@ -22,7 +22,7 @@ class ExperimentPage final : public QWidget
 public:
     /// Requires a design whose cluster can start. `known` may be nullptr; if it has ended or was
     /// stopped, it is only shown.
-    ExperimentPage(Context context, const search::experiment::Design& design,
+    ExperimentPage(Context context, const search::experiment::ExperimentDesign& design,
                    const ResultsPtr& known);
     ~ExperimentPage() override;
 
@@ -52,7 +52,7 @@ private:
     void goOn();
     void refresh();
     void showTelling();
-    void showTable(const search::experiment::Telling& reported);
+    void showTable(const search::experiment::SummaryText& reported);
     void select(std::optional<std::size_t> run);
     void openSelected();
     [[nodiscard]] std::optional<std::size_t> selected() const;

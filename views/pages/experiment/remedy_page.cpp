@@ -128,7 +128,7 @@ void MitigationPage::present(const Result<search::experiment::MitigationResults>
     }
     m_search->found = *found;
     const auto text = m_context.engine.mitigationsText(*found, m_context.say);
-    m_answer->setText(q(text.answer));
+    m_answer->setText(q(text.conclusion));
     auto* table = new QWidget;
     auto* rows = new QVBoxLayout(table);
     rows->setContentsMargins(0, 0, 0, 0);

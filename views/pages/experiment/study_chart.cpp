@@ -51,7 +51,7 @@ void ResultsChart::rebuild()
 {
     const auto& look = m_context.theme;
     setBackgroundBrush(look.colour(ColorRole::Panel));
-    m_plot = m_context.engine.plotOf(m_chart, width(), height(), m_measure);
+    m_plot = m_context.engine.plotRectOf(m_chart, width(), height(), m_measure);
     chart()->removeAllSeries();
     chart()->setPlotArea({m_plot.x - m_plot.width / 100, m_plot.y - m_plot.height / 100,
                           m_plot.width * 1.02, m_plot.height * 1.02});
@@ -69,7 +69,7 @@ void ResultsChart::rebuild()
             series->attachAxis(axis);
         }
     };
-    for (const auto& tick : m_chart.up) {
+    for (const auto& tick : m_chart.yTicks) {
         add(lineOf({{0, tick.at}, {1, tick.at}}), QPen(look.colour(ColorRole::Line)));
     }
     for (const auto& series : m_chart.series) {

@@ -12,7 +12,7 @@ ExperimentRunner::ExperimentRunner(const search::experiment::Module& engine)
 {
 }
 
-void ExperimentRunner::start(Result<search::experiment::Design> design,
+void ExperimentRunner::start(Result<search::experiment::ExperimentDesign> design,
                         search::experiment::Samples known)
 {
     m_worker.order({++m_newest, std::move(design), {{}, std::move(known)}});
@@ -34,7 +34,7 @@ Result<void> ExperimentRunner::advance(Order& order)
     const auto isStopped = [&] { return m_stopped == order.number; };
     MemoryWatch memory;
     auto done = m_engine.runMissing(
-        study.experiment, study.samples, {.pauses = [&] { return slice.hasExpired(); }},
+        study.experiment, study.samples, {.shouldPause = [&] { return slice.hasExpired(); }},
         {.cancelled = [&] { return isStopped() || m_worker.isStale() || memory.poll(); }});
     if (memory.isFull()) {
         return fail(MemoryWatch::problem);

@@ -16,7 +16,7 @@ public:
     explicit ExperimentRunner(const search::experiment::Module& engine);
 
     /// Nothing more is reported of earlier ones. `known`: runs that are done already.
-    void start(Result<search::experiment::Design> design, search::experiment::Samples known = {});
+    void start(Result<search::experiment::ExperimentDesign> design, search::experiment::Samples known = {});
 
     /// The runs so far are judged, and reported once more.
     void stop() { m_stopped = m_newest; }
@@ -29,7 +29,7 @@ private:
     struct Order
     {
         std::uint64_t number;
-        Result<search::experiment::Design> design;
+        Result<search::experiment::ExperimentDesign> design;
         search::experiment::ExperimentResults results;
     };
 

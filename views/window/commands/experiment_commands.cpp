@@ -152,10 +152,10 @@ Result<void> ExperimentCommands::open(const QString& path)
     const auto file = path.toStdString();
     return begin(session::scenarioTextOf(file),
                  [&](const auto& engine, const auto& text,
-                     const auto& progress) -> Result<search::experiment::Design> {
+                     const auto& progress) -> Result<search::experiment::ExperimentDesign> {
                      const auto design = engine.readDesign(text, file, progress);
                      const auto prepared = design ? engine.prepare(*design) : design.error();
-                     return prepared ? Result<search::experiment::Design>(prepared->design)
+                     return prepared ? Result<search::experiment::ExperimentDesign>(prepared->design)
                                      : prepared.error();
                  });
 }
@@ -174,7 +174,7 @@ Result<void> ExperimentCommands::begin(const Result<std::string>& text, const De
         !why.isEmpty() || !text) {
         return text ? fail(why.toStdString()) : text.error();
     }
-    Result<search::experiment::Design> design;
+    Result<search::experiment::ExperimentDesign> design;
     dialogs::general::ProgressTask work(&m_window, tr("Preparing the experiment…"));
     work.run([&](const Progress& progress) {
         design = designer(modules::loaded<search::experiment::Module>(), *text, progress);
@@ -198,7 +198,7 @@ void ExperimentCommands::resume()
     }
 }
 
-void ExperimentCommands::show(const search::experiment::Design& design)
+void ExperimentCommands::show(const search::experiment::ExperimentDesign& design)
 {
     auto* page =
         new ExperimentPage(experimentContext(m_shared, design.cluster.protocol), design, m_results);

@@ -6,7 +6,7 @@
 #include <QPointer>
 
 namespace lightcone::search::experiment {
-struct Design;
+struct ExperimentDesign;
 struct Module;
 struct ExperimentResults;
 } // namespace lightcone::search::experiment
@@ -57,11 +57,11 @@ signals:
     void statusReported(const QString& sentence);
 
 private:
-    using Designer = std::function<Result<search::experiment::Design>(
+    using Designer = std::function<Result<search::experiment::ExperimentDesign>(
         const search::experiment::Module&, const std::string& text, const Progress&)>;
 
     Result<void> begin(const Result<std::string>& text, const Designer& designer);
-    void show(const search::experiment::Design& design);
+    void show(const search::experiment::ExperimentDesign& design);
     void showMitigations();
     void showPage(QWidget* page);
     void resume();

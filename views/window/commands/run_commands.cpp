@@ -194,7 +194,7 @@ void RunCommands::shrinkRun()
         const auto plan = parsed ? preparePlan(std::move(*parsed)) : parsed.error();
         const auto lesson = plan
             ? modules::loaded<search::find::Module>().shrink(*plan, progress)
-            : modules::loaded<search::find::Module>().reenact(trace, last, progress);
+            : modules::loaded<search::find::Module>().reproduceInSimulation(trace, last, progress);
         return lesson ? m_shared.services.openText(lesson->scenario) : lesson.error();
     };
     if (m_files.replaceRun({{}, tr("Shrinking the run…"), tr("The run cannot be shrunk"), open})) {

@@ -26,7 +26,7 @@ const describe::Shape* rolesOf(const node::Card& card)
 
 } // namespace
 
-std::vector<sim::Packet> HeldElection::messagesOnOpenLinks(const sim::World& world)
+std::vector<sim::Packet> HeldElectionTactic::messagesOnOpenLinks(const sim::World& world)
 {
     auto packets = world.packets();
     const auto ends = world.everyone();
@@ -37,7 +37,7 @@ std::vector<sim::Packet> HeldElection::messagesOnOpenLinks(const sim::World& wor
     return packets;
 }
 
-HeldElection::Move HeldElection::deliveryOf(EventId message, const sim::World& world,
+HeldElectionTactic::Move HeldElectionTactic::deliveryOf(EventId message, const sim::World& world,
                                             Duration pause)
 {
     const auto packets = world.packets();
@@ -48,7 +48,7 @@ HeldElection::Move HeldElection::deliveryOf(EventId message, const sim::World& w
     return {sim::DeliverMessage{message}, "deliver " + nameInScenario(*packet, world), pause};
 }
 
-bool HeldElection::isPossible(const scenario::parser::Plan& plan, const Budget& budget)
+bool HeldElectionTactic::isPossible(const scenario::parser::Plan& plan, const FaultBudget& budget)
 {
     const auto* roles = rolesOf(plan.protocol->card());
     const auto isLeading = [](const auto& role) { return role.tone == describe::Tone::Strong; };
@@ -57,39 +57,39 @@ bool HeldElection::isPossible(const scenario::parser::Plan& plan, const Budget& 
         && std::ranges::count(plan.setup->members, std::string(), &node::Member::role) >= 2;
 }
 
-HeldElection::HeldElection(const scenario::parser::Plan& plan, const Requests& requests)
+HeldElectionTactic::HeldElectionTactic(const scenario::parser::Plan& plan, const RequestGenerator& requests)
     : m_requests(&requests)
     , m_roles(rolesOf(plan.protocol->card()))
     , m_roleField(plan.protocol->card().state->fieldWith(describe::Facet::Role).value())
 {
 }
 
-bool HeldElection::leads(const node::Sight& sight) const
+bool HeldElectionTactic::isLeader(const node::Sight& sight) const
 {
-    const auto role = static_cast<std::size_t>(m_role->in(sight.node->object()));
+    const auto role = static_cast<std::size_t>(m_role->readFrom(sight.node->object()));
     return m_roles->enumerators[role].tone == describe::Tone::Strong;
 }
 
-NodeId HeldElection::otherLeader(const sim::World& world) const
+NodeId HeldElectionTactic::otherLeader(const sim::World& world) const
 {
     for (const auto& sight : world.sights()) {
-        if (sight.id != m_leader && world.lifeOf(sight.id) == trace::Life::Up && leads(sight)) {
+        if (sight.id != m_leader && world.lifeOf(sight.id) == trace::Life::Up && isLeader(sight)) {
             return sight.id;
         }
     }
     return {};
 }
 
-bool HeldElection::awaits(const node::Observation& step)
+bool HeldElectionTactic::awaits(const node::Observation& step)
 {
     const auto sight = std::ranges::find(step.nodes, step.node, &node::Sight::id);
     if (!m_role) {
         m_role.emplace(*sight->node, m_roleField);
-        m_seen.resize(step.nodes.size(), -1);
+        m_memberRoles.resize(step.nodes.size(), -1);
     }
-    const auto role = m_role->in(sight->node->object());
+    const auto role = m_role->readFrom(sight->node->object());
     const auto before =
-        std::exchange(m_seen[static_cast<std::size_t>(sight - step.nodes.begin())], role);
+        std::exchange(m_memberRoles[static_cast<std::size_t>(sight - step.nodes.begin())], role);
     const auto sendsToLeader = [&](const auto& effect) {
         const auto* send = std::get_if<node::Send>(&effect);
         return send != nullptr && send->to == m_leader;
@@ -110,13 +110,13 @@ bool HeldElection::awaits(const node::Observation& step)
     case Stage::Greet:
         return step.node == m_receiver && std::ranges::any_of(*step.effects, sendsToLeader);
     case Stage::Elect:
-        return step.node != m_leader && leads(*sight);
+        return step.node != m_leader && isLeader(*sight);
     default:
         return false;
     }
 }
 
-HeldElection::Move HeldElection::next(const sim::World& world, Budget& left, Dice& dice)
+HeldElectionTactic::Move HeldElectionTactic::next(const sim::World& world, FaultBudget& left, Dice& dice)
 {
     switch (m_stage) {
     case Stage::Depose:
@@ -125,7 +125,7 @@ HeldElection::Move HeldElection::next(const sim::World& world, Budget& left, Dic
         return hold(world, left, dice);
     case Stage::Campaign: // No node has changed its role in time.
     case Stage::Return:
-        return letReturn(dice);
+        return reconnectOldLeader(dice);
     case Stage::Greet:
         m_stage = Stage::Release;
         return {.pause = (1 + dice.below(8)) * 1ms};
@@ -136,13 +136,13 @@ HeldElection::Move HeldElection::next(const sim::World& world, Budget& left, Dic
         return release(world, dice);
     case Stage::Elect:
         m_stage = Stage::Read;
-        return ask(otherLeader(world), false, world, left, dice);
+        return sendRequest(otherLeader(world), false, world, left, dice);
     case Stage::Read:
         if (m_old) {
             return deliveryOf(std::exchange(m_old, {}), world, 1ms);
         }
         m_stage = m_asked < 2 ? Stage::Read : Stage::Over;
-        return ask(m_leader, true, world, left, dice);
+        return sendRequest(m_leader, true, world, left, dice);
     case Stage::Over:
         break;
     }
@@ -150,7 +150,7 @@ HeldElection::Move HeldElection::next(const sim::World& world, Budget& left, Dic
 }
 
 /// Cuts off the leader, with as many others as still leave a majority, or alone.
-HeldElection::Move HeldElection::depose(const sim::World& world, Budget& left, Dice& dice)
+HeldElectionTactic::Move HeldElectionTactic::depose(const sim::World& world, FaultBudget& left, Dice& dice)
 {
     const auto leader = m_role ? otherLeader(world) : NodeId{};
     if (left.cuts == 0 || left.late == 0) {
@@ -188,7 +188,7 @@ HeldElection::Move HeldElection::depose(const sim::World& world, Budget& left, D
 }
 
 /// Holds one message of the first step, so that the other receivers answer, and all of later ones.
-HeldElection::Move HeldElection::hold(const sim::World& world, Budget& left, Dice& dice)
+HeldElectionTactic::Move HeldElectionTactic::hold(const sim::World& world, FaultBudget& left, Dice& dice)
 {
     const auto everyone = world.everyone();
     auto packets = messagesOnOpenLinks(world);
@@ -222,8 +222,8 @@ HeldElection::Move HeldElection::hold(const sim::World& world, Budget& left, Dic
     return move;
 }
 
-HeldElection::Move HeldElection::holdBack(const sim::Packet& packet, const sim::World& world,
-                                          Budget& left)
+HeldElectionTactic::Move HeldElectionTactic::holdBack(const sim::Packet& packet, const sim::World& world,
+                                          FaultBudget& left)
 {
     --left.late;
     return {sim::DelayMessage{packet.name, longestHold},
@@ -231,7 +231,7 @@ HeldElection::Move HeldElection::holdBack(const sim::Packet& packet, const sim::
 }
 
 /// The node that misses a message of the election hears the old leader again.
-HeldElection::Move HeldElection::letReturn(Dice& dice)
+HeldElectionTactic::Move HeldElectionTactic::reconnectOldLeader(Dice& dice)
 {
     if (!m_receiver || dice.chance(0.25)) {
         m_receiver = {};
@@ -243,7 +243,7 @@ HeldElection::Move HeldElection::letReturn(Dice& dice)
 }
 
 /// Without this cut, the old leader soon learns of the election.
-HeldElection::Move HeldElection::cutAgain(Budget& left, Dice& dice)
+HeldElectionTactic::Move HeldElectionTactic::cutAgain(FaultBudget& left, Dice& dice)
 {
     const auto receiver = std::exchange(m_receiver, {});
     if (left.cuts == 0 || dice.chance(0.3)) {
@@ -253,7 +253,7 @@ HeldElection::Move HeldElection::cutAgain(Budget& left, Dice& dice)
     return {sim::Cut{m_leader, receiver}};
 }
 
-HeldElection::Move HeldElection::release(const sim::World& world, Dice& dice)
+HeldElectionTactic::Move HeldElectionTactic::release(const sim::World& world, Dice& dice)
 {
     if (m_held.empty()) {
         m_stage = Stage::Elect;
@@ -266,7 +266,7 @@ HeldElection::Move HeldElection::release(const sim::World& world, Dice& dice)
 }
 
 /// Each request has another client, because the one before may still wait.
-HeldElection::Move HeldElection::ask(NodeId node, bool reads, const sim::World& world, Budget& left,
+HeldElectionTactic::Move HeldElectionTactic::sendRequest(NodeId node, bool reads, const sim::World& world, FaultBudget& left,
                                      Dice& dice)
 {
     const auto clients = world.settings().clients;

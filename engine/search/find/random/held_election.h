@@ -21,13 +21,13 @@ namespace lightcone::search::find {
 /// election that follows, may let the old leader return, and delivers them in a random order. Then
 /// it writes at the new leader and reads at the old one. Independent random faults almost never
 /// make such a run. It knows a protocol only by its roles.
-class HeldElection
+class HeldElectionTactic
 {
 public:
     /// Whether the cluster has members that can replace a leader, and the budget allows it.
-    static bool isPossible(const scenario::parser::Plan&, const Budget&);
+    static bool isPossible(const scenario::parser::Plan&, const FaultBudget&);
 
-    HeldElection(const scenario::parser::Plan&, const Requests&);
+    HeldElectionTactic(const scenario::parser::Plan&, const RequestGenerator&);
 
     /// Whether it has waited for this step. Then next() is due at once.
     bool awaits(const node::Observation&);
@@ -40,12 +40,12 @@ public:
     };
 
     /// Charges the move to the budget.
-    Move next(const sim::World&, Budget& left, Dice&);
+    Move next(const sim::World&, FaultBudget& left, Dice&);
     [[nodiscard]] bool isOver() const { return m_stage == Stage::Over; }
 
     /// The messages under way between two members whose link is not cut.
     static std::vector<sim::Packet> messagesOnOpenLinks(const sim::World&);
-    static Move holdBack(const sim::Packet&, const sim::World&, Budget&);
+    static Move holdBack(const sim::Packet&, const sim::World&, FaultBudget&);
     static Move deliveryOf(EventId message, const sim::World&, Duration pause);
 
 private:
@@ -61,20 +61,20 @@ private:
         Over,
     };
 
-    Move depose(const sim::World&, Budget&, Dice&);
-    Move hold(const sim::World&, Budget&, Dice&);
-    Move letReturn(Dice&);
-    Move cutAgain(Budget&, Dice&);
+    Move depose(const sim::World&, FaultBudget&, Dice&);
+    Move hold(const sim::World&, FaultBudget&, Dice&);
+    Move reconnectOldLeader(Dice&);
+    Move cutAgain(FaultBudget&, Dice&);
     Move release(const sim::World&, Dice&);
-    Move ask(NodeId, bool reads, const sim::World&, Budget&, Dice&);
-    [[nodiscard]] bool leads(const node::Sight&) const;
+    Move sendRequest(NodeId, bool reads, const sim::World&, FaultBudget&, Dice&);
+    [[nodiscard]] bool isLeader(const node::Sight&) const;
     [[nodiscard]] NodeId otherLeader(const sim::World&) const;
 
-    const Requests* m_requests;
+    const RequestGenerator* m_requests;
     const describe::Shape* m_roles = nullptr;
     std::size_t m_roleField = 0;
     std::optional<ScalarField> m_role;
-    std::vector<std::int64_t> m_seen; ///< the role of each member
+    std::vector<std::int64_t> m_memberRoles; ///< the role of each member
     Stage m_stage = Stage::Depose;
     NodeId m_leader{}; ///< the old one
     std::vector<NodeId> m_minority; ///< it and those that are cut off with it

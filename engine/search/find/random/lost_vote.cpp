@@ -9,13 +9,13 @@ namespace lightcone::search::find {
 
 using namespace std::chrono_literals;
 
-bool LostVote::isPossible(const scenario::parser::Plan& plan, const Budget& budget)
+bool LostVoteTactic::isPossible(const scenario::parser::Plan& plan, const FaultBudget& budget)
 {
-    return budget.replaced > 0 && budget.pauses > 0 && HeldElection::isPossible(plan, budget)
+    return budget.replaced > 0 && budget.pauses > 0 && HeldElectionTactic::isPossible(plan, budget)
         && plan.protocol->card().state->fieldWith(describe::Facet::Votes);
 }
 
-LostVote::LostVote(const scenario::parser::Plan& plan, const Requests& requests)
+LostVoteTactic::LostVoteTactic(const scenario::parser::Plan& plan, const RequestGenerator& requests)
     : m_requests(&requests)
     , m_rescue(&node::rescueOf(*plan.protocol))
 {
@@ -23,7 +23,7 @@ LostVote::LostVote(const scenario::parser::Plan& plan, const Requests& requests)
     m_votesField = state.fields[state.fieldWith(describe::Facet::Votes).value()].name;
 }
 
-LostVote::Move LostVote::next(const sim::World& world, Budget& left, Dice& dice)
+LostVoteTactic::Move LostVoteTactic::next(const sim::World& world, FaultBudget& left, Dice& dice)
 {
     constexpr std::uint32_t maxPolls = 600;
     auto move = moveIfDue(world, left, dice);
@@ -38,7 +38,7 @@ LostVote::Move LostVote::next(const sim::World& world, Budget& left, Dice& dice)
     return std::move(*move);
 }
 
-std::optional<LostVote::Move> LostVote::moveIfDue(const sim::World& world, Budget& left, Dice& dice)
+std::optional<LostVoteTactic::Move> LostVoteTactic::moveIfDue(const sim::World& world, FaultBudget& left, Dice& dice)
 {
     switch (m_stage) {
     case Stage::Depose:
@@ -58,7 +58,7 @@ std::optional<LostVote::Move> LostVote::moveIfDue(const sim::World& world, Budge
         }
         return write(m_minority.front(), world, left, dice);
     case Stage::Release:
-        return HeldElection::deliveryOf(m_held, world, dice.below(10) * 1ms);
+        return HeldElectionTactic::deliveryOf(m_held, world, dice.below(10) * 1ms);
     case Stage::Resume:
         return Move{sim::Resume{m_candidate}, {}, 10ms};
     case Stage::WriteAtCandidate:
@@ -69,7 +69,7 @@ std::optional<LostVote::Move> LostVote::moveIfDue(const sim::World& world, Budge
     return std::nullopt;
 }
 
-std::optional<LostVote::Move> LostVote::depose(const sim::World& world, Budget& left, Dice& dice)
+std::optional<LostVoteTactic::Move> LostVoteTactic::depose(const sim::World& world, FaultBudget& left, Dice& dice)
 {
     m_majority.clear();
     for (const auto& sight : world.sights()) {
@@ -97,10 +97,10 @@ std::optional<LostVote::Move> LostVote::depose(const sim::World& world, Budget& 
 }
 
 /// Holds back one request of the first node that votes for itself in a later epoch.
-std::optional<LostVote::Move> LostVote::hold(const sim::World& world, Budget& left, Dice& dice)
+std::optional<LostVoteTactic::Move> LostVoteTactic::hold(const sim::World& world, FaultBudget& left, Dice& dice)
 {
     const auto sights = world.sights();
-    auto packets = HeldElection::messagesOnOpenLinks(world);
+    auto packets = HeldElectionTactic::messagesOnOpenLinks(world);
     std::erase_if(packets, [&](const sim::Packet& packet) {
         const auto& sender = sights[packet.from];
         return packet.sent + 1ms < world.instant()
@@ -113,10 +113,10 @@ std::optional<LostVote::Move> LostVote::hold(const sim::World& world, Budget& le
     const auto& packet = packets[dice.below(packets.size())];
     m_candidate = sights[packet.from].id;
     m_held = packet.name;
-    return HeldElection::holdBack(packet, world, left);
+    return HeldElectionTactic::holdBack(packet, world, left);
 }
 
-std::optional<LostVote::Move> LostVote::pause(const sim::World& world, Budget& left, Dice& dice)
+std::optional<LostVoteTactic::Move> LostVoteTactic::pause(const sim::World& world, FaultBudget& left, Dice& dice)
 {
     auto voters = votesOf(world, m_candidate);
     std::erase(voters, m_candidate);
@@ -129,7 +129,7 @@ std::optional<LostVote::Move> LostVote::pause(const sim::World& world, Budget& l
 }
 
 /// Each write has another client, because the one before may still wait.
-LostVote::Move LostVote::write(NodeId node, const sim::World& world, Budget& left, Dice& dice) const
+LostVoteTactic::Move LostVoteTactic::write(NodeId node, const sim::World& world, FaultBudget& left, Dice& dice) const
 {
     const auto kind = m_requests->firstKind(false);
     Move move{.pause = (15 + dice.below(15)) * 1ms};
@@ -142,7 +142,7 @@ LostVote::Move LostVote::write(NodeId node, const sim::World& world, Budget& lef
     return move;
 }
 
-std::vector<NodeId> LostVote::votesOf(const sim::World& world, NodeId node) const
+std::vector<NodeId> LostVoteTactic::votesOf(const sim::World& world, NodeId node) const
 {
     const auto sights = world.sights();
     const auto field = std::ranges::find(sights, node, &node::Sight::id)->node->field(m_votesField);

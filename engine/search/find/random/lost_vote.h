@@ -13,17 +13,17 @@ namespace lightcone::search::find {
 /// a candidate that lacks one vote. A node that has voted gets a new disk and joins the old leader,
 /// which takes a write. Then the candidate gets its last vote. It knows a protocol only by its
 /// positions and by the field that has its votes.
-class LostVote
+class LostVoteTactic
 {
 public:
-    using Move = HeldElection::Move;
+    using Move = HeldElectionTactic::Move;
 
-    static bool isPossible(const scenario::parser::Plan&, const Budget&);
+    static bool isPossible(const scenario::parser::Plan&, const FaultBudget&);
 
-    LostVote(const scenario::parser::Plan&, const Requests&);
+    LostVoteTactic(const scenario::parser::Plan&, const RequestGenerator&);
 
     /// Charges the move to the budget.
-    Move next(const sim::World&, Budget& left, Dice&);
+    Move next(const sim::World&, FaultBudget& left, Dice&);
     [[nodiscard]] bool isOver() const { return m_stage == Stage::Over; }
 
 private:
@@ -40,14 +40,14 @@ private:
         Over,
     };
 
-    std::optional<Move> moveIfDue(const sim::World&, Budget&, Dice&);
-    std::optional<Move> depose(const sim::World&, Budget&, Dice&);
-    std::optional<Move> hold(const sim::World&, Budget&, Dice&);
-    std::optional<Move> pause(const sim::World&, Budget&, Dice&);
-    Move write(NodeId, const sim::World&, Budget&, Dice&) const;
+    std::optional<Move> moveIfDue(const sim::World&, FaultBudget&, Dice&);
+    std::optional<Move> depose(const sim::World&, FaultBudget&, Dice&);
+    std::optional<Move> hold(const sim::World&, FaultBudget&, Dice&);
+    std::optional<Move> pause(const sim::World&, FaultBudget&, Dice&);
+    Move write(NodeId, const sim::World&, FaultBudget&, Dice&) const;
     [[nodiscard]] std::vector<NodeId> votesOf(const sim::World&, NodeId) const;
 
-    const Requests* m_requests;
+    const RequestGenerator* m_requests;
     const node::Rescue* m_rescue;
     std::string m_votesField;
     Stage m_stage = Stage::Depose;

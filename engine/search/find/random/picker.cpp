@@ -37,38 +37,38 @@ enum class Kind : std::uint8_t {
     RepairDisk,
 };
 
-struct Weight
+struct ActWeight
 {
     Kind kind;
     std::uint32_t weight;
-    std::uint32_t Budget::*amount; ///< nullptr: free
+    std::uint32_t FaultBudget::*amount; ///< nullptr: free
 };
 
 constexpr std::array weights{
-    Weight{Kind::Request, 12, &Budget::requests},
-    Weight{Kind::Crash, 4, &Budget::crashes},
-    Weight{Kind::Pause, 1, &Budget::pauses},
-    Weight{Kind::Cut, 4, &Budget::cuts},
-    Weight{Kind::Lose, 3, &Budget::lost},
-    Weight{Kind::Double, 2, &Budget::doubled},
-    Weight{Kind::Delay, 3, &Budget::late},
-    Weight{Kind::Reorder, 2, &Budget::reordered},
-    Weight{Kind::Disk, 1, &Budget::disks},
-    Weight{Kind::Clock, 2, &Budget::clocks},
-    Weight{Kind::Forget, 2, &Budget::forgetful},
-    Weight{Kind::Narrow, 3, &Budget::narrow},
-    Weight{Kind::Close, 3, &Budget::closed},
-    Weight{Kind::Replace, 4, &Budget::replaced},
-    Weight{Kind::Save, 4, &Budget::restored},
-    Weight{Kind::Restore, 6, &Budget::restored},
-    Weight{Kind::Restart, 10, &Budget::restarts},
-    Weight{Kind::Start, 2, nullptr},
-    Weight{Kind::Resume, 3, nullptr},
-    Weight{Kind::Heal, 3, nullptr},
-    Weight{Kind::RepairDisk, 1, nullptr},
+    ActWeight{Kind::Request, 12, &FaultBudget::requests},
+    ActWeight{Kind::Crash, 4, &FaultBudget::crashes},
+    ActWeight{Kind::Pause, 1, &FaultBudget::pauses},
+    ActWeight{Kind::Cut, 4, &FaultBudget::cuts},
+    ActWeight{Kind::Lose, 3, &FaultBudget::lost},
+    ActWeight{Kind::Double, 2, &FaultBudget::doubled},
+    ActWeight{Kind::Delay, 3, &FaultBudget::late},
+    ActWeight{Kind::Reorder, 2, &FaultBudget::reordered},
+    ActWeight{Kind::Disk, 1, &FaultBudget::disks},
+    ActWeight{Kind::Clock, 2, &FaultBudget::clocks},
+    ActWeight{Kind::Forget, 2, &FaultBudget::forgetful},
+    ActWeight{Kind::Narrow, 3, &FaultBudget::narrow},
+    ActWeight{Kind::Close, 3, &FaultBudget::closed},
+    ActWeight{Kind::Replace, 4, &FaultBudget::replaced},
+    ActWeight{Kind::Save, 4, &FaultBudget::restored},
+    ActWeight{Kind::Restore, 6, &FaultBudget::restored},
+    ActWeight{Kind::Restart, 10, &FaultBudget::restarts},
+    ActWeight{Kind::Start, 2, nullptr},
+    ActWeight{Kind::Resume, 3, nullptr},
+    ActWeight{Kind::Heal, 3, nullptr},
+    ActWeight{Kind::RepairDisk, 1, nullptr},
 };
 
-const Weight& chooseKind(const Swarm& swarm, const Budget& left, Dice& dice)
+const ActWeight& chooseKind(const SwarmProfile& swarm, const FaultBudget& left, Dice& dice)
 {
     std::array<std::uint32_t, weights.size()> ends{};
     std::uint32_t sum = 0;
@@ -103,10 +103,10 @@ sim::Action withOtherSide(sim::Partition partition, const sim::World& world)
 }
 
 /// Makes one act.
-class Maker
+class ActFactory
 {
 public:
-    Maker(const sim::World& world, Dice& dice)
+    ActFactory(const sim::World& world, Dice& dice)
         : m_world(world)
         , m_dice(dice)
     {
@@ -180,12 +180,12 @@ public:
     }
 
     /// A rule for the next few messages, at most `most`.
-    sim::AddRule rule(sim::RuleAction action, std::uint32_t maximum, const Traffic& traffic)
+    sim::AddRule rule(sim::RuleAction action, std::uint32_t maximum, const RecentFlows& traffic)
     {
         sim::Rule rule;
         rule.action = action;
         rule.limit = 1 + static_cast<std::uint32_t>(m_dice.below(maximum));
-        if (const auto flow = m_dice.chance(0.6) ? traffic.any(m_dice) : std::nullopt) {
+        if (const auto flow = m_dice.chance(0.6) ? traffic.randomFlow(m_dice) : std::nullopt) {
             rule.message = nameIn(*m_world.protocol().card().message, flow->tag);
             rule.from = flow->from;
             rule.to = flow->to;
@@ -273,11 +273,11 @@ private:
 
 } // namespace
 
-Swarm Picker::swarm(Dice& dice) const
+SwarmProfile ActPicker::randomProfile(Dice& dice) const
 {
-    Swarm swarm;
-    swarm.aims = dice.chance(0.5);
-    for (auto* chance : {&swarm.aimedCrash, &swarm.company, &swarm.aimedRequest}) {
+    SwarmProfile swarm;
+    swarm.usesTrigger = dice.chance(0.5);
+    for (auto* chance : {&swarm.aimedCrash, &swarm.extraIsolationChance, &swarm.aimedRequest}) {
         *chance = dice.chance(0.6) ? 0 : 0.7;
     }
     std::array<bool, weights.size()> used{};
@@ -289,10 +289,10 @@ Swarm Picker::swarm(Dice& dice) const
         }
         const bool always = kind == Kind::Request || kind >= Kind::Restart;
         // Most runs that aim keep their budget for that, and let their cuts last.
-        const bool rare = swarm.aims && (kind == Kind::Heal || !always);
+        const bool rare = swarm.usesTrigger && (kind == Kind::Heal || !always);
         used[i] = rare ? dice.chance(0.15) : always || dice.chance(0.6);
     }
-    used.front() = !swarm.aims || dice.chance(0.5); // requests at random times
+    used.front() = !swarm.usesTrigger || dice.chance(0.5); // requests at random times
     const double variety = dice.chance(0.5) ? 0.5 : 0.15;
     for (std::size_t kind = 0; kind < m_requests.size(); ++kind) {
         if (dice.chance(variety)) {
@@ -314,11 +314,11 @@ Swarm Picker::swarm(Dice& dice) const
     return swarm;
 }
 
-std::optional<sim::Action> Picker::pick(const sim::World& world, const Traffic& traffic,
-                                        const Swarm& swarm, Budget& left, Dice& dice) const
+std::optional<sim::Action> ActPicker::pick(const sim::World& world, const RecentFlows& traffic,
+                                        const SwarmProfile& swarm, FaultBudget& left, Dice& dice) const
 {
     const auto& chosen = chooseKind(swarm, left, dice);
-    Maker make(world, dice);
+    ActFactory make(world, dice);
     std::optional<sim::Action> action;
     std::uint32_t cost = 1;
     const auto rule = [&](sim::RuleAction how, Duration delay) {
@@ -404,8 +404,8 @@ std::optional<sim::Action> Picker::pick(const sim::World& world, const Traffic& 
     return action;
 }
 
-std::optional<sim::Action> Picker::requestTo(NodeId node, const sim::World& world,
-                                             const Swarm& swarm, Budget& left, Dice& dice) const
+std::optional<sim::Action> ActPicker::requestTo(NodeId node, const sim::World& world,
+                                             const SwarmProfile& swarm, FaultBudget& left, Dice& dice) const
 {
     const auto clients = world.settings().clients;
     if (left.requests == 0 || swarm.requests.empty() || clients == 0) {
@@ -421,14 +421,14 @@ std::optional<sim::Action> Picker::requestTo(NodeId node, const sim::World& worl
     return request;
 }
 
-std::optional<sim::Action> Picker::faultAt(NodeId node, const sim::World& world, const Swarm& swarm,
-                                           Budget& left, Dice& dice)
+std::optional<sim::Action> ActPicker::faultAt(NodeId node, const sim::World& world, const SwarmProfile& swarm,
+                                           FaultBudget& left, Dice& dice)
 {
     if (left.cuts > 0 && (left.crashes == 0 || !dice.chance(swarm.aimedCrash))) {
         --left.cuts;
         sim::Partition partition{{{node}}};
-        if (const auto other = Maker(world, dice).anyMember();
-            other != node && dice.chance(swarm.company)) {
+        if (const auto other = ActFactory(world, dice).anyMember();
+            other != node && dice.chance(swarm.extraIsolationChance)) {
             partition.groups.front().push_back(other);
         }
         return withOtherSide(std::move(partition), world);
@@ -440,10 +440,10 @@ std::optional<sim::Action> Picker::faultAt(NodeId node, const sim::World& world,
     return sim::Crash{node};
 }
 
-std::vector<sim::Action> repairsFor(const sim::World& world, Repairs which)
+std::vector<sim::Action> repairsFor(const sim::World& world, RepairPolicy which)
 {
     std::vector<sim::Action> repairs;
-    if (which == Repairs::None) {
+    if (which == RepairPolicy::None) {
         return repairs;
     }
     const auto network = world.networkState();
@@ -466,7 +466,7 @@ std::vector<sim::Action> repairsFor(const sim::World& world, Repairs which)
         }
         if (node.life == trace::Life::Paused) {
             repairs.emplace_back(sim::Resume{member.id});
-        } else if (node.life == trace::Life::Crashed && which == Repairs::All
+        } else if (node.life == trace::Life::Crashed && which == RepairPolicy::All
                    && !world.whyNot(sim::Restart{member.id})) {
             repairs.emplace_back(sim::Restart{member.id});
         }

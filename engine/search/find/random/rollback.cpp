@@ -12,7 +12,7 @@ constexpr std::int64_t electionShare = 20;
 
 } // namespace
 
-Rollback::Rollback(const sim::World& world, const Requests& requests, const Budget& budget,
+DiskRollbackTactic::DiskRollbackTactic(const sim::World& world, const RequestGenerator& requests, const FaultBudget& budget,
                    Instant from, Instant until, Dice& dice)
     : m_requests(&requests)
 {
@@ -46,24 +46,24 @@ Rollback::Rollback(const sim::World& world, const Requests& requests, const Budg
         }
     }
     for (const auto node : restored) {
-        m_acts.push_back({sim::RestoreDisk{node}, &Budget::restored});
+        m_acts.push_back({sim::RestoreDisk{node}, &FaultBudget::restored});
     }
     for (const auto node : unaware ? restored : std::vector<NodeId>()) {
-        m_acts.push_back({sim::Restart{unaware}, &Budget::restarts});
+        m_acts.push_back({sim::Restart{unaware}, &FaultBudget::restarts});
         m_acts.push_back({sim::Heal{unaware, node}});
     }
     wait(electionShare);
     addWrites(dice.below(5));
     if (dice.chance(0.7)) {
         for (const auto node : restored) {
-            m_acts.push_back({sim::Crash{node}, &Budget::crashes});
-            m_acts.push_back({sim::Restart{node}, &Budget::restarts});
+            m_acts.push_back({sim::Crash{node}, &FaultBudget::crashes});
+            m_acts.push_back({sim::Restart{node}, &FaultBudget::restarts});
         }
         wait(electionShare);
     }
     m_acts.push_back({sim::HealAll{}});
     for (const auto node : world.setup()->ids()) {
-        m_acts.push_back({sim::Restart{node}, &Budget::restarts});
+        m_acts.push_back({sim::Restart{node}, &FaultBudget::restarts});
     }
     wait(electionShare);
     std::int64_t shares = 0;
@@ -73,21 +73,21 @@ Rollback::Rollback(const sim::World& world, const Requests& requests, const Budg
     m_share = (until - from) / shares;
 }
 
-void Rollback::addWrites(std::uint64_t count)
+void DiskRollbackTactic::addWrites(std::uint64_t count)
 {
-    m_acts.insert(m_acts.end(), count, {sim::Request{}, &Budget::requests, 2});
+    m_acts.insert(m_acts.end(), count, {sim::Request{}, &FaultBudget::requests, 2});
 }
 
-void Rollback::addAbsence(NodeId node, Dice& dice)
+void DiskRollbackTactic::addAbsence(NodeId node, Dice& dice)
 {
     if (dice.chance(0.6)) {
-        m_acts.push_back({sim::Crash{node}, &Budget::crashes});
+        m_acts.push_back({sim::Crash{node}, &FaultBudget::crashes});
     } else {
-        m_acts.push_back({sim::Isolate{node}, &Budget::cuts});
+        m_acts.push_back({sim::Isolate{node}, &FaultBudget::cuts});
     }
 }
 
-Rollback::Move Rollback::next(const sim::World& world, Budget& left, Dice& dice)
+DiskRollbackTactic::Move DiskRollbackTactic::next(const sim::World& world, FaultBudget& left, Dice& dice)
 {
     auto [action, cost, pause] = m_acts[m_next++];
     Move move{.pause = m_share * pause};

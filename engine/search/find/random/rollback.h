@@ -10,23 +10,23 @@ namespace lightcone::search::find {
 
 /// Lets some members return from older copies of their disks while others are away. They take
 /// writes and may restart, and then all meet again. Who does what is drawn for each run.
-class Rollback
+class DiskRollbackTactic
 {
 public:
-    using Move = HeldElection::Move;
+    using Move = HeldElectionTactic::Move;
 
     /// Its acts lie between these two instants.
-    Rollback(const sim::World&, const Requests&, const Budget&, Instant from, Instant until, Dice&);
+    DiskRollbackTactic(const sim::World&, const RequestGenerator&, const FaultBudget&, Instant from, Instant until, Dice&);
 
     /// Charges the move to the budget. It leaves out what is impossible or beyond the budget.
-    Move next(const sim::World&, Budget& left, Dice&);
+    Move next(const sim::World&, FaultBudget& left, Dice&);
     [[nodiscard]] bool isOver() const { return m_next == m_acts.size(); }
 
 private:
     struct PlannedAct
     {
         sim::Action action; ///< a Request has no body yet
-        std::uint32_t Budget::*cost = nullptr;
+        std::uint32_t FaultBudget::*cost = nullptr;
         std::int64_t pause = 0; ///< after it, as a share of all pauses
     };
 
@@ -34,7 +34,7 @@ private:
     void addAbsence(NodeId, Dice&);
     void wait(std::int64_t share) { m_acts.back().pause += share; }
 
-    const Requests* m_requests;
+    const RequestGenerator* m_requests;
     std::vector<PlannedAct> m_acts;
     std::size_t m_next = 0;
     Duration m_share{};

@@ -69,7 +69,7 @@ std::uint64_t StateHash::operator()(const sim::World& world) const
     boost::container::small_vector<std::int64_t, 16> values(sights.size());
     for (const auto& field : m_fields) {
         std::ranges::transform(states, values.begin(), [&](describe::Object state) {
-            return state.address != nullptr ? field.value.in(state) : 0;
+            return state.address != nullptr ? field.value.readFrom(state) : 0;
         });
         const auto minimum = std::ranges::min(values);
         for (std::size_t i = 0; i < values.size(); ++i) {

@@ -5,7 +5,7 @@
 
 namespace lightcone::search::find {
 
-Trigger::Trigger(const node::Card& card, Dice& dice)
+FaultTrigger::FaultTrigger(const node::Card& card, Dice& dice)
     : m_state(card.state.get())
     , m_chance(dice.chance(0.7) ? 0.9 : 0.3)
 {
@@ -23,15 +23,15 @@ Trigger::Trigger(const node::Card& card, Dice& dice)
     chooseField(dice);
 }
 
-void Trigger::chooseField(Dice& dice)
+void FaultTrigger::chooseField(Dice& dice)
 {
     const bool ofRole = m_numbers.empty() || (m_role && dice.chance(0.55));
     m_field = ofRole ? m_role : m_numbers[dice.below(m_numbers.size())];
     m_reader.reset();
-    m_seen.clear();
+    m_lastValues.clear();
 }
 
-bool Trigger::fires(const node::Observation& step, Dice& dice)
+bool FaultTrigger::fires(const node::Observation& step, Dice& dice)
 {
     if (!m_field) {
         return false;
@@ -39,18 +39,18 @@ bool Trigger::fires(const node::Observation& step, Dice& dice)
     const auto sight = std::ranges::find(step.nodes, step.node, &node::Sight::id);
     if (!m_reader) {
         m_reader.emplace(*sight->node, *m_field);
-        m_seen.resize(step.nodes.size());
+        m_lastValues.resize(step.nodes.size());
     }
     const auto state = sight->node->object();
-    const auto now = m_reader->in(state);
+    const auto now = m_reader->readFrom(state);
     const auto before =
-        std::exchange(m_seen[static_cast<std::size_t>(sight - step.nodes.begin())], now);
+        std::exchange(m_lastValues[static_cast<std::size_t>(sight - step.nodes.begin())], now);
     if (step.restarted || before.value_or(now) == now) {
         return false;
     }
     const auto leads = [&] {
         const auto& roles = m_state->fields[*m_role].shape->enumerators;
-        return roles[static_cast<std::size_t>(ScalarField(*sight->node, *m_role).in(state))].tone
+        return roles[static_cast<std::size_t>(ScalarField(*sight->node, *m_role).readFrom(state))].tone
             == describe::Tone::Strong;
     };
     if ((m_leadersOnly && !leads()) || !dice.chance(m_chance)) {

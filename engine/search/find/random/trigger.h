@@ -14,10 +14,10 @@ namespace lightcone::search::find {
 
 /// Notices the steps in which a node takes a leading role or changes a number of its state. A fault
 /// right after such a step meets a decision that no other node knows yet. Random times rarely do.
-class Trigger
+class FaultTrigger
 {
 public:
-    Trigger(const node::Card&, Dice&);
+    FaultTrigger(const node::Card&, Dice&);
 
     /// Whether a fault is to follow this step.
     bool fires(const node::Observation&, Dice&);
@@ -32,7 +32,7 @@ private:
     std::optional<ScalarField> m_reader; ///< of m_field, from the first step on
     bool m_leadersOnly = false;
     double m_chance = 0;
-    std::vector<std::optional<std::int64_t>> m_seen; ///< the field's value in each member
+    std::vector<std::optional<std::int64_t>> m_lastValues; ///< the field's value in each member
 };
 
 } // namespace lightcone::search::find

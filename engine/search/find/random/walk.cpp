@@ -44,7 +44,7 @@ std::string lineOf(const sim::Action& action, const scenario::parser::Plan& plan
 }
 
 /// The scenario's acts with another seed; nothing if it does not do the same acts in time.
-std::optional<Past> pastWith(const scenario::parser::PlanPtr& seeded, const SearchContext& context)
+std::optional<ScenarioActs> pastWith(const scenario::parser::PlanPtr& seeded, const SearchContext& context)
 {
     const bool waits =
         std::ranges::any_of(seeded->lines, [](const scenario::parser::PlannedLine& line) {
@@ -54,7 +54,7 @@ std::optional<Past> pastWith(const scenario::parser::PlanPtr& seeded, const Sear
         || seeded->settings.seed == context.plan->settings.seed) {
         return context.past;
     }
-    auto past = pastOf(seeded, {.until = context.end});
+    auto past = recordActs(seeded, {.until = context.end});
     const bool same = past
         && std::ranges::equal(past->acts, context.past.acts, {}, &TimedAct::text, &TimedAct::text)
         && past->acts.back().at <= context.end;
@@ -75,13 +75,13 @@ bool savesADisk(const scenario::parser::PlannedLine& line)
 
 } // namespace
 
-Result<SearchContext> contextOf(const scenario::parser::PlanPtr& plan, const Search& goal)
+Result<SearchContext> contextOf(const scenario::parser::PlanPtr& plan, const SearchGoal& goal)
 {
-    auto past = pastOf(plan);
+    auto past = recordActs(plan);
     if (!past) {
         return past.error();
     }
-    auto requests = Requests::make(plan, goal.requests);
+    auto requests = RequestGenerator::make(plan, goal.requests);
     if (!requests) {
         return requests.error();
     }
@@ -94,7 +94,7 @@ Result<SearchContext> contextOf(const scenario::parser::PlanPtr& plan, const Sea
     if (goal.anomaly != Anomaly::None && !goal.question.empty()) {
         return fail("expected either a query or an anomaly to search for");
     }
-    if (const auto judgeable = checkJudgeable(goal.anomaly, *plan); !judgeable) {
+    if (const auto judgeable = requireCheckable(goal.anomaly, *plan); !judgeable) {
         return judgeable.error();
     }
     if (goal.anomaly == Anomaly::ErasedWrite && goal.budget.restored == 0
@@ -102,7 +102,7 @@ Result<SearchContext> contextOf(const scenario::parser::PlanPtr& plan, const Sea
         return fail("expected restored disks in the budget, or a scenario that saves a disk");
     }
     // A load has more requests than a person who limits them has allowed.
-    const bool mayLoad = std::ranges::count(goal.chosen, "requests") == 0;
+    const bool mayLoad = std::ranges::count(goal.explicitBudgets, "requests") == 0;
     std::optional<analysis::query::Query> question;
     if (!goal.question.empty()) {
         auto read = analysis::query::Query::parse(
@@ -117,7 +117,7 @@ Result<SearchContext> contextOf(const scenario::parser::PlanPtr& plan, const Sea
                           {},
                           mayLoad ? loadsFor(*plan) : std::vector<scenario::parser::PlannedLine>(),
                           std::move(question),
-                          Picker(std::move(*requests)),
+                          ActPicker(std::move(*requests)),
                           StateHash(*plan),
                           goal.budget,
                           Instant(goal.from),
@@ -127,18 +127,18 @@ Result<SearchContext> contextOf(const scenario::parser::PlanPtr& plan, const Sea
         if (!line) {
             return line.error();
         }
-        context.own.push_back(std::move(*line));
+        context.scenarioLines.push_back(std::move(*line));
     }
     context.end = std::max(context.past.end, context.from) + goal.settle;
     context.within = goal.within;
     context.anomaly = goal.anomaly;
-    context.repairs = goal.leavesFaults ? Repairs::None
-        : goal.budget.restarts == 0     ? Repairs::AllButCrashes
-                                        : Repairs::All;
+    context.repairs = goal.leavesFaults ? RepairPolicy::None
+        : goal.budget.restarts == 0     ? RepairPolicy::AllButCrashes
+                                        : RepairPolicy::All;
     return context;
 }
 
-Origin::Origin(const SearchContext& context, std::uint64_t seed)
+SeedSetup::SeedSetup(const SearchContext& context, std::uint64_t seed)
 {
     auto seeded = std::make_shared<scenario::parser::Plan>(*context.plan);
     seeded->settings.seed = seed;
@@ -147,7 +147,7 @@ Origin::Origin(const SearchContext& context, std::uint64_t seed)
     for (const auto& act : past ? past->acts : context.past.acts) {
         times.push_back(act.at);
     }
-    for (const auto& line : context.own) {
+    for (const auto& line : context.scenarioLines) {
         own.push_back(boundLoad(line, *plan));
     }
     for (const auto& line : context.loads) {
@@ -155,10 +155,10 @@ Origin::Origin(const SearchContext& context, std::uint64_t seed)
     }
 }
 
-Moment::Moment(const SearchContext& context, std::shared_ptr<const Origin> begin)
+RunSnapshot::RunSnapshot(const SearchContext& context, std::shared_ptr<const SeedSetup> begin)
     : origin(std::move(begin))
     , world(*origin->plan->protocol, origin->plan->setup, origin->plan->settings)
-    , left(context.budget)
+    , remainingBudget(context.budget)
     , paused(origin->plan->setup->members.size(), false)
 {
     if (!context.question && !needsTrace(context.anomaly)) {
@@ -166,7 +166,7 @@ Moment::Moment(const SearchContext& context, std::shared_ptr<const Origin> begin
     }
 }
 
-std::vector<TimedAct> Moment::lines() const
+std::vector<TimedAct> RunSnapshot::lines() const
 {
     std::vector<TimedAct> lines;
     for (const auto& act : acts) {
@@ -178,10 +178,10 @@ std::vector<TimedAct> Moment::lines() const
     return lines;
 }
 
-Walk::Walk(const SearchContext& context, Moment start, Dice dice,
+RandomWalk::RandomWalk(const SearchContext& context, RunSnapshot start, Dice dice,
            const std::unordered_set<std::uint64_t>& known)
     : m_context(context)
-    , m_at(std::move(start))
+    , m_state(std::move(start))
     , m_dice(dice)
     , m_known(known)
 {
@@ -193,48 +193,48 @@ Walk::Walk(const SearchContext& context, Moment start, Dice dice,
     }
 }
 
-WalkResult Walk::run(Kind kind)
+WalkResult RandomWalk::run(Kind kind)
 {
-    const auto first = m_at.world.last();
-    const auto swarm = m_context.picker.swarm(m_dice);
-    if (kind == Kind::Random && m_at.acts.empty() && m_context.from == Instant{}
+    const auto first = m_state.world.last();
+    const auto swarm = m_context.picker.randomProfile(m_dice);
+    if (kind == Kind::Random && m_state.acts.empty() && m_context.from == Instant{}
         && m_dice.chance(0.25)) {
         beginLoad();
     }
     if (kind != Kind::Undisturbed) {
-        m_nextAct = std::max(m_context.from, later(swarm.gap));
+        m_nextAct = std::max(m_context.from, nextActTime(swarm.gap));
     }
     if (kind == Kind::HoldsElection) {
         m_election.emplace(*m_context.plan, m_context.picker.requests());
     } else if (kind == Kind::LosesVote) {
         m_lostVote.emplace(*m_context.plan, m_context.picker.requests());
     } else if (kind == Kind::RollsBack) {
-        m_rollback.emplace(m_at.world, m_context.picker.requests(), m_at.left, m_nextAct,
+        m_rollback.emplace(m_state.world, m_context.picker.requests(), m_state.remainingBudget, m_nextAct,
                            std::max(m_nextAct, m_context.end), m_dice);
-    } else if (kind == Kind::Random && swarm.aims) {
+    } else if (kind == Kind::Random && swarm.usesTrigger) {
         m_trigger.emplace(m_context.plan->protocol->card(), m_dice);
     }
     bool found = checkLastStep();
-    const auto& own = m_at.origin->times;
-    while (!found && m_at.world.instant() < m_context.end && m_result.steps < maxStepsPerRun) {
-        const auto ownAt = m_at.next < own.size() ? own[m_at.next] : Instant::max();
+    const auto& own = m_state.origin->times;
+    while (!found && m_state.world.instant() < m_context.end && m_result.steps < maxStepsPerRun) {
+        const auto ownAt = m_state.next < own.size() ? own[m_state.next] : Instant::max();
         if (passTime(std::min(ownAt, m_context.end))) {
             break;
         }
-        const auto now = m_at.world.instant();
+        const auto now = m_state.world.instant();
         if (ownAt <= now) {
-            found = performOwn();
+            found = performScenarioAct();
         } else if (m_nextAct <= now && now < m_context.end) {
-            found = m_election ? follow(m_election, swarm)
-                : m_lostVote   ? follow(m_lostVote, swarm)
-                : m_rollback   ? follow(m_rollback, swarm)
-                               : act(swarm);
+            found = m_election ? followTactic(m_election, swarm)
+                : m_lostVote   ? followTactic(m_lostVote, swarm)
+                : m_rollback   ? followTactic(m_rollback, swarm)
+                               : performRandomAct(swarm);
         }
     }
     // Without time to settle, the last acts are at the very end.
-    while (!found && !m_result.violation && m_at.next < own.size()
-           && own[m_at.next] <= m_at.world.instant()) {
-        found = performOwn();
+    while (!found && !m_result.violation && m_state.next < own.size()
+           && own[m_state.next] <= m_state.world.instant()) {
+        found = performScenarioAct();
     }
     if (m_context.within != Duration::zero() && m_result.steps < maxStepsPerRun) {
         awaitRecovery();
@@ -242,31 +242,31 @@ WalkResult Walk::run(Kind kind)
     if (m_context.anomaly != Anomaly::None && !m_result.violation) {
         detectAnomaly();
     }
-    m_result.events = m_at.world.last().value - first.value;
+    m_result.events = m_state.world.last().value - first.value;
     return finish();
 }
 
-std::optional<WalkResult> Walk::runUntil(Instant until)
+std::optional<WalkResult> RandomWalk::runUntil(Instant until)
 {
     const auto& own = m_context.past.acts;
     bool found = checkLastStep();
-    while (!found && m_at.world.instant() < until) {
-        const auto next = m_at.next < own.size() ? std::min(own[m_at.next].at, until) : until;
+    while (!found && m_state.world.instant() < until) {
+        const auto next = m_state.next < own.size() ? std::min(own[m_state.next].at, until) : until;
         m_result.steps = 0; // the scenario has run before, so it needs no limit
-        found = passTime(next) || (m_result.steps < maxStepsPerRun && next < until && performOwn());
+        found = passTime(next) || (m_result.steps < maxStepsPerRun && next < until && performScenarioAct());
     }
     return found ? std::optional(finish()) : std::nullopt;
 }
 
-std::vector<std::pair<TimedAct, sim::Action>> Walk::remainingActs()
+std::vector<std::pair<TimedAct, sim::Action>> RandomWalk::remainingActs()
 {
     std::vector<std::pair<TimedAct, sim::Action>> acts;
-    m_at.monitor = {};
-    for (; m_at.next < m_context.past.acts.size(); ++m_at.next) {
-        const auto& act = m_context.past.acts[m_at.next];
-        m_at.world.advanceTo(act.at - 1ns, nullptr);
-        m_at.world.waitUntil(act.at);
-        if (const auto action = ownAction(m_at.next)) {
+    m_state.monitor = {};
+    for (; m_state.next < m_context.past.acts.size(); ++m_state.next) {
+        const auto& act = m_context.past.acts[m_state.next];
+        m_state.world.advanceTo(act.at - 1ns, nullptr);
+        m_state.world.waitUntil(act.at);
+        if (const auto action = scenarioAction(m_state.next)) {
             acts.emplace_back(act, *action);
             perform(*action, act.text);
         }
@@ -274,49 +274,49 @@ std::vector<std::pair<TimedAct, sim::Action>> Walk::remainingActs()
     return acts;
 }
 
-WalkResult Walk::finish()
+WalkResult RandomWalk::finish()
 {
-    m_result.seed = m_at.origin->plan->settings.seed;
+    m_result.seed = m_state.origin->plan->settings.seed;
     if (m_result.violation) {
-        m_result.acts = m_at.lines();
+        m_result.acts = m_state.lines();
     }
     return std::move(m_result);
 }
 
-bool Walk::act(const Swarm& swarm)
+bool RandomWalk::performRandomAct(const SwarmProfile& swarm)
 {
     const auto& picker = m_context.picker;
-    m_nextAct = later(swarm.gap);
+    m_nextAct = nextActTime(swarm.gap);
     std::optional<sim::Action> action;
     if (m_target && m_dice.chance(swarm.aimedRequest)) {
         // The fault follows while the node works on this request.
-        action = picker.requestTo(m_target, m_at.world, swarm, m_at.left, m_dice);
-        m_nextAct = m_dice.chance(0.5) ? m_at.world.instant() : later(10ms);
+        action = picker.requestTo(m_target, m_state.world, swarm, m_state.remainingBudget, m_dice);
+        m_nextAct = m_dice.chance(0.5) ? m_state.world.instant() : nextActTime(10ms);
     } else if (m_target) {
-        action = Picker::faultAt(std::exchange(m_target, {}), m_at.world, swarm, m_at.left, m_dice);
+        action = ActPicker::faultAt(std::exchange(m_target, {}), m_state.world, swarm, m_state.remainingBudget, m_dice);
     }
     for (int tries = 0; !action && tries < 4; ++tries) {
-        action = picker.pick(m_at.world, m_at.traffic, swarm, m_at.left, m_dice);
+        action = picker.pick(m_state.world, m_state.traffic, swarm, m_state.remainingBudget, m_dice);
     }
     if (!action) {
-        m_nextAct = m_target ? m_nextAct : later(3 * swarm.gap);
+        m_nextAct = m_target ? m_nextAct : nextActTime(3 * swarm.gap);
         return false;
     }
     if (perform(*action)) {
         return true;
     }
-    noteState();
+    recordStateHash();
     return false;
 }
 
 template <class Tactic>
-bool Walk::follow(std::optional<Tactic>& tactic, const Swarm& swarm)
+bool RandomWalk::followTactic(std::optional<Tactic>& tactic, const SwarmProfile& swarm)
 {
-    const auto move = tactic->next(m_at.world, m_at.left, m_dice);
-    m_nextAct = std::chrono::ceil<std::chrono::milliseconds>(m_at.world.instant() + move.pause);
+    const auto move = tactic->next(m_state.world, m_state.remainingBudget, m_dice);
+    m_nextAct = std::chrono::ceil<std::chrono::milliseconds>(m_state.world.instant() + move.pause);
     if (tactic->isOver()) {
         tactic.reset();
-        m_nextAct += later(swarm.gap) - m_at.world.instant();
+        m_nextAct += nextActTime(swarm.gap) - m_state.world.instant();
     }
     if (!move.action) {
         return false;
@@ -324,23 +324,23 @@ bool Walk::follow(std::optional<Tactic>& tactic, const Swarm& swarm)
     if (move.text.empty() ? perform(*move.action) : perform(*move.action, move.text)) {
         return true;
     }
-    noteState();
+    recordStateHash();
     return false;
 }
 
 /// Makes the repairs. The run is a finding if the question does not hold in time.
-void Walk::awaitRecovery()
+void RandomWalk::awaitRecovery()
 {
     m_trigger.reset();
     m_election.reset();
     m_nextAct = Instant::max();
-    for (const auto& repair : repairsFor(m_at.world, m_context.repairs)) {
+    for (const auto& repair : repairsFor(m_state.world, m_context.repairs)) {
         perform(repair);
         m_result.repaired = true;
     }
     m_repaired = true;
-    const auto deadline = m_at.world.instant() + m_context.within;
-    const bool recovers = ask({}) || passTime(deadline + 1ns);
+    const auto deadline = m_state.world.instant() + m_context.within;
+    const bool recovers = evaluateQuery({}) || passTime(deadline + 1ns);
     if (!recovers && m_result.steps < maxStepsPerRun) {
         m_result.violation = Symptom{"expect eventually " + m_context.question->text() + " within "
                                       + toScenarioText(m_context.within),
@@ -352,33 +352,33 @@ void Walk::awaitRecovery()
     }
 }
 
-bool Walk::perform(const sim::Action& action)
+bool RandomWalk::perform(const sim::Action& action)
 {
     if (m_trace) {
         return perform(action, lineOf(action, *m_context.plan));
     }
-    if (!m_at.world.apply(action, {}, nullptr)) {
+    if (!m_state.world.apply(action, {}, nullptr)) {
         return false;
     }
-    m_at.acts.push_back({m_at.world.instant(), action});
-    notePauses();
+    m_state.acts.push_back({m_state.world.instant(), action});
+    updatePausedNodes();
     return checkLastStep();
 }
 
 /// The time of the next act. Whole milliseconds are easy to read.
-Instant Walk::later(Duration gap)
+Instant RandomWalk::nextActTime(Duration gap)
 {
-    return std::chrono::ceil<std::chrono::milliseconds>(m_at.world.instant()
+    return std::chrono::ceil<std::chrono::milliseconds>(m_state.world.instant()
                                                         + m_dice.exponential(gap));
 }
 
 /// Executes everything that is due before that instant and the next act. An act at that instant
 /// precedes the events at that instant, as in a scenario.
-bool Walk::passTime(Instant until)
+bool RandomWalk::passTime(Instant until)
 {
-    for (auto due = m_at.world.nextDue(); due && *due < std::min(until, m_nextAct);
-         due = m_at.world.nextDue()) {
-        m_at.world.step(m_trace.get());
+    for (auto due = m_state.world.nextDue(); due && *due < std::min(until, m_nextAct);
+         due = m_state.world.nextDue()) {
+        m_state.world.step(m_trace.get());
         if (checkLastStep()) {
             return true;
         }
@@ -386,30 +386,30 @@ bool Walk::passTime(Instant until)
             return false;
         }
     }
-    m_at.world.waitUntil(std::min(until, m_nextAct));
+    m_state.world.waitUntil(std::min(until, m_nextAct));
     return false;
 }
 
-bool Walk::performOwn()
+bool RandomWalk::performScenarioAct()
 {
-    const auto place = m_at.next++;
-    const auto action = ownAction(place);
+    const auto place = m_state.next++;
+    const auto action = scenarioAction(place);
     return action && perform(*action, m_context.past.acts[place].text);
 }
 
-Result<sim::Action> Walk::ownAction(std::size_t place)
+Result<sim::Action> RandomWalk::scenarioAction(std::size_t place)
 {
-    if (const auto& load = m_at.origin->own[place]) {
+    if (const auto& load = m_state.origin->own[place]) {
         return *load;
     }
-    const auto& act = std::get<scenario::parser::Act>(m_context.own[place].line.statement);
-    return scenario::parser::actionOf(act, {m_context.plan.get(), &cluster({}), &m_at.world});
+    const auto& act = std::get<scenario::parser::Act>(m_context.scenarioLines[place].line.statement);
+    return scenario::parser::actionOf(act, {m_context.plan.get(), &cluster({}), &m_state.world});
 }
 
-void Walk::beginLoad()
+void RandomWalk::beginLoad()
 {
-    const auto& loads = m_at.origin->loads;
-    if (loads.empty() || m_at.left.requests == 0) {
+    const auto& loads = m_state.origin->loads;
+    if (loads.empty() || m_state.remainingBudget.requests == 0) {
         return;
     }
     const auto choice = m_dice.below(loads.size());
@@ -419,35 +419,35 @@ void Walk::beginLoad()
 }
 
 /// An act that is impossible now is left out.
-bool Walk::perform(const sim::Action& action, const std::string& text)
+bool RandomWalk::perform(const sim::Action& action, const std::string& text)
 {
-    if (!m_at.world.apply(action, text, m_trace.get())) {
+    if (!m_state.world.apply(action, text, m_trace.get())) {
         return false;
     }
-    m_at.acts.push_back({m_at.world.instant(), text});
-    notePauses();
+    m_state.acts.push_back({m_state.world.instant(), text});
+    updatePausedNodes();
     return checkLastStep();
 }
 
-void Walk::notePauses()
+void RandomWalk::updatePausedNodes()
 {
-    const auto sights = m_at.world.sights();
+    const auto sights = m_state.world.sights();
     for (std::size_t i = 0; i < sights.size(); ++i) {
-        m_at.paused[i] = m_at.world.lifeOf(sights[i].id) == trace::Life::Paused;
+        m_state.paused[i] = m_state.world.lifeOf(sights[i].id) == trace::Life::Paused;
     }
 }
 
-void Walk::detectAnomaly()
+void RandomWalk::detectAnomaly()
 {
     const bool isLoss = m_context.anomaly == Anomaly::LostWrite;
-    auto verdict = checkAnomaly(m_context.anomaly, m_at.world, m_at.monitor, m_trace);
+    auto verdict = checkAnomaly(m_context.anomaly, m_state.world, m_state.monitor, m_trace);
     const auto whyUnknown = verdict.isVacuous() ? "" : verdict.text;
     if (verdict.isViolated()) {
         const auto line = isLoss                        ? expectsNoWriteLost
             : m_context.anomaly == Anomaly::ErasedWrite ? expectsNoWriteErased
                                                         : expectsLinearizable;
         m_result.violation =
-            Symptom{std::string(line), false, std::move(verdict.text), m_at.world.instant()};
+            Symptom{std::string(line), false, std::move(verdict.text), m_state.world.instant()};
     } else if (m_context.anomaly != Anomaly::NotLinearizable) {
         m_result.problem = whyUnknown; // It is the same in each run.
     } else {
@@ -456,13 +456,13 @@ void Walk::detectAnomaly()
 }
 
 /// Checks the invariants, or evaluates the query, on the newest step.
-bool Walk::checkLastStep()
+bool RandomWalk::checkLastStep()
 {
-    const auto seen = m_at.world.observation();
-    const bool isNew = seen && seen->event > m_at.observed;
+    const auto seen = m_state.world.observation();
+    const bool isNew = seen && seen->event > m_state.observed;
     if (isNew) {
-        m_at.observed = seen->event;
-        m_at.traffic.observe(*seen);
+        m_state.observed = seen->event;
+        m_state.traffic.observe(*seen);
         if (m_trigger && m_trigger->fires(*seen, m_dice) && seen->at >= m_context.from) {
             m_target = seen->node;
             m_nextAct = std::chrono::ceil<std::chrono::milliseconds>(seen->at + 1ns);
@@ -472,40 +472,40 @@ bool Walk::checkLastStep()
         }
     }
     if (m_context.question) {
-        return ask(isNew ? seen->node : NodeId{});
+        return evaluateQuery(isNew ? seen->node : NodeId{});
     }
     if (!isNew) {
         return false;
     }
-    auto broken = m_at.monitor.observe(*seen);
+    auto broken = m_state.monitor.observe(*seen);
     if (m_context.anomaly == Anomaly::LostWrite) {
         std::erase_if(broken, [&](std::size_t place) {
-            return dynamic_cast<const node::LossWitness*>(m_at.monitor.invariants()[place].get())
+            return dynamic_cast<const node::LossWitness*>(m_state.monitor.invariants()[place].get())
                 == nullptr;
         });
     }
     if (broken.empty()) {
         return false;
     }
-    const auto verdict = m_at.monitor.checkAt(broken.front()).verdict;
-    m_result.violation = Symptom{verdict.rule, true, verdict.text, m_at.world.instant()};
+    const auto verdict = m_state.monitor.checkAt(broken.front()).verdict;
+    m_result.violation = Symptom{verdict.rule, true, verdict.text, m_state.world.instant()};
     return true;
 }
 
-bool Walk::ask(NodeId stepped)
+bool RandomWalk::evaluateQuery(NodeId stepped)
 {
     const auto& question = *m_context.question;
     bool holds = false;
     const bool awaited = m_context.within != Duration::zero();
     if (awaited && !m_repaired) {
         if (m_filter) {
-            m_filter->skipTo(m_at.world.last(), question.usesStates() ? &cluster(stepped) : nullptr);
+            m_filter->skipTo(m_state.world.last(), question.usesStates() ? &cluster(stepped) : nullptr);
         }
         return false;
     }
     if (question.usesEvents()) {
         const auto* states = question.usesStates() ? &cluster(stepped) : nullptr;
-        while (!holds && m_filter->processedCount() < m_at.world.last().value) {
+        while (!holds && m_filter->processedCount() < m_state.world.last().value) {
             holds = m_filter->matchNext(states);
         }
         m_result.problem = m_filter->problem() ? m_filter->problem()->message : std::string{};
@@ -516,21 +516,21 @@ bool Walk::ask(NodeId stepped)
     }
     if (holds && !awaited) {
         m_result.violation =
-            Symptom{"expect never " + question.text(), false, {}, m_at.world.instant()};
+            Symptom{"expect never " + question.text(), false, {}, m_state.world.instant()};
     }
     return holds || !m_result.problem.empty();
 }
 
-const analysis::query::ClusterView& Walk::cluster(NodeId stepped)
+const analysis::query::ClusterView& RandomWalk::cluster(NodeId stepped)
 {
-    m_cluster.update(m_at.world.sights(), {m_at.paused.data(), m_at.paused.size()},
-                     m_at.world.instant(), stepped);
+    m_cluster.update(m_state.world.sights(), {m_state.paused.data(), m_state.paused.size()},
+                     m_state.world.instant(), stepped);
     return m_cluster;
 }
 
-void Walk::noteState()
+void RandomWalk::recordStateHash()
 {
-    const auto hash = m_context.hash(m_at.world);
+    const auto hash = m_context.hash(m_state.world);
     if (m_known.contains(hash)
         || std::ranges::find(m_result.states, hash) != m_result.states.end()) {
         return;
@@ -538,7 +538,7 @@ void Walk::noteState()
     m_result.states.push_back(hash);
     // Runs that need their whole trace always begin at the start.
     if (!m_trace && m_dice.below(m_result.states.size()) == 0) {
-        m_result.kept = std::make_shared<const Moment>(m_at);
+        m_result.snapshot = std::make_shared<const RunSnapshot>(m_state);
     }
 }
 

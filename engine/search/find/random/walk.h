@@ -35,30 +35,30 @@ namespace lightcone::search::find {
 struct SearchContext
 {
     scenario::parser::PlanPtr plan;
-    Past past;
-    std::vector<scenario::parser::PlannedLine> own; ///< the scenario's own acts, from `past`
+    ScenarioActs past;
+    std::vector<scenario::parser::PlannedLine> scenarioLines; ///< the scenario's own acts, from `past`
     std::vector<scenario::parser::PlannedLine> loads; ///< loads that a run can begin with
     std::optional<analysis::query::Query> question; ///< without one, the invariants are judged
-    Picker picker;
+    ActPicker picker;
     StateHash hash;
-    Budget budget;
+    FaultBudget budget;
     Instant from; ///< no act is added before this time
     Instant end;
     Duration within{}; ///< see Search::within
-    Repairs repairs = Repairs::All;
+    RepairPolicy repairs = RepairPolicy::All;
     Anomaly anomaly = Anomaly::None;
 };
 
-struct Search;
+struct SearchGoal;
 
 /// The error says what is wrong with the question or the requests.
-Result<SearchContext> contextOf(const scenario::parser::PlanPtr&, const Search&);
+Result<SearchContext> contextOf(const scenario::parser::PlanPtr&, const SearchGoal&);
 
 /// What all runs with one seed share. Loads are made once, because that takes long.
-struct Origin
+struct SeedSetup
 {
     /// If the scenario does not get through its acts with this seed, it keeps its own.
-    Origin(const SearchContext&, std::uint64_t seed);
+    SeedSetup(const SearchContext&, std::uint64_t seed);
 
     scenario::parser::PlanPtr plan;
     std::vector<Instant> times; ///< of the scenario's acts, which may wait longer with this seed
@@ -67,27 +67,27 @@ struct Origin
 };
 
 /// An executed act. Few runs need the lines of their random acts, so those are written on demand.
-struct DoneAct
+struct ExecutedAct
 {
     Instant at{};
     std::variant<std::string, sim::Action> what{};
 };
 
 /// A snapshot of a run. A copy continues as an independent run.
-struct Moment
+struct RunSnapshot
 {
-    Moment(const SearchContext&, std::shared_ptr<const Origin>);
+    RunSnapshot(const SearchContext&, std::shared_ptr<const SeedSetup>);
 
     /// The acts of this run so far, as lines of a scenario.
     [[nodiscard]] std::vector<TimedAct> lines() const;
 
-    std::shared_ptr<const Origin> origin;
+    std::shared_ptr<const SeedSetup> origin;
     sim::World world;
     analysis::checkers::InvariantMonitor monitor;
-    kv::Log<DoneAct> acts{};
+    kv::Log<ExecutedAct> acts{};
     std::size_t next = 0; ///< the index of the next act in SearchContext::past
-    Budget left;
-    Traffic traffic{};
+    FaultBudget remainingBudget;
+    RecentFlows traffic{};
     boost::container::small_vector<bool, 16> paused;
     EventId observed{};
 };
@@ -100,17 +100,17 @@ struct WalkResult
     std::vector<TimedAct> acts{}; ///< what led to the breach
     std::uint64_t seed = 0;
     std::vector<std::uint64_t> states{}; ///< hashes that were not known when the run began
-    std::shared_ptr<const Moment> kept{}; ///< a snapshot in one of these states
+    std::shared_ptr<const RunSnapshot> snapshot{}; ///< a snapshot in one of these states
     std::string problem{}; ///< why the question cannot be judged
     bool repaired = false; ///< faults were ended before its recovery was judged
     bool isUnchecked = false; ///< it is unknown whether the run has the anomaly
 };
 
 /// Continues a run with random acts until something is found or its time is over.
-class Walk
+class RandomWalk
 {
 public:
-    Walk(const SearchContext&, Moment start, Dice, const std::unordered_set<std::uint64_t>& known);
+    RandomWalk(const SearchContext&, RunSnapshot start, Dice, const std::unordered_set<std::uint64_t>& known);
 
     enum class Kind : std::uint8_t {
         Undisturbed, ///< only the scenario itself
@@ -124,41 +124,41 @@ public:
 
     /// Runs only the scenario itself, up to that instant. Returns the run if it fails by then.
     std::optional<WalkResult> runUntil(Instant);
-    [[nodiscard]] const Moment& moment() const { return m_at; }
+    [[nodiscard]] const RunSnapshot& snapshot() const { return m_state; }
 
     /// Runs the rest of the scenario, and returns its acts with the nodes that they have selected.
     std::vector<std::pair<TimedAct, sim::Action>> remainingActs();
 
 private:
     bool passTime(Instant until);
-    bool act(const Swarm&);
+    bool performRandomAct(const SwarmProfile&);
     template <class Tactic>
-    bool follow(std::optional<Tactic>&, const Swarm&);
+    bool followTactic(std::optional<Tactic>&, const SwarmProfile&);
     void awaitRecovery();
     bool perform(const sim::Action&);
-    bool performOwn();
-    Result<sim::Action> ownAction(std::size_t);
+    bool performScenarioAct();
+    Result<sim::Action> scenarioAction(std::size_t);
     WalkResult finish();
     bool perform(const sim::Action&, const std::string& text);
-    void notePauses();
+    void updatePausedNodes();
     void detectAnomaly();
     bool checkLastStep();
-    bool ask(NodeId stepped);
+    bool evaluateQuery(NodeId stepped);
     void beginLoad();
-    void noteState();
-    [[nodiscard]] Instant later(Duration gap);
+    void recordStateHash();
+    [[nodiscard]] Instant nextActTime(Duration gap);
     const analysis::query::ClusterView& cluster(NodeId stepped);
 
     const SearchContext& m_context;
-    Moment m_at;
+    RunSnapshot m_state;
     Dice m_dice;
     const std::unordered_set<std::uint64_t>& m_known;
     WalkResult m_result;
     Instant m_nextAct = Instant::max();
-    std::optional<Trigger> m_trigger;
-    std::optional<HeldElection> m_election;
-    std::optional<LostVote> m_lostVote;
-    std::optional<Rollback> m_rollback;
+    std::optional<FaultTrigger> m_trigger;
+    std::optional<HeldElectionTactic> m_election;
+    std::optional<LostVoteTactic> m_lostVote;
+    std::optional<DiskRollbackTactic> m_rollback;
     NodeId m_target{}; ///< the next act is aimed at this node
     bool m_repaired = false;
     analysis::query::RunningCluster m_cluster;

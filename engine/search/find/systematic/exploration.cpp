@@ -21,12 +21,12 @@ constexpr std::size_t partsBetweenSweeps = 100'000;
 
 } // namespace
 
-Exploration::Exploration(const Space& space, std::optional<std::uint32_t> deviations,
+Exploration::Exploration(const StateSpace& space, std::optional<std::uint32_t> deviations,
                          support::ThreadPool& pool)
     : m_space(space)
     , m_pool(pool)
     , m_deviations(deviations)
-    , m_trail(1)
+    , m_parentEdges(1)
 {
     for (unsigned i = 0; i < m_pool.size(); ++i) {
         m_workers.push_back(std::make_unique<Worker>(space, i));
@@ -42,10 +42,10 @@ std::vector<WalkResult> Exploration::advance()
     const auto first = m_waiting.size() > widestFront ? m_waiting.end() - size : m_waiting.begin();
     std::vector batch(std::move_iterator{first}, std::move_iterator{first + size});
     m_waiting.erase(first, first + size);
-    std::vector<Yield> yields((batch.size() + statesInJob - 1) / statesInJob);
+    std::vector<JobResult> yields((batch.size() + statesInJob - 1) / statesInJob);
     m_pool.run(yields.size(), [&](std::size_t job, unsigned thread) {
         auto& worker = *m_workers[thread];
-        Yield yield; // not in the vector, whose cache lines other threads write
+        JobResult yield; // not in the vector, whose cache lines other threads write
         for (auto i = job * statesInJob; i < std::min(batch.size(), (job + 1) * statesInJob); ++i) {
             expand(*batch[i], worker, yield);
             if (worker.spare.size() < statesInBatch) {
@@ -61,13 +61,13 @@ std::vector<WalkResult> Exploration::advance()
     }
     std::vector<WalkResult> failed;
     for (auto& yield : yields) {
-        take(yield, failed);
+        mergeResult(yield, failed);
     }
     sweep();
     return failed;
 }
 
-void Exploration::list(const State& state, std::vector<Move>& moves) const
+void Exploration::collectMoves(const SearchState& state, std::vector<Move>& moves) const
 {
     listMoves(m_space, state, moves);
     if (m_deviations) {
@@ -75,9 +75,9 @@ void Exploration::list(const State& state, std::vector<Move>& moves) const
     }
 }
 
-void Exploration::expand(const Visit& visit, Worker& worker, Yield& yield) const
+void Exploration::expand(const Visit& visit, Worker& worker, JobResult& yield) const
 {
-    list(visit.state, worker.moves);
+    collectMoves(visit.state, worker.moves);
     const bool lean = !m_deviations && (m_space.goal.reduced || m_space.context.question);
     for (std::uint32_t i = 0; i < worker.moves.size(); ++i) {
         const auto& move = worker.moves[i];
@@ -95,7 +95,7 @@ void Exploration::expand(const Visit& visit, Worker& worker, Yield& yield) const
         next.edge = {visit.number, i};
         next.stepped = move.isStep() ? move.slot : 0;
         ++yield.steps;
-        if (!worker.stepper.make(visit.state, move, next.state)) {
+        if (!worker.stepper.applyMove(visit.state, move, next.state)) {
             continue;
         }
         if (auto& violation = worker.stepper.violation) {
@@ -111,14 +111,14 @@ void Exploration::expand(const Visit& visit, Worker& worker, Yield& yield) const
     }
 }
 
-void Exploration::take(Yield& yield, std::vector<WalkResult>& failed)
+void Exploration::mergeResult(JobResult& yield, std::vector<WalkResult>& failed)
 {
     m_steps += yield.steps;
     m_bounded = m_bounded || yield.bounded;
     for (auto& visit : yield.visits) {
         if (m_seen.insert(visit->hash).second) {
-            visit->number = static_cast<std::uint32_t>(m_trail.size());
-            m_trail.push_back(visit->edge);
+            visit->number = static_cast<std::uint32_t>(m_parentEdges.size());
+            m_parentEdges.push_back(visit->edge);
             m_waiting.push_back(std::move(visit));
         } else if (auto& spare = m_workers[visit->hash % m_workers.size()]->spare;
                    spare.size() < statesInBatch) {
@@ -126,30 +126,30 @@ void Exploration::take(Yield& yield, std::vector<WalkResult>& failed)
         }
     }
     for (auto& [way, violation] : yield.violations) {
-        if (m_broken.insert(violation.what).second) {
-            failed.push_back(runAlong(way));
+        if (m_violated.insert(violation.what).second) {
+            failed.push_back(replayPath(way));
             failed.back().violation = std::move(violation);
         }
     }
 }
 
-WalkResult Exploration::runAlong(ParentEdge last)
+WalkResult Exploration::replayPath(ParentEdge last)
 {
     std::vector<ParentEdge> edges{last};
     while (edges.back().parent != 0) {
-        edges.push_back(m_trail[edges.back().parent]);
+        edges.push_back(m_parentEdges[edges.back().parent]);
     }
     Stepper stepper(m_space, 0);
-    Script script(m_space);
+    MoveReplayer script(m_space);
     auto state = stepper.start();
     std::vector<Move> moves;
     for (; !edges.empty(); edges.pop_back()) {
-        list(state, moves);
+        collectMoves(state, moves);
         if (edges.back().move >= moves.size()) {
             break; // the protocol has state that it does not describe
         }
         script.add(state, moves[edges.back().move]);
-        stepper.make(State(state), moves[edges.back().move], state);
+        stepper.applyMove(SearchState(state), moves[edges.back().move], state);
     }
     return {.acts = script.acts(), .seed = m_space.context.plan->settings.seed};
 }

@@ -19,7 +19,7 @@ class Exploration
 {
 public:
     /// With `deviations`, moves are reduced, and a run has at most so many that deviate.
-    Exploration(const Space&, std::optional<std::uint32_t> deviations, support::ThreadPool&);
+    Exploration(const StateSpace&, std::optional<std::uint32_t> deviations, support::ThreadPool&);
 
     /// Visits some thousand states. Returns the runs to breaches that it had not met before.
     std::vector<WalkResult> advance();
@@ -28,7 +28,7 @@ public:
 
     /// Whether the bound on deviations has excluded a move.
     [[nodiscard]] bool wasBounded() const { return m_bounded; }
-    [[nodiscard]] std::uint64_t states() const { return m_trail.size(); }
+    [[nodiscard]] std::uint64_t states() const { return m_parentEdges.size(); }
     [[nodiscard]] std::uint64_t steps() const { return m_steps; }
 
 private:
@@ -41,7 +41,7 @@ private:
 
     struct Visit
     {
-        State state{};
+        SearchState state{};
         std::uint32_t number = 0; ///< in m_trail
         ParentEdge edge{};
         std::uint64_t hash = 0;
@@ -49,7 +49,7 @@ private:
     };
 
     /// The new states and breaches that one job has found.
-    struct Yield
+    struct JobResult
     {
         std::vector<std::unique_ptr<Visit>> visits{};
         std::vector<std::pair<ParentEdge, Symptom>> violations{};
@@ -59,7 +59,7 @@ private:
 
     struct Worker
     {
-        Worker(const Space& space, unsigned number)
+        Worker(const StateSpace& space, unsigned number)
             : stepper(space, number)
         {
         }
@@ -70,20 +70,20 @@ private:
         std::vector<std::unique_ptr<Visit>> spare{}; ///< their memory is used again
     };
 
-    void list(const State&, std::vector<Move>&) const;
-    void expand(const Visit&, Worker&, Yield&) const;
-    void take(Yield&, std::vector<WalkResult>& failed);
-    WalkResult runAlong(ParentEdge);
+    void collectMoves(const SearchState&, std::vector<Move>&) const;
+    void expand(const Visit&, Worker&, JobResult&) const;
+    void mergeResult(JobResult&, std::vector<WalkResult>& failed);
+    WalkResult replayPath(ParentEdge);
     void sweep();
 
-    const Space& m_space;
+    const StateSpace& m_space;
     support::ThreadPool& m_pool;
     std::optional<std::uint32_t> m_deviations;
     std::vector<std::unique_ptr<Worker>> m_workers;
     std::deque<std::unique_ptr<Visit>> m_waiting;
     boost::unordered_flat_set<std::uint64_t> m_seen;
-    std::deque<ParentEdge> m_trail;
-    std::set<std::string> m_broken;
+    std::deque<ParentEdge> m_parentEdges;
+    std::set<std::string> m_violated;
     std::size_t m_keptParts = 0;
     std::uint64_t m_steps = 0;
     bool m_bounded = false;

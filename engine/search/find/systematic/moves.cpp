@@ -6,7 +6,7 @@ namespace lightcone::search::find {
 
 namespace {
 
-void listDeliveries(const Space& space, const State& state, std::vector<Move>& moves)
+void listDeliveries(const StateSpace& space, const SearchState& state, std::vector<Move>& moves)
 {
     for (std::uint32_t i = 0; i < state.flights.size(); ++i) {
         const auto& flight = state.flights[i];
@@ -14,55 +14,55 @@ void listDeliveries(const Space& space, const State& state, std::vector<Move>& m
         const bool overtakes = !flight.loose && i > 0 && state.flights[i - 1].to == flight.to
             && state.flights[i - 1].from == flight.from;
         const bool mayFail = flight.from != flight.to;
-        if (life == trace::Life::Paused || (overtakes && (!mayFail || state.left.reordered == 0))) {
+        if (life == trace::Life::Paused || (overtakes && (!mayFail || state.remainingBudget.reordered == 0))) {
             continue;
         }
         if (space.goal.anyNetwork && mayFail) {
-            moves.emplace_back() = {Move::Kind::Double, flight.to, i};
+            moves.emplace_back() = {Move::Kind::Duplicate, flight.to, i};
             continue;
         }
         moves.emplace_back() = {Move::Kind::Deliver, flight.to, i, overtakes};
-        if (mayFail && state.left.lost > 0 && !overtakes) {
+        if (mayFail && state.remainingBudget.lost > 0 && !overtakes) {
             moves.emplace_back() = {Move::Kind::Lose, flight.to, i};
         }
-        if (mayFail && state.left.doubled > 0) {
-            moves.emplace_back() = {Move::Kind::Double, flight.to, i, overtakes};
+        if (mayFail && state.remainingBudget.doubled > 0) {
+            moves.emplace_back() = {Move::Kind::Duplicate, flight.to, i, overtakes};
         }
     }
 }
 
-void listActs(const Space& space, const State& state, std::vector<Move>& moves)
+void listActs(const StateSpace& space, const SearchState& state, std::vector<Move>& moves)
 {
     for (std::uint32_t i = 0; i < space.offered.size(); ++i) {
         const auto& act = space.offered[i];
-        if (act.cost != nullptr && state.left.*act.cost == 0) {
+        if (act.cost != nullptr && state.remainingBudget.*act.cost == 0) {
             continue;
         }
-        if (act.cost != &Budget::requests || state.sites[*act.slot]->site.isIdleClient()) {
+        if (act.cost != &FaultBudget::requests || state.sites[*act.slot]->site.isIdleClient()) {
             moves.emplace_back() = {Move::Kind::Offered,
                                     static_cast<std::uint8_t>(act.slot.value_or(0)), i};
         }
     }
 }
 
-bool mayTimePass(const State& state)
+bool mayTimePass(const SearchState& state)
 {
     std::uint32_t late = 0;
-    return std::ranges::none_of(state.flights, [&](const Flight& flight) {
-        return becomesLate(state, flight) && (flight.from == flight.to || ++late > state.left.late);
+    return std::ranges::none_of(state.flights, [&](const InFlightMessage& flight) {
+        return becomesLate(state, flight) && (flight.from == flight.to || ++late > state.remainingBudget.late);
     });
 }
 
 } // namespace
 
-bool becomesLate(const State& state, const Flight& flight)
+bool becomesLate(const SearchState& state, const InFlightMessage& flight)
 {
     return flight.deadline <= state.now && state.sites[flight.to]->life != trace::Life::Paused;
 }
 
-std::optional<Instant> nextInstant(const Space& space, const State& state)
+std::optional<Instant> nextInstant(const StateSpace& space, const SearchState& state)
 {
-    auto next = state.ownActs < space.own.size() ? space.own[state.ownActs].at : Instant::max();
+    auto next = state.ownActs < space.scenarioActs.size() ? space.scenarioActs[state.ownActs].at : Instant::max();
     for (const auto* site : state.sites) {
         for (const auto& wake : site->wakes) {
             next = std::min(next, wake.at);
@@ -74,11 +74,11 @@ std::optional<Instant> nextInstant(const Space& space, const State& state)
     return next <= space.context.end ? std::optional(next) : std::nullopt;
 }
 
-void listMoves(const Space& space, const State& state, std::vector<Move>& moves)
+void listMoves(const StateSpace& space, const SearchState& state, std::vector<Move>& moves)
 {
     moves.clear();
-    if (state.ownActs < space.own.size() && space.own[state.ownActs].at <= state.now) {
-        moves.emplace_back() = {Move::Kind::Own, 0, state.ownActs};
+    if (state.ownActs < space.scenarioActs.size() && space.scenarioActs[state.ownActs].at <= state.now) {
+        moves.emplace_back() = {Move::Kind::ScenarioAct, 0, state.ownActs};
         return;
     }
     for (std::size_t place = 0; place < state.sites.size(); ++place) {
@@ -97,7 +97,7 @@ void listMoves(const Space& space, const State& state, std::vector<Move>& moves)
     listActs(space, state, moves);
 }
 
-void reduceMoves(const Space& space, const State& state, std::vector<Move>& moves)
+void reduceMoves(const StateSpace& space, const SearchState& state, std::vector<Move>& moves)
 {
     std::erase_if(moves, [&](const Move& move) {
         return move.isStep() && (state.waiting >> move.slot & 1) != 0;
@@ -112,7 +112,7 @@ void reduceMoves(const Space& space, const State& state, std::vector<Move>& move
         // Another node can as well crash when it has its turn.
         std::erase_if(moves, [&](const Move& move) {
             const bool crashes = move.kind == Move::Kind::Offered
-                && space.offered[move.index].cost == &Budget::crashes;
+                && space.offered[move.index].cost == &FaultBudget::crashes;
             return (move.isStep() || crashes) && move.slot != turn;
         });
         if (othersCan) {

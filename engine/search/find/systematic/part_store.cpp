@@ -7,7 +7,7 @@
 namespace lightcone::search::find {
 
 template <class Kind, class Value>
-const Kind* PartStore::keepOnce(std::uint64_t hash, Value&& value)
+const Kind* PartStore::internByHash(std::uint64_t hash, Value&& value)
 {
     auto& part = m_byHash[hash];
     if (part == nullptr) {
@@ -18,25 +18,25 @@ const Kind* PartStore::keepOnce(std::uint64_t hash, Value&& value)
 
 // Each kind of part has a number in its hash.
 
-const SitePart* PartStore::keep(sim::Site site)
+const SitePart* PartStore::intern(sim::Site site)
 {
     const auto hash = node::fingerprintOf(1, site.fingerprint());
-    return keepOnce<SitePart>(hash, std::move(site));
+    return internByHash<SitePart>(hash, std::move(site));
 }
 
-const MessagePart* PartStore::keep(sim::Packet packet)
+const MessagePart* PartStore::intern(sim::Packet packet)
 {
     const auto hash = node::fingerprintOf(2, sim::fingerprintOf(packet));
-    return keepOnce<MessagePart>(hash, std::move(packet));
+    return internByHash<MessagePart>(hash, std::move(packet));
 }
 
-const MemoryPart* PartStore::keep(const node::Invariant& invariant,
+const InvariantPart* PartStore::intern(const node::Invariant& invariant,
                                   std::optional<std::uint64_t> hash)
 {
     if (!hash) {
         m_byHash.erase(0);
     }
-    return keepOnce<MemoryPart>(hash.value_or(0), invariant);
+    return internByHash<InvariantPart>(hash.value_or(0), invariant);
 }
 
 template <class Input>
@@ -49,13 +49,13 @@ const SiteStep& PartStore::stepOnce(const SitePart& site, Instant now, const Inp
         return step;
     }
     if (auto outcome = m_runner.run(site.site, now, input)) {
-        step = {keep(std::move(outcome->site)),
+        step = {intern(std::move(outcome->site)),
                 {},
                 std::move(outcome->effects),
                 outcome->restarted,
                 outcome->timer};
         for (auto& packet : outcome->sent) {
-            step.sent.push_back(keep(std::move(packet)));
+            step.sent.push_back(intern(std::move(packet)));
         }
     }
     return step;

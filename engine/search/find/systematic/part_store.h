@@ -30,11 +30,11 @@ public:
     {
     }
 
-    const SitePart* keep(sim::Site);
-    const MessagePart* keep(sim::Packet);
+    const SitePart* intern(sim::Site);
+    const MessagePart* intern(sim::Packet);
 
     /// Without a hash, the memory is always copied, and its part has the hash 0.
-    const MemoryPart* keep(const node::Invariant&, std::optional<std::uint64_t> hash);
+    const InvariantPart* intern(const node::Invariant&, std::optional<std::uint64_t> hash);
 
     /// The result is valid until the next step(). `key` tells the actions of a site apart.
     const SiteStep& step(const SitePart&, Instant now, const sim::Action&, std::uint64_t key);
@@ -47,13 +47,13 @@ public:
 
 private:
     template <class Kind, class Value>
-    const Kind* keepOnce(std::uint64_t hash, Value&&);
+    const Kind* internByHash(std::uint64_t hash, Value&&);
     template <class Input>
     const SiteStep& stepOnce(const SitePart&, Instant now, const Input&, std::uint64_t key);
 
     sim::SiteRunner m_runner;
-    std::vector<std::unique_ptr<Part>> m_parts;
-    boost::unordered_flat_map<std::uint64_t, const Part*> m_byHash;
+    std::vector<std::unique_ptr<StatePart>> m_parts;
+    boost::unordered_flat_map<std::uint64_t, const StatePart*> m_byHash;
     boost::unordered_flat_map<std::uint64_t, SiteStep> m_steps;
 };
 

@@ -53,7 +53,7 @@ std::optional<SpaceAct> spaceActOf(const sim::Action& action, const sim::World& 
     return act;
 }
 
-void offer(Space& space, const sim::Action& action, std::uint32_t Budget::*cost)
+void offer(StateSpace& space, const sim::Action& action, std::uint32_t FaultBudget::*cost)
 {
     if (cost == nullptr || space.context.budget.*cost > 0) {
         space.offered.push_back(spaceActOf(action, space.start.world).value());
@@ -61,12 +61,12 @@ void offer(Space& space, const sim::Action& action, std::uint32_t Budget::*cost)
     }
 }
 
-void offerFaults(Space& space, const node::Member& member)
+void offerFaults(StateSpace& space, const node::Member& member)
 {
     const auto id = member.id;
-    offer(space, sim::Crash{id}, &Budget::crashes);
-    offer(space, sim::Restart{id}, &Budget::restarts);
-    offer(space, sim::Pause{id}, &Budget::pauses);
+    offer(space, sim::Crash{id}, &FaultBudget::crashes);
+    offer(space, sim::Restart{id}, &FaultBudget::restarts);
+    offer(space, sim::Pause{id}, &FaultBudget::pauses);
     if (space.context.budget.pauses > 0) {
         offer(space, sim::Resume{id}, nullptr);
     }
@@ -74,22 +74,22 @@ void offerFaults(Space& space, const node::Member& member)
         offer(space, sim::StartNode{id}, nullptr);
     }
     for (const auto skew : {-400ms, 400ms}) {
-        offer(space, sim::SetClock{id, skew, std::nullopt}, &Budget::clocks);
+        offer(space, sim::SetClock{id, skew, std::nullopt}, &FaultBudget::clocks);
     }
     sim::DiskCondition disk;
     disk.kind = sim::DiskKind::Full;
-    offer(space, sim::SetDisk{id, disk}, &Budget::disks);
+    offer(space, sim::SetDisk{id, disk}, &FaultBudget::disks);
     disk.kind = sim::DiskKind::Slow;
     disk.latency = 1s;
-    offer(space, sim::SetDisk{id, disk}, &Budget::disks);
+    offer(space, sim::SetDisk{id, disk}, &FaultBudget::disks);
     disk = {};
     disk.kind = sim::DiskKind::Forgetful;
     disk.writes = 1;
-    offer(space, sim::SetDisk{id, disk}, &Budget::forgetful);
+    offer(space, sim::SetDisk{id, disk}, &FaultBudget::forgetful);
 }
 
 /// Each partition that has one or two members on its smaller side.
-void offerCuts(Space& space, const std::vector<node::Member>& members)
+void offerCuts(StateSpace& space, const std::vector<node::Member>& members)
 {
     for (std::size_t first = 0; first < members.size(); ++first) {
         for (auto second = first; second < members.size(); ++second) {
@@ -99,7 +99,7 @@ void offerCuts(Space& space, const std::vector<node::Member>& members)
                 partition.groups[i == first || i == second ? 0 : 1].push_back(members[i].id);
             }
             if (partition.groups[0].size() <= partition.groups[1].size()) {
-                offer(space, partition, &Budget::cuts);
+                offer(space, partition, &FaultBudget::cuts);
             }
         }
     }
@@ -109,7 +109,7 @@ void offerCuts(Space& space, const std::vector<node::Member>& members)
 }
 
 /// Two requests of each kind.
-void offerRequests(Space& space)
+void offerRequests(StateSpace& space)
 {
     const auto& requests = space.context.picker.requests();
     Dice dice(space.context.plan->settings.seed);
@@ -118,7 +118,7 @@ void offerRequests(Space& space)
             const auto body = requests.body(kind, number, dice);
             for (const auto client :
                  body ? space.start.world.clients().ids() : std::vector<NodeId>{}) {
-                offer(space, sim::Request{client, body}, &Budget::requests);
+                offer(space, sim::Request{client, body}, &FaultBudget::requests);
             }
         }
     }
@@ -165,7 +165,7 @@ Error onlyRandom(const std::string& what)
 
 } // namespace
 
-Result<Space> spaceOf(const SearchContext& context, const Search& goal)
+Result<StateSpace> spaceOf(const SearchContext& context, const SearchGoal& goal)
 {
     if (context.within != Duration::zero()) {
         return onlyRandom("a query about recovery");
@@ -186,13 +186,13 @@ Result<Space> spaceOf(const SearchContext& context, const Search& goal)
         return onlyRandom("a query about responses to clients");
     }
     const std::unordered_set<std::uint64_t> none;
-    Walk walk(context,
-              Moment(context, std::make_shared<const Origin>(context, context.plan->settings.seed)),
+    RandomWalk walk(context,
+              RunSnapshot(context, std::make_shared<const SeedSetup>(context, context.plan->settings.seed)),
               Dice(), none);
     // The members boot at instant 0.
     auto early = walk.runUntil(std::max(context.from, Instant(1us)));
-    Space space{context, goal, walk.moment(), std::move(early)};
-    if (space.early) {
+    StateSpace space{context, goal, walk.snapshot(), std::move(early)};
+    if (space.earlyFailure) {
         return space;
     }
     const auto& world = space.start.world;
@@ -205,7 +205,7 @@ Result<Space> spaceOf(const SearchContext& context, const Search& goal)
             return onlyRandom(fmt::format("'{}' at {}", own.text, toText(own.at)));
         }
         act->at = own.at;
-        space.own.push_back(std::move(*act));
+        space.scenarioActs.push_back(std::move(*act));
     }
     for (const auto& member : world.setup()->members) {
         offerFaults(space, member);

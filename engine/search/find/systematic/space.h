@@ -17,22 +17,22 @@ struct SpaceAct
     std::optional<sim::Slot> slot{}; ///< nothing: it changes links
     std::vector<SlotMask> cuts{}; ///< for each sender
     std::vector<SlotMask> heals{};
-    std::uint32_t Budget::*cost = nullptr;
+    std::uint32_t FaultBudget::*cost = nullptr;
     Instant at{}; ///< for the scenario's own acts
 };
 
 /// Where a systematic search begins, and what may happen from there.
-struct Space
+struct StateSpace
 {
     const SearchContext& context;
-    const Search& goal;
-    Moment start;
-    std::optional<WalkResult> early{}; ///< a run that fails before the start
-    std::vector<SpaceAct> own{};
+    const SearchGoal& goal;
+    RunSnapshot start;
+    std::optional<WalkResult> earlyFailure{}; ///< a run that fails before the start
+    std::vector<SpaceAct> scenarioActs{};
     std::vector<SpaceAct> offered{};
 };
 
 /// The error says what only a random search can do.
-Result<Space> spaceOf(const SearchContext&, const Search&);
+Result<StateSpace> spaceOf(const SearchContext&, const SearchGoal&);
 
 } // namespace lightcone::search::find

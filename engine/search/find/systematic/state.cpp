@@ -7,16 +7,16 @@
 
 namespace lightcone::search::find {
 
-void State::add(const Flight& flight)
+void SearchState::add(const InFlightMessage& flight)
 {
-    const auto key = [](const Flight& each) {
+    const auto key = [](const InFlightMessage& each) {
         return std::tuple(each.to, each.from, each.loose, each.loose ? each.message->hash : 0,
                           each.loose ? each.deadline : Instant{});
     };
     flights.insert(std::ranges::upper_bound(flights, key(flight), {}, key), flight);
 }
 
-std::uint64_t State::fingerprint() const
+std::uint64_t SearchState::fingerprint() const
 {
     // The processor works on several hashes at once.
     Hasher nodes;
@@ -32,11 +32,11 @@ std::uint64_t State::fingerprint() const
         network.add(flight.message->hash + (flight.loose ? 1 : 0));
         node::addFingerprint(times, flight.deadline);
     }
-    return node::fingerprintOf(now, left, ownActs, deviations, waiting, cuts, nodes.value(),
+    return node::fingerprintOf(now, remainingBudget, ownActs, deviations, waiting, cuts, nodes.value(),
                                network.value(), times.value());
 }
 
-void State::markUsed() const
+void SearchState::markUsed() const
 {
     for (const auto* site : sites) {
         site->used = true;

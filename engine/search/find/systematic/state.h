@@ -9,24 +9,24 @@
 namespace lightcone::search::find {
 
 /// An immutable part that many states share. Parts with the same hash are interchangeable.
-struct Part
+struct StatePart
 {
-    explicit Part(std::uint64_t fingerprint)
+    explicit StatePart(std::uint64_t fingerprint)
         : hash(fingerprint)
     {
     }
-    Part(const Part&) = delete;
-    Part& operator=(const Part&) = delete;
-    virtual ~Part() = default;
+    StatePart(const StatePart&) = delete;
+    StatePart& operator=(const StatePart&) = delete;
+    virtual ~StatePart() = default;
 
     std::uint64_t hash;
     mutable bool used = false; ///< see State::markUsed()
 };
 
-struct SitePart final : Part
+struct SitePart final : StatePart
 {
     SitePart(std::uint64_t fingerprint, sim::Site value)
-        : Part(fingerprint)
+        : StatePart(fingerprint)
         , sight(value.sight())
         , life(value.life())
         , wakes(value.wakes())
@@ -40,10 +40,10 @@ struct SitePart final : Part
     sim::Site site;
 };
 
-struct MessagePart final : Part
+struct MessagePart final : StatePart
 {
     MessagePart(std::uint64_t fingerprint, sim::Packet value)
-        : Part(fingerprint)
+        : StatePart(fingerprint)
         , packet(std::move(value))
     {
     }
@@ -51,10 +51,10 @@ struct MessagePart final : Part
     sim::Packet packet;
 };
 
-struct MemoryPart final : Part
+struct InvariantPart final : StatePart
 {
-    MemoryPart(std::uint64_t fingerprint, const node::Invariant& value)
-        : Part(fingerprint)
+    InvariantPart(std::uint64_t fingerprint, const node::Invariant& value)
+        : StatePart(fingerprint)
         , invariant(value.clone())
     {
     }
@@ -63,7 +63,7 @@ struct MemoryPart final : Part
 };
 
 /// A message under way.
-struct Flight
+struct InFlightMessage
 {
     const MessagePart* message = nullptr;
     Instant deadline{}; ///< after it the message counts as late
@@ -77,20 +77,20 @@ using SlotMask = std::uint32_t;
 constexpr std::size_t maxSlots = 32;
 
 /// A cluster at one moment, with what its invariants remember and what may still happen to it.
-struct State
+struct SearchState
 {
     Instant now{};
-    Budget left{};
+    FaultBudget remainingBudget{};
     std::uint32_t ownActs = 0; ///< how many of the scenario's acts are done
     std::uint32_t deviations = 0;
     SlotMask waiting = 0; ///< these make no step before they get another message
     std::vector<const SitePart*> sites{};
-    std::vector<const MemoryPart*> memories{};
-    std::vector<Flight> flights{}; ///< by receiver and sender; a link's queue, then its loose ones
+    std::vector<const InvariantPart*> memories{};
+    std::vector<InFlightMessage> flights{}; ///< by receiver and sender; a link's queue, then its loose ones
     std::vector<SlotMask> cuts{}; ///< for each sender; empty if no link is cut
 
-    void add(const Flight&);
-    [[nodiscard]] bool isCut(const Flight& flight) const
+    void add(const InFlightMessage&);
+    [[nodiscard]] bool isCut(const InFlightMessage& flight) const
     {
         return !cuts.empty() && (cuts[flight.from] >> flight.to & 1) != 0;
     }

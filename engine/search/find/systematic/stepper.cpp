@@ -23,7 +23,7 @@ void dropIfWhole(std::vector<SlotMask>& cuts)
 
 } // namespace
 
-Stepper::Stepper(const Space& space, unsigned number)
+Stepper::Stepper(const StateSpace& space, unsigned number)
     : parts(space.start.world)
     , m_space(space)
     , m_event(std::uint64_t{number + 1} << 48)
@@ -32,14 +32,14 @@ Stepper::Stepper(const Space& space, unsigned number)
 {
 }
 
-State Stepper::start()
+SearchState Stepper::start()
 {
     const auto& world = m_space.start.world;
-    State state{world.instant(), m_space.context.budget};
+    SearchState state{world.instant(), m_space.context.budget};
     const auto ends = world.everyone();
     state.cuts.resize(ends.size());
     for (sim::Slot from = 0; from < state.cuts.size(); ++from) {
-        state.sites.push_back(parts.keep(sim::Site(world, from)));
+        state.sites.push_back(parts.intern(sim::Site(world, from)));
         for (sim::Slot to = 0; to < state.cuts.size(); ++to) {
             state.cuts[from] |= static_cast<SlotMask>(world.network().isCut(ends[from], ends[to]))
                 << to;
@@ -47,16 +47,16 @@ State Stepper::start()
     }
     dropIfWhole(state.cuts);
     for (const auto& packet : world.packets()) {
-        send(state, parts.keep(packet));
+        send(state, parts.intern(packet));
     }
     for (const auto& invariant : m_space.start.monitor.invariants()) {
         state.memories.push_back(
-            parts.keep(*invariant, memoryHashOf(*invariant, state.memories.size())));
+            parts.intern(*invariant, memoryHashOf(*invariant, state.memories.size())));
     }
     return state;
 }
 
-bool Stepper::make(const State& from, const Move& move, State& to)
+bool Stepper::applyMove(const SearchState& from, const Move& move, SearchState& to)
 {
     to = from;
     to.deviations += move.deviates ? 1 : 0;
@@ -65,20 +65,20 @@ bool Stepper::make(const State& from, const Move& move, State& to)
     switch (move.kind) {
     case Move::Kind::Deliver:
     case Move::Kind::Lose:
-    case Move::Kind::Double:
+    case Move::Kind::Duplicate:
         changes = deliver(to, move);
         break;
     case Move::Kind::Wake: {
         const auto& site = *to.sites[move.slot];
         changes =
-            take(to, move.slot, parts.step(site, to.now, site.wakes[move.index].action, key));
+            applySiteStep(to, move.slot, parts.step(site, to.now, site.wakes[move.index].action, key));
         break;
     }
     case Move::Kind::Offered:
         changes = act(to, m_space.offered[move.index], key);
         break;
-    case Move::Kind::Own:
-        act(to, m_space.own[to.ownActs++], key); // it is left out if it has become impossible
+    case Move::Kind::ScenarioAct:
+        act(to, m_space.scenarioActs[to.ownActs++], key); // it is left out if it has become impossible
         break;
     case Move::Kind::Wait:
         to.waiting |= SlotMask{1} << move.slot;
@@ -88,57 +88,57 @@ bool Stepper::make(const State& from, const Move& move, State& to)
         return true;
     }
     if (changes && m_space.context.question) {
-        ask(to);
+        evaluateQuery(to);
     }
     return changes;
 }
 
-void Stepper::send(State& state, const MessagePart* message) const
+void Stepper::send(SearchState& state, const MessagePart* message) const
 {
-    Flight flight{message, state.now, static_cast<std::uint8_t>(message->packet.to),
+    InFlightMessage flight{message, state.now, static_cast<std::uint8_t>(message->packet.to),
                   static_cast<std::uint8_t>(message->packet.from)};
     if (flight.from != flight.to) {
         flight.loose = m_space.goal.anyNetwork;
         flight.deadline = flight.loose ? Instant::max() : state.now + m_space.goal.delay;
     }
-    const auto same = [&](const Flight& each) { return each.message->hash == message->hash; };
+    const auto same = [&](const InFlightMessage& each) { return each.message->hash == message->hash; };
     if (!flight.loose || std::ranges::none_of(state.flights, same)) {
         state.add(flight);
     }
     state.waiting &= ~(SlotMask{1} << flight.to);
 }
 
-bool Stepper::deliver(State& state, const Move& move)
+bool Stepper::deliver(SearchState& state, const Move& move)
 {
     auto flight = state.flights[move.index];
-    const bool stays = move.kind == Move::Kind::Double && m_space.goal.anyNetwork;
+    const bool stays = move.kind == Move::Kind::Duplicate && m_space.goal.anyNetwork;
     if (!stays) {
         state.flights.erase(state.flights.begin() + move.index);
-        state.left.reordered -= move.overtakes ? 1 : 0;
+        state.remainingBudget.reordered -= move.overtakes ? 1 : 0;
     }
     if (move.kind == Move::Kind::Lose) {
-        --state.left.lost;
+        --state.remainingBudget.lost;
         return true;
     }
-    if (move.kind == Move::Kind::Double && !stays) {
-        --state.left.doubled;
+    if (move.kind == Move::Kind::Duplicate && !stays) {
+        --state.remainingBudget.doubled;
         flight.loose = true;
         state.add(flight);
     }
     const auto& site = *state.sites[flight.to];
     const bool arrives = site.life == trace::Life::Up && !state.isCut(flight);
-    return (arrives && take(state, flight.to, parts.step(site, state.now, *flight.message)))
+    return (arrives && applySiteStep(state, flight.to, parts.step(site, state.now, *flight.message)))
         || !stays;
 }
 
-bool Stepper::act(State& state, const SpaceAct& act, std::uint64_t key)
+bool Stepper::act(SearchState& state, const SpaceAct& act, std::uint64_t key)
 {
     if (act.cost != nullptr) {
-        --(state.left.*act.cost);
+        --(state.remainingBudget.*act.cost);
     }
     state.waiting = 0;
     if (act.slot) {
-        return take(state, *act.slot,
+        return applySiteStep(state, *act.slot,
                     parts.step(*state.sites[*act.slot], state.now, act.action, key));
     }
     const auto before = state.cuts;
@@ -150,7 +150,7 @@ bool Stepper::act(State& state, const SpaceAct& act, std::uint64_t key)
     return state.cuts != before;
 }
 
-bool Stepper::take(State& state, sim::Slot place, const SiteStep& step)
+bool Stepper::applySiteStep(SearchState& state, sim::Slot place, const SiteStep& step)
 {
     if (step.site == nullptr) {
         return false;
@@ -163,12 +163,12 @@ bool Stepper::take(State& state, sim::Slot place, const SiteStep& step)
     return (step.effects && observe(state, place, step)) || changes;
 }
 
-void Stepper::tick(State& state) const
+void Stepper::tick(SearchState& state) const
 {
     const auto next = nextInstant(m_space, state).value();
     for (auto flight : std::exchange(state.flights, {})) {
         if (becomesLate(state, flight)) {
-            --state.left.late;
+            --state.remainingBudget.late;
             flight.loose = true;
             flight.deadline = Instant::max();
         }
@@ -178,7 +178,7 @@ void Stepper::tick(State& state) const
     state.waiting = 0;
 }
 
-void Stepper::updateSights(const State& state)
+void Stepper::updateSights(const SearchState& state)
 {
     for (std::size_t place = 0; place < m_sights.size(); ++place) {
         m_sights[place] = state.sites[place]->sight;
@@ -186,7 +186,7 @@ void Stepper::updateSights(const State& state)
 }
 
 /// Returns whether any memory has changed.
-bool Stepper::observe(State& state, sim::Slot place, const SiteStep& step)
+bool Stepper::observe(SearchState& state, sim::Slot place, const SiteStep& step)
 {
     updateSights(state);
     ++m_event.value;
@@ -207,14 +207,14 @@ bool Stepper::observe(State& state, sim::Slot place, const SiteStep& step)
             return true;
         }
         if (hash != memory->hash) {
-            memory = parts.keep(*invariant, hash);
+            memory = parts.intern(*invariant, hash);
             changes = true;
         }
     }
     return changes;
 }
 
-void Stepper::ask(const State& state)
+void Stepper::evaluateQuery(const SearchState& state)
 {
     updateSights(state);
     std::array<bool, maxSlots> paused{};

@@ -14,13 +14,13 @@ class Stepper
 {
 public:
     /// `number` differs between the steppers of a search.
-    Stepper(const Space&, unsigned number);
+    Stepper(const StateSpace&, unsigned number);
 
-    [[nodiscard]] State start();
+    [[nodiscard]] SearchState start();
 
     /// Returns false if the move is impossible or changes nothing. Sets `breach` and `problem` if
     /// the move leads to one.
-    bool make(const State& from, const Move&, State& to);
+    bool applyMove(const SearchState& from, const Move&, SearchState& to);
 
     PartStore parts;
     std::optional<Symptom> violation;
@@ -34,16 +34,16 @@ private:
         std::optional<std::uint64_t> hash{};
     };
 
-    void send(State&, const MessagePart*) const;
-    bool deliver(State&, const Move&);
-    bool act(State&, const SpaceAct&, std::uint64_t key);
-    bool take(State&, sim::Slot, const SiteStep&);
-    void tick(State&) const;
-    bool observe(State&, sim::Slot, const SiteStep&);
-    void ask(const State&);
-    void updateSights(const State&);
+    void send(SearchState&, const MessagePart*) const;
+    bool deliver(SearchState&, const Move&);
+    bool act(SearchState&, const SpaceAct&, std::uint64_t key);
+    bool applySiteStep(SearchState&, sim::Slot, const SiteStep&);
+    void tick(SearchState&) const;
+    bool observe(SearchState&, sim::Slot, const SiteStep&);
+    void evaluateQuery(const SearchState&);
+    void updateSights(const SearchState&);
 
-    const Space& m_space;
+    const StateSpace& m_space;
     EventId m_event; ///< each observation gets a new number
     std::vector<Observer> m_observers;
     std::vector<node::Sight> m_sights;

@@ -113,7 +113,7 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
     ASSERT_NE(found.winner(), nullptr);
     const auto& winner = *found.winner();
     EXPECT_EQ(mitigationIn(found, "grouped"), nullptr) << "a faster answer is no shorter outage";
-    EXPECT_THAT(mitigationsText(found, {}).answer,
+    EXPECT_THAT(mitigationsText(found, {}).conclusion,
                 testing::StartsWith("With election timeout = 150 ms (was 300 ms): outage down"));
     const std::string better =
         "nodes=3 clients=20 clientTimeout=50ms electionTimeoutLow=150ms electionTimeoutHigh=200ms";
@@ -156,7 +156,7 @@ TEST(Remedy, NoneHelpsIfTheOnlyOrchestratorStaysDown)
         "cluster saga clients=20 clientPatience=300ms\nload loop=open "
         "arrivals=even rate=10/s\nat 590ms crash orchestrator\nat 2s stop\n"));
     EXPECT_EQ(found.winner(), nullptr);
-    EXPECT_THAT(mitigationsText(found, {}).answer,
+    EXPECT_THAT(mitigationsText(found, {}).conclusion,
                 testing::StartsWith("None of these settings helps"));
     EXPECT_FALSE(found.tried.empty());
     EXPECT_EQ(found.untried.at(0).card.name, "mode") << "a choreography only lacks the victim";
@@ -211,7 +211,7 @@ TEST(Remedy, OverlappingFaultsFollowRolesAndTheirRepairsFollowNodes)
     const std::regex lines(R"(pause (n\d)\n.* crash (n\d)\n.* restart \2\n.* resume \1\n)");
     std::set<std::string> leaders;
     for (std::uint64_t seed = 0; seed < 8; ++seed) {
-        const auto text = rerun(timed, *timed.cluster, seed, Faults::Kept, {}).value().scenario;
+        const auto text = rerun(timed, *timed.cluster, seed, FaultMode::Kept, {}).value().scenario;
         std::smatch hit;
         ASSERT_TRUE(std::regex_search(text, hit, lines)) << text;
         EXPECT_NE(hit.str(1), hit.str(2));
@@ -245,8 +245,8 @@ TEST(Remedy, IsTheSmallestSufficientChangeInTheOwnText)
 
     auto slight = found;
     slight.ranked.front().impact = found.baseline.impact;
-    EXPECT_THAT(mitigationsText(found, {}).answer, testing::EndsWith("that it helps."));
-    EXPECT_THAT(mitigationsText(slight, {}).answer, testing::EndsWith("most of the impact remains."));
+    EXPECT_THAT(mitigationsText(found, {}).conclusion, testing::EndsWith("that it helps."));
+    EXPECT_THAT(mitigationsText(slight, {}).conclusion, testing::EndsWith("most of the impact remains."));
 }
 
 TEST(Remedy, StartingOnlyAfterTheFaultIsNoHelp)

@@ -68,7 +68,7 @@ TEST(Experiment, ARunHasTheFigureOfItsPoint)
     for (const auto& [name, figure] : figures) {
         const auto sample = studied(text + name).samples[3];
         EXPECT_TRUE(sample.isMeasured()) << name;
-        EXPECT_NEAR(sample.figure, figure, 1e-6) << name;
+        EXPECT_NEAR(sample.value, figure, 1e-6) << name;
         EXPECT_EQ(sample.events, run.trace->size());
     }
 }
@@ -128,7 +128,7 @@ TEST(Experiment, AFailedExpectationSaysWhatWasFound)
     const auto study =
         studied("cluster raft\nrun 1s\nvary electionTimeout=20,150 ms\nseeds 1\nmeasure ever "
                 "all(up)\nexpect result mean > 50%\nexpect result mean < 50%");
-    EXPECT_THAT(study.outcome.held, testing::ElementsAre(false, false));
+    EXPECT_THAT(study.outcome.expectationsMet, testing::ElementsAre(false, false));
     EXPECT_THAT(study, hasRemark("does not hold: 20 ms cannot run."));
     EXPECT_THAT(study, hasRemark("and 100 % with 150 ms."));
 }
@@ -136,7 +136,7 @@ TEST(Experiment, AFailedExpectationSaysWhatWasFound)
 TEST(Experiment, NamesTheDistancesThatItAssumes)
 {
     EXPECT_THAT(
-        tellingOf(studied("cluster saga\nrun 1ms\nvary geography=oneSite,twoRegions\nseeds 1"), {})
+        summaryTextOf(studied("cluster saga\nrun 1ms\nvary geography=oneSite,twoRegions\nseeds 1"), {})
             .assumptions,
         testing::AllOf(HasSubstr("eu-us 40 ms"), HasSubstr("keep their values for one site")));
 }
@@ -178,11 +178,11 @@ TEST(Experiment, ARunWhoseFaultComesLatePassesNothing)
           "until now >= 1s\nat 500ms pause n1 for 1s"}) {
         const auto study = with(lines);
         EXPECT_EQ(study.outcome.cases[0].notApplied, 2U) << lines;
-        EXPECT_THAT(study.outcome.held, testing::ElementsAre(false));
+        EXPECT_THAT(study.outcome.expectationsMet, testing::ElementsAre(false));
         EXPECT_THAT(study, hasRemark("ran late: it was scheduled for 500 ms, but ran at 1"));
     }
     const auto harmless = with("run 1s\nat 500ms say \"Now.\"\nat 1s crash leader\nrun 1s");
-    EXPECT_THAT(harmless.outcome.held, testing::ElementsAre(true));
+    EXPECT_THAT(harmless.outcome.expectationsMet, testing::ElementsAre(true));
     EXPECT_THAT(harmless, hasRemark("In 2 of 2 runs, first with these settings and seed 1: 'say"));
     EXPECT_THAT(with("at 1s crash leader"), hasRemark("the run ends with 'crash leader'"));
     EXPECT_THAT(with("at 1s crash leader for 1s"), testing::Not(hasRemark("the run ends")));
@@ -195,9 +195,9 @@ TEST(Experiment, RemarksOfRunsComeBackFromShards)
                 "2\nmeasure ever any(up)");
     EXPECT_THAT(study, hasRemark("'rule drop Vote from c1' did nothing"));
     std::optional<ExperimentResults> merged;
-    mergeInto(merged, fileOf(study, "json", {})).value();
+    mergeShard(merged, exportResults(study, "json", {})).value();
     merged->outcome = outcomeOf(merged->experiment, merged->samples, CompareCases::Now);
-    EXPECT_EQ(tellingOf(*merged, {}).remarks, tellingOf(study, {}).remarks);
+    EXPECT_EQ(summaryTextOf(*merged, {}).remarks, summaryTextOf(study, {}).remarks);
 }
 
 TEST(Experiment, ReadsShortListsOfValuesUnlessTheyAreInDoubt)
@@ -227,9 +227,9 @@ TEST(Experiment, KnowsMeasuresAsPeopleWriteThem)
             "cluster raft nodes=3\nat 1s load loop=open rate=200/s\nrun 1s\nseeds 1\nmeasure "
             + measure);
     };
-    EXPECT_THAT(with("p95").samples[0].figure,
-                testing::AllOf(testing::Gt(with("p90").samples[0].figure),
-                               testing::Lt(with("p99").samples[0].figure)));
+    EXPECT_THAT(with("p95").samples[0].value,
+                testing::AllOf(testing::Gt(with("p90").samples[0].value),
+                               testing::Lt(with("p99").samples[0].value)));
     EXPECT_EQ(with("forced writes").experiment.measure.name, "forcedWrites");
     EXPECT_THAT(with("stale reads"), hasRemark("To send reads, give the load mix="));
 }
@@ -311,8 +311,8 @@ TEST(Experiment, EachProtocolProposesValuesThatRun)
             if (!variable.card.words.empty()) {
                 const auto cases = prepare(design).value().cases;
                 EXPECT_GE(cases.size(), 2U) << textOf(design);
-                EXPECT_EQ(std::ranges::count(cases, true, &Case::isOwn), 1) << textOf(design);
-                EXPECT_TRUE(std::ranges::none_of(cases, std::logical_not(), &Case::plan))
+                EXPECT_EQ(std::ranges::count(cases, true, &ExperimentCase::isBaseline), 1) << textOf(design);
+                EXPECT_TRUE(std::ranges::none_of(cases, std::logical_not(), &ExperimentCase::plan))
                     << textOf(design);
             }
         }
@@ -346,7 +346,7 @@ TEST(Transfer, FaultsKeepTheirMeaning)
                   "leader\ncrash leader_1\nat 4s restart leader_1\n"));
     EXPECT_THAT(study, hasRemark("left out: fire n1 election"));
     for (const auto& sample : study.samples) {
-        EXPECT_GT(sample.figure, 1e8);
+        EXPECT_GT(sample.value, 1e8);
     }
 }
 
@@ -396,7 +396,7 @@ TEST(Transfer, AWhatIfRunsOverManySeedsFromItsFork)
     design.seeds = 12;
     EXPECT_THAT(textOf(design), HasSubstr("if act=with at 1.2s heal\nat 1.3s disk n3 ok\n"));
     const auto study = studied(textOf(design));
-    EXPECT_EQ(tellingOf(study, {}).result,
+    EXPECT_EQ(summaryTextOf(study, {}).result,
               "With “isolate n1”, 12 of 12 runs lose a write; without it, none.");
     EXPECT_THAT(study, hasRemark("the pending timers"));
     EXPECT_THAT(runText(study, 1, {}), HasSubstr("Seed 1 with no “isolate n1”"));

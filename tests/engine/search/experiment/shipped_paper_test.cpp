@@ -15,7 +15,7 @@ std::vector<std::string> shippedNames()
     return {std::istream_iterator<std::string>(list), {}};
 }
 
-Design shippedDesign(const std::string& name)
+ExperimentDesign shippedDesign(const std::string& name)
 {
     return parseDesign(language::readText(shippedFolder / (name + ".scenario")), name).value();
 }
@@ -34,8 +34,8 @@ TEST_P(Shipped, ShowsWhatItSaysAndWhatIsPublished)
     ASSERT_FALSE(design.expectations.empty() && design.published.empty());
     design.seeds = design.published.empty() ? 20 : design.variations.empty() ? 6 : design.seeds;
     const auto study = studied(design);
-    EXPECT_EQ(study.outcome.broken, 0U);
-    EXPECT_THAT(study.outcome.held, testing::Each(true));
+    EXPECT_EQ(study.outcome.failedRuns, 0U);
+    EXPECT_THAT(study.outcome.expectationsMet, testing::Each(true));
     EXPECT_EQ(chartOf(study, ChartKind::Curve, {}).published.size(), design.published.size());
     // Where we differ, the file's own expectations say by how much.
     for (std::size_t i = 0; design.expectations.empty() && i < study.outcome.cases.size(); ++i) {

@@ -33,8 +33,8 @@ TEST(Statistics, IntervalsHaveTheirKnownValues)
     EXPECT_FALSE(intervalOfMedian(std::span(ranks).first(5)));
     EXPECT_THAT(intervalOfMedian(std::span(ranks).first(6)).value(), testing::FieldsAre(1, 6));
     EXPECT_NEAR(intervalOfMean(ranks, false).value().high, 50.5 + 1.98422 * 2.90115, 1e-3);
-    EXPECT_NEAR(intervalOfShare(0, 200, risk).high, 1 - std::pow(0.025, 1.0 / 200), 1e-6);
-    EXPECT_NEAR(intervalOfShare(5, 10, risk).low, 0.187086, 1e-6);
+    EXPECT_NEAR(intervalOfShare(0, 200, significanceLevel).high, 1 - std::pow(0.025, 1.0 / 200), 1e-6);
+    EXPECT_NEAR(intervalOfShare(5, 10, significanceLevel).low, 0.187086, 1e-6);
     ranks.resize(1'000'000);
     std::iota(ranks.begin(), ranks.end(), 1);
     EXPECT_EQ(intervalOfMedian(ranks).value().low, 499'020);
@@ -46,14 +46,14 @@ TEST(Statistics, PairsShowASmallGainAmongLargeOnesOfTheSeeds)
         return static_cast<double>(seed * 1000 + which);
     };
     // Nine wins of nine would do for one pair of cases, but not for three.
-    EXPECT_THAT(tellingOf(madeUp(9, figure), {}).result,
+    EXPECT_THAT(summaryTextOf(madeUp(9, figure), {}).result,
                 testing::HasSubstr("needs at least 10 seeds, not 9"));
-    EXPECT_THAT(tellingOf(madeUp(10, figure), {}).result,
+    EXPECT_THAT(summaryTextOf(madeUp(10, figure), {}).result,
                 testing::ContainsRegex("p99., retries=1.* is better, but by under 5 %"));
     EXPECT_THAT(madeUp(10, figure), hasRemark("retries=1 is the lowest value tried"));
-    EXPECT_THAT(tellingOf(madeUp(10, [](auto, auto) { return 1.0; }), {}).result,
+    EXPECT_THAT(summaryTextOf(madeUp(10, [](auto, auto) { return 1.0; }), {}).result,
                 testing::HasSubstr("cannot be told apart"));
-    EXPECT_THAT(tellingOf(madeUp(10, figure, "throughput"), {}).result,
+    EXPECT_THAT(summaryTextOf(madeUp(10, figure, "throughput"), {}).result,
                 testing::ContainsRegex("per second, retries=3.* is better"));
 }
 
@@ -64,11 +64,11 @@ TEST(Statistics, NeverIsWorseThanAnyFigure)
     });
     EXPECT_EQ(study.outcome.cases[0].median, never);
     EXPECT_THAT(study.outcome.cases[0].againstBest, testing::FieldsAre(40, 32, 3, testing::_));
-    EXPECT_THAT(tellingOf(study, {}).result,
+    EXPECT_THAT(summaryTextOf(study, {}).result,
                 testing::ContainsRegex("retries=2.* is better: a median of 9 s, against never"));
     EXPECT_THAT(study, hasRemark("retries=2 cannot be told apart from retries=3"));
     const auto chart = chartOf(study, ChartKind::Curve, {});
-    EXPECT_EQ(chart.up.back().text, "never");
+    EXPECT_EQ(chart.yTicks.back().text, "never");
     EXPECT_EQ(std::ranges::count(chart.dots, 1.0, [](const auto& dot) { return dot.at.y; }), 47);
 }
 
@@ -81,7 +81,7 @@ TEST(Statistics, RareDisastersAndBrokenChecksKeepAValueFromWinning)
     auto study = madeUp(40, figure);
     EXPECT_TRUE(study.outcome.hasWinner);
     EXPECT_FALSE(outcomeOf(study.experiment, study.samples, CompareCases::NotYet).hasWinner);
-    study.samples[6].trouble = std::make_shared<const Sample::Trouble>(Sample::Trouble{"a check"});
+    study.samples[6].trouble = std::make_shared<const Sample::Problems>(Sample::Problems{"a check"});
     study.outcome = outcomeOf(study.experiment, study.samples, CompareCases::Now);
     EXPECT_FALSE(study.outcome.hasWinner);
     EXPECT_EQ(study.outcome.worst, 6U);
@@ -92,7 +92,7 @@ TEST(Statistics, AValueThatWinsMostSeedsButHasTheWorseTailIsToldAsThat)
     const auto figure = [](std::size_t which, std::size_t seed) {
         return which != 1 ? 10.0 : seed % 5 == 0 ? 100 : 9;
     };
-    const auto reported = tellingOf(madeUp(100, figure, "mean p99"), {});
+    const auto reported = summaryTextOf(madeUp(100, figure, "mean p99"), {});
     EXPECT_THAT(reported.result,
                 testing::ContainsRegex("retries=2.* is usually better, but worse in the worst "
                                        "runs. It is ahead of retries=1 in 80 of 100 seeds"));
@@ -134,9 +134,9 @@ TEST(FalseWinners, StayRareWithALookAfterEachSeed)
         bool differs = false;
         while (!differs && gains.size() < 120) {
             gains.push_back(dice.below(2) == 0 ? 1 : -1);
-            const auto test = signTest(gains, risk);
+            const auto test = signTest(gains, significanceLevel);
             differs = test.gain && test.gain->low == test.gain->high;
-            const auto share = sequentialShare(test.wins, gains.size(), risk);
+            const auto share = sequentialIntervalOfShare(test.wins, gains.size(), significanceLevel);
             ASSERT_EQ(differs, share.low > 0.5 || share.high < 0.5);
         }
         winners += differs ? 1 : 0;

@@ -7,7 +7,7 @@
 
 namespace lightcone::search::experiment {
 
-inline ExperimentResults studied(const Design& design)
+inline ExperimentResults studied(const ExperimentDesign& design)
 {
     ExperimentResults results{prepare(design).value()};
     runMissing(results.experiment, results.samples, {.threads = 1}, {}).value();
@@ -29,7 +29,7 @@ inline session::Recording recorded(const std::string& text)
 
 inline auto hasRemark(const std::string& part)
 {
-    return testing::ResultOf([](const ExperimentResults& results) { return tellingOf(results, {}).remarks; },
+    return testing::ResultOf([](const ExperimentResults& results) { return summaryTextOf(results, {}).remarks; },
                              testing::Contains(testing::HasSubstr(part)));
 }
 

@@ -12,7 +12,7 @@ using testing::HasSubstr;
 
 Result<Findings> searchFor(Anomaly anomaly, const std::string& scenario, std::uint64_t steps)
 {
-    Search goal;
+    SearchGoal goal;
     goal.anomaly = anomaly;
     goal.steps = steps;
     return search(planOf(scenario), goal);
@@ -23,14 +23,14 @@ void expectFinds(std::string_view line, const std::string& cluster, const std::s
 {
     const auto findings = searchFor(anomalyOf(line), cluster, 3'000'000).value();
     ASSERT_EQ(findings.list.size(), 1U) << cluster;
-    EXPECT_EQ(findings.unrepeated, 0U);
+    EXPECT_EQ(findings.unreproduced, 0U);
     const auto& found = findings.list.front();
-    EXPECT_THAT(found.violation.how, HasSubstr(how));
+    EXPECT_THAT(found.violation.details, HasSubstr(how));
     EXPECT_THAT(found.scenario, EndsWith(std::string(line) + "\n"));
     const auto failures = session::recordScenario(planOf(found.scenario)).value().run->failures();
     EXPECT_THAT(failures,
                 testing::Contains(testing::Field(&analysis::checkers::Verdict::text,
-                                                 HasSubstr("does not hold (" + found.violation.how))));
+                                                 HasSubstr("does not hold (" + found.violation.details))));
     EXPECT_EQ(needlessLine(found.scenario, found.violation), "") << found.scenario;
 }
 

@@ -18,10 +18,10 @@ using testing::MatchesRegex;
 using testing::Not;
 
 /// The lines of all faults that this amount allows as a first act.
-std::set<std::string> faultsWithin(std::uint32_t Budget::*kind, std::uint32_t amount)
+std::set<std::string> faultsWithin(std::uint32_t FaultBudget::*kind, std::uint32_t amount)
 {
     const auto plan = planOf("cluster paxos nodes=3 clients=2\n");
-    const Picker picker(Requests::make(plan, {}).value());
+    const ActPicker picker(RequestGenerator::make(plan, {}).value());
     sim::World world(*plan->protocol, plan->setup, plan->settings);
     world.advanceTo(Instant(std::chrono::milliseconds(1)), nullptr);
     Dice dice(1);
@@ -29,7 +29,7 @@ std::set<std::string> faultsWithin(std::uint32_t Budget::*kind, std::uint32_t am
     for (int i = 0; i < 2000; ++i) {
         auto left = noBudget;
         left.*kind = amount;
-        const auto act = picker.pick(world, {}, picker.swarm(dice), left, dice);
+        const auto act = picker.pick(world, {}, picker.randomProfile(dice), left, dice);
         if (act && left.*kind < amount) {
             lines.insert(sim::toLine(*act, plan->about.names(), {}));
         } else {
@@ -42,33 +42,33 @@ std::set<std::string> faultsWithin(std::uint32_t Budget::*kind, std::uint32_t am
 
 TEST(Budget, OneNarrowLinkIsOneLinkBetweenMembers)
 {
-    EXPECT_THAT(faultsWithin(&Budget::narrow, 1), Each(MatchesRegex("link n. n. bandwidth=.*")));
+    EXPECT_THAT(faultsWithin(&FaultBudget::narrow, 1), Each(MatchesRegex("link n. n. bandwidth=.*")));
 }
 
 TEST(Budget, EachClosedConnectionCounts)
 {
-    EXPECT_THAT(faultsWithin(&Budget::closed, 1), Each(MatchesRegex("close n. -> n.")));
-    EXPECT_THAT(faultsWithin(&Budget::closed, 2), Contains("close n1 n2"));
-    EXPECT_THAT(faultsWithin(&Budget::closed, 7), Not(Contains("close n1")));
-    EXPECT_THAT(faultsWithin(&Budget::closed, 8), Contains("close n1"));
+    EXPECT_THAT(faultsWithin(&FaultBudget::closed, 1), Each(MatchesRegex("close n. -> n.")));
+    EXPECT_THAT(faultsWithin(&FaultBudget::closed, 2), Contains("close n1 n2"));
+    EXPECT_THAT(faultsWithin(&FaultBudget::closed, 7), Not(Contains("close n1")));
+    EXPECT_THAT(faultsWithin(&FaultBudget::closed, 8), Contains("close n1"));
 }
 
 TEST(Budget, NoLoadIsAddedIfAPersonLimitsTheRequests)
 {
-    Search goal;
+    SearchGoal goal;
     goal.budget = noBudget;
     goal.budget.requests = 1;
     const auto plan = planOf("cluster raft nodes=3\n");
     EXPECT_FALSE(contextOf(plan, goal).value().loads.empty());
-    goal.chosen = {"requests"};
+    goal.explicitBudgets = {"requests"};
     EXPECT_TRUE(contextOf(plan, goal).value().loads.empty());
 }
 
 TEST(Budget, DisksAreReplacedOnlyIfAsked)
 {
-    EXPECT_THAT(faultsWithin(&Budget::replaced, 1), Each(MatchesRegex("disk n. replace")));
+    EXPECT_THAT(faultsWithin(&FaultBudget::replaced, 1), Each(MatchesRegex("disk n. replace")));
     const auto plan = planOf("cluster raft nodes=3\n");
-    Search goal;
+    SearchGoal goal;
     goal.question = "n1.up and n1.term > 0 and size(n1.log) == 0 and size(n2.log) > 2";
     goal.budget = noBudget;
     goal.budget.requests = 5;
@@ -82,7 +82,7 @@ TEST(Budget, DisksAreReplacedOnlyIfAsked)
 
 TEST(Budget, ASystematicSearchSaysThatItCannotReplaceDisks)
 {
-    Search goal;
+    SearchGoal goal;
     goal.strategy = Strategy::All;
     goal.budget = noBudget;
     for (const std::string time : {"0s", "1s"}) {

@@ -17,7 +17,7 @@ namespace model = testing_support::abstract_commit;
 constexpr std::array shippedProtocols{"load_balancer", "partitioning", "paxos",           "raft",
                                       "replication",   "saga",         "two_phase_commit"};
 
-Search wholeSpace(std::string question = {})
+SearchGoal wholeSpace(std::string question = {})
 {
     return {.question = std::move(question),
             .budget = noBudget,
@@ -60,13 +60,13 @@ TEST(Exploration, TheMemoryOfInvariantsIsPartOfAState)
         Stepper stepper(space, 0);
         auto state = stepper.start();
         const auto before = state.fingerprint();
-        state.memories.at(0) = stepper.parts.keep(*state.memories.at(0)->invariant, 7);
+        state.memories.at(0) = stepper.parts.intern(*state.memories.at(0)->invariant, 7);
         EXPECT_NE(state.fingerprint(), before);
     }
 }
 
 /// The nodes' states in which nothing more can happen.
-std::set<std::uint64_t> endsOf(const Space& space, bool reduced)
+std::set<std::uint64_t> endsOf(const StateSpace& space, bool reduced)
 {
     Stepper stepper(space, 0);
     std::set<std::uint64_t> seen;
@@ -77,14 +77,14 @@ std::set<std::uint64_t> endsOf(const Space& space, bool reduced)
         waiting.pop_back();
         listMoves(space, state, moves);
         if (moves.empty()) {
-            ends.insert(State{.sites = state.sites}.fingerprint());
+            ends.insert(SearchState{.sites = state.sites}.fingerprint());
         } else if (reduced) {
             reduceMoves(space, state, moves);
         }
         for (auto move : moves) {
             move.deviates = false;
-            if (State next;
-                stepper.make(state, move, next) && seen.insert(next.fingerprint()).second) {
+            if (SearchState next;
+                stepper.applyMove(state, move, next) && seen.insert(next.fingerprint()).second) {
                 waiting.push_back(next);
             }
         }
@@ -115,9 +115,9 @@ TEST(Exploration, SkipsStepsThatCommuteAndKeepsAllStates)
     EXPECT_FALSE(reduced.coverage.whole);
 }
 
-void expectSameAsWorld(const Space& space, Stepper& stepper, Dice& dice)
+void expectSameAsWorld(const StateSpace& space, Stepper& stepper, Dice& dice)
 {
-    Script script(space);
+    MoveReplayer script(space);
     auto state = stepper.start();
     std::vector<Move> moves;
     for (int step = 0; step < 250; ++step) {
@@ -129,14 +129,14 @@ void expectSameAsWorld(const Space& space, Stepper& stepper, Dice& dice)
             continue;
         }
         const auto move = moves[dice.below(moves.size())];
-        if (State next; stepper.make(state, move, next)) {
+        if (SearchState next; stepper.applyMove(state, move, next)) {
             script.add(std::exchange(state, next), move);
         }
-        ASSERT_FALSE(stepper.violation) << stepper.violation->how;
+        ASSERT_FALSE(stepper.violation) << stepper.violation->details;
         ASSERT_EQ(state.flights.size(), script.world().packets().size());
         for (sim::Slot place = 0; place < state.sites.size(); ++place) {
             ASSERT_EQ(state.sites[place]->hash,
-                      stepper.parts.keep(sim::Site(script.world(), place))->hash)
+                      stepper.parts.intern(sim::Site(script.world(), place))->hash)
                 << script.acts().back().text;
         }
     }
@@ -144,7 +144,7 @@ void expectSameAsWorld(const Space& space, Stepper& stepper, Dice& dice)
 
 TEST(Exploration, MovesAsTheSimulatorDoes)
 {
-    const Search goal{.from = 400ms, .delay = 3ms};
+    const SearchGoal goal{.from = 400ms, .delay = 3ms};
     Dice dice(1);
     for (const std::string protocol : shippedProtocols) {
         SCOPED_TRACE(protocol);
@@ -221,7 +221,7 @@ TEST(Trial, AnswersWithVersionsAreNotCalledLinearizable)
                              "replied\nexpect history linearizable");
     const auto failures = session::recordScenario(plan).value().run->failures();
     EXPECT_THAT(failures.at(0).text, testing::HasSubstr("cannot be judged"));
-    EXPECT_FALSE(tryOut(plan).violation);
+    EXPECT_FALSE(runUntilViolation(plan).violation);
 }
 
 TEST(Shrink, KeepsAHistoryThatIsNotLinearizable)

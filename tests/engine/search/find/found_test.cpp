@@ -11,9 +11,9 @@ namespace {
 void expectAllHold(const std::string& scenario)
 {
     const auto plan = planOf(scenario);
-    const auto trial = tryOut(plan);
-    EXPECT_EQ(trial.violation ? trial.violation->how : "", "");
-    EXPECT_FALSE(trial.stuck);
+    const auto trial = runUntilViolation(plan);
+    EXPECT_EQ(trial.violation ? trial.violation->details : "", "");
+    EXPECT_FALSE(trial.stuckLine);
     EXPECT_EQ(trial.reached, plan->lines.size());
 }
 

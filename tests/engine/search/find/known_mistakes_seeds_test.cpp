@@ -35,7 +35,7 @@ INSTANTIATE_TEST_SUITE_P(OfAllProtocols, KnownMistake,
 
 TEST_P(KnownMistake, IsFoundFromItsNameAlone)
 {
-    const Search goal{.steps = 20'000'000, .shrinks = false, .threads = 1};
+    const SearchGoal goal{.steps = 20'000'000, .shrinks = false, .threads = 1};
     const auto findings = search(planOf("cluster " + GetParam() + "\n"), goal).value();
     ASSERT_EQ(findings.list.size(), 1U);
     EXPECT_TRUE(shows(findings.list.front().scenario, findings.list.front().violation));
@@ -51,8 +51,8 @@ TEST(HeldElection, FindsAVoteThatBreaksALease)
         EXPECT_EQ(found.violation.what, "fresh reads");
         EXPECT_THAT(found.scenario, testing::HasSubstr(" delay "));
         const auto lesson = scenario::parser::parseScenario(found.scenario).value();
-        EXPECT_TRUE(tryOut(preparePlan(lesson).value()).violation);
-        EXPECT_FALSE(tryOut(preparePlan(lesson, {{"mistake", "none"}}).value()).violation);
+        EXPECT_TRUE(runUntilViolation(preparePlan(lesson).value()).violation);
+        EXPECT_FALSE(runUntilViolation(preparePlan(lesson, {{"mistake", "none"}}).value()).violation);
     }
 }
 
@@ -62,19 +62,19 @@ TEST(HeldElection, BreaksNoCorrectLease)
         const auto plan = planOf(fmt::format("cluster {}\n", cluster));
         const auto findings = search(plan, {.steps = 1'000'000, .threads = 1}).value();
         EXPECT_TRUE(findings.list.empty()) << findings.list.front().scenario;
-        EXPECT_EQ(findings.unrepeated, 0U);
+        EXPECT_EQ(findings.unreproduced, 0U);
     }
 }
 
 TEST(LostVote, BreaksOnlyACandidateThatCountsIt)
 {
-    const Search goal{.budget = {.replaced = 1}, .steps = 300'000, .shrinks = false, .threads = 1};
+    const SearchGoal goal{.budget = {.replaced = 1}, .steps = 300'000, .shrinks = false, .threads = 1};
     for (const std::string cluster : {"cluster raft", "cluster paxos"}) {
         const auto broken = search(planOf(cluster + " mistake=countsLostVotes\n"), goal).value();
         EXPECT_THAT(broken.list.at(0).scenario, testing::HasSubstr(" replace"));
         const auto correct = search(planOf(cluster + "\n"), goal).value();
         EXPECT_TRUE(correct.list.empty()) << correct.list.front().scenario;
-        EXPECT_EQ(correct.unrepeated, 0U);
+        EXPECT_EQ(correct.unreproduced, 0U);
     }
 }
 

@@ -13,7 +13,7 @@ std::string narrationOf(const std::string& lines)
 {
     const auto parsed =
         scenario::parser::parseScenario("cluster raft nodes=3\nrun 5ms\n" + lines).value();
-    return narrated({parsed.cluster, parsed.lines}, {"expect any(up)", false});
+    return narratedScenario({parsed.cluster, parsed.lines}, {"expect any(up)", false});
 }
 
 /// What is said about the last line.

@@ -16,7 +16,7 @@ std::string addedTo(const std::string& cluster, BugSettings needs = BugSettings:
     return toText(settingsForBug(planOf("cluster " + cluster)->scenario.cluster, needs));
 }
 
-MistakeNeeds needsOf(const std::string& scenario, Search goal = {})
+BugRequirements needsOf(const std::string& scenario, SearchGoal goal = {})
 {
     goal.steps = 1;
     goal.shrinks = false;
@@ -73,7 +73,7 @@ TEST(MistakeNeeds, ASearchAddsFaultsUnlessAPersonHasChosen)
     const std::string scenario = "cluster raft mistake=heartbeatsWithoutDisk\n";
     EXPECT_THAT(needsOf(scenario).faults, ElementsAre("disks"));
     for (const auto& goal :
-         {Search{.chosen = {"disks"}}, Search{.budget = noBudget, .strategy = Strategy::All}}) {
+         {SearchGoal{.explicitBudgets = {"disks"}}, SearchGoal{.budget = noBudget, .strategy = Strategy::All}}) {
         EXPECT_THAT(needsOf(scenario, goal).faults, IsEmpty());
         EXPECT_THAT(needsOf(scenario, goal).missingFaults, ElementsAre("disks"));
     }

@@ -21,15 +21,15 @@ inline bool shows(const std::string& text, const Symptom& violation)
     if (!plan) {
         return false;
     }
-    const auto trial = tryOut(*plan, &violation);
-    return trial.violation && trial.violation->isLike(violation);
+    const auto trial = runUntilViolation(*plan, &violation);
+    return trial.violation && trial.violation->isSameFailure(violation);
 }
 
 /// The first line, apart from narration, without which the scenario still fails in the same way.
 inline std::string needlessLine(const std::string& text, const Symptom& violation)
 {
     const auto parsed = scenario::parser::parseScenario(text).value();
-    Draft whole{parsed.cluster, parsed.lines};
+    ScenarioDraft whole{parsed.cluster, parsed.lines};
     std::erase_if(whole.lines, [](const scenario::parser::Line& line) {
         return std::holds_alternative<scenario::parser::Say>(line.statement);
     });

@@ -36,7 +36,7 @@ TEST(Reenact, ShrinksALiveRunThatWasContinuedAsASimulation)
     ASSERT_TRUE(run->save(file, {}));
     for (const auto& trace :
          {run->snapshot().branch().trace, session::openRecording(file).value().trace}) {
-        const auto lesson = reenact(trace, last()).value();
+        const auto lesson = reproduceInSimulation(trace, last()).value();
         EXPECT_EQ(lesson.violation.what, "once only");
         EXPECT_THAT(lesson.scenario, testing::HasSubstr("rule duplicate Put"));
         EXPECT_TRUE(shows(lesson.scenario, lesson.violation)) << lesson.scenario;

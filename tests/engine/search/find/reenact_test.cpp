@@ -12,10 +12,10 @@ using testing::HasSubstr;
 using testing::Not;
 
 /// Only the events of the run are used, as if it had no scenario.
-Result<Lesson> reenacted(const std::string& scenario, const Progress& work = {})
+Result<FailingScenario> reenacted(const std::string& scenario, const Progress& work = {})
 {
     const auto trace = session::recordScenario(planOf(scenario)).value().trace;
-    return reenact(trace, EventId(trace->size()), work);
+    return reproduceInSimulation(trace, EventId(trace->size()), work);
 }
 
 const std::string deposedLeaderReads =

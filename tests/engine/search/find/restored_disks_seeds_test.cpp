@@ -12,7 +12,7 @@ namespace {
 Result<Findings> searchForErasure(const std::string& cluster, std::uint64_t steps,
                                   std::uint32_t restored = 3)
 {
-    Search goal;
+    SearchGoal goal;
     goal.anomaly = Anomaly::ErasedWrite;
     goal.budget.restored = restored;
     goal.budget.crashes = goal.budget.restarts = 6;
@@ -27,7 +27,7 @@ TEST(RestoredDisks, EraseNoWrite)
          {"raft nodes=3", "paxos nodes=3", "replication", "replication strategy=chain",
           "replication strategy=quorum", "partitioning"}) {
         const auto findings = searchForErasure(cluster, test::scaledSeeds(200'000)).value();
-        EXPECT_EQ(findings.unrepeated, 0U) << cluster;
+        EXPECT_EQ(findings.unreproduced, 0U) << cluster;
         for (const auto& found : findings.list) {
             ADD_FAILURE() << found.scenario;
         }

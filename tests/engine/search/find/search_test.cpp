@@ -41,11 +41,11 @@ INSTANTIATE_TEST_SUITE_P(
 TEST_P(FindMistake, IsFoundAndShrunk)
 {
     const auto plan = planOf("cluster " + GetParam().cluster + "\n");
-    Search goal;
+    SearchGoal goal;
     goal.steps = 3'000'000;
     const auto findings = search(plan, goal).value();
     ASSERT_EQ(findings.list.size(), 1U) << findings.runs << " runs";
-    EXPECT_EQ(findings.unrepeated, 0U);
+    EXPECT_EQ(findings.unreproduced, 0U);
     const auto& found = findings.list.front();
     EXPECT_TRUE(found.violation.isInvariant);
     const auto recording = session::recordScenario(planOf(found.scenario)).value();
@@ -67,7 +67,7 @@ std::vector<std::string> scenariosOf(const Findings& findings)
 TEST(Search, FindsTheSameWithAnyNumberOfThreads)
 {
     const auto plan = planOf("cluster raft nodes=3 mistake=forgetsVote\n");
-    Search goal;
+    SearchGoal goal;
     goal.steps = 400'000;
     goal.endsWithFirst = false;
     goal.shrinks = false;
@@ -83,7 +83,7 @@ TEST(Search, FindsTheSameWithAnyNumberOfThreads)
 
 TEST(Search, AnswersAQuestionAboutStates)
 {
-    Search goal;
+    SearchGoal goal;
     goal.question = "count(role == leader and up) == 2";
     goal.steps = 3'000'000;
     const auto findings = search(planOf("cluster raft nodes=3\n"), goal).value();
@@ -97,7 +97,7 @@ TEST(Search, AnswersAQuestionAboutStates)
 
 TEST(Search, AnswersAQuestionAboutEvents)
 {
-    Search goal;
+    SearchGoal goal;
     goal.question = "kind == crash and node == n2";
     goal.steps = 1'000'000;
     const auto findings = search(planOf("cluster raft nodes=3\n"), goal).value();
@@ -107,7 +107,7 @@ TEST(Search, AnswersAQuestionAboutEvents)
 
 TEST(Search, KeepsTheBudget)
 {
-    Search goal;
+    SearchGoal goal;
     goal.question = "any(crashed)";
     goal.steps = 100'000;
     goal.budget.crashes = 0;
@@ -120,7 +120,7 @@ TEST(Search, KeepsTheBudget)
 
 TEST(Search, RepeatsWhatTheScenarioDoes)
 {
-    Search goal;
+    SearchGoal goal;
     goal.question = "any(store.x == 7)";
     goal.steps = 100'000;
     goal.budget = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};
@@ -135,7 +135,7 @@ TEST(Search, RepeatsWhatTheScenarioDoes)
 TEST(Search, SaysWhatIsWrong)
 {
     const auto plan = planOf("cluster raft nodes=3\n");
-    Search goal;
+    SearchGoal goal;
     goal.steps = 1000;
     goal.question = "count(rol == leader) == 2";
     EXPECT_THAT(search(plan, goal).error().message, HasSubstr("rol"));
@@ -159,14 +159,14 @@ TEST(Search, IsCancelledBetweenTwoRuns)
     int asked = 0;
     Progress work;
     work.cancelled = [&] { return ++asked > 3; };
-    Search goal;
+    SearchGoal goal;
     goal.threads = 1;
     EXPECT_EQ(search(planOf("cluster raft nodes=3\n"), goal, work).value().runs, 3U);
 }
 
 bool reaches(const std::string& scenario, const std::string& question)
 {
-    Search goal;
+    SearchGoal goal;
     goal.question = question;
     goal.steps = 200'000;
     goal.shrinks = false;
@@ -187,7 +187,7 @@ TEST(Search, StartsTheSagasOfAnOwnScript)
 
 TEST(Search, AddsALoadThatStartsAnOwnSaga)
 {
-    Search goal;
+    SearchGoal goal;
     goal.question = "bank.data.in == 10";
     goal.budget = noBudget;
     goal.budget.requests = 1; // only a load can start ten sagas
@@ -205,7 +205,7 @@ TEST(Search, UsesTheKeysOfTheScenario)
 
 TEST(Search, FindsFigure8)
 {
-    Search goal;
+    SearchGoal goal;
     goal.steps = 20'000'000;
     const auto findings = search(planOf("cluster raft nodes=3 mistake=commitOldTermByCounting "
                                         "maxBatch=1 window=1 preVote=false checkQuorum=false\n"),
@@ -213,20 +213,20 @@ TEST(Search, FindsFigure8)
                               .value();
     ASSERT_EQ(findings.list.size(), 1U);
     const auto scenario = scenario::parser::parseScenario(findings.list.front().scenario).value();
-    EXPECT_TRUE(tryOut(preparePlan(scenario).value()).violation);
-    EXPECT_FALSE(tryOut(preparePlan(scenario, {{"mistake", "none"}}).value()).violation);
+    EXPECT_TRUE(runUntilViolation(preparePlan(scenario).value()).violation);
+    EXPECT_FALSE(runUntilViolation(preparePlan(scenario, {{"mistake", "none"}}).value()).violation);
 }
 
 TEST(Search, JudgesRecoveryOnlyAfterRepairs)
 {
     const auto plan = planOf("cluster raft nodes=3\n");
-    Search goal;
+    SearchGoal goal;
     goal.question = "any(role == leader and up)";
     goal.requests = {"put"};
     goal.steps = 100'000;
     goal.within = std::chrono::seconds(5);
     const auto patient = search(plan, goal).value();
-    EXPECT_EQ(patient.list.size() + patient.unrepeated, 0U);
+    EXPECT_EQ(patient.list.size() + patient.unreproduced, 0U);
     goal.within = std::chrono::milliseconds(20);
     const auto hasty = search(plan, goal).value();
     ASSERT_EQ(hasty.list.size(), 1U);
@@ -265,14 +265,14 @@ at 1.3s expect n2.votedFor == n1 and n2.term == 5
 TEST(Search, PicksOnlyActsThatAScenarioCanSay)
 {
     const auto plan = planOf("cluster raft nodes=3 spares=1\n");
-    const Picker picker(Requests::make(plan, {}).value());
+    const ActPicker picker(RequestGenerator::make(plan, {}).value());
     sim::World world(*plan->protocol, plan->setup, plan->settings);
     world.advanceTo(Instant(std::chrono::milliseconds(1)), nullptr);
     Dice dice(1);
     for (int i = 0; i < 3000; ++i) {
-        Budget left{.disks = 1, .clocks = 1, .forgetful = 1, .narrow = 1, .closed = 1};
-        const auto swarm = picker.swarm(dice);
-        const auto act = i % 10 == 0 ? Picker::faultAt(NodeId(1), world, swarm, left, dice)
+        FaultBudget left{.disks = 1, .clocks = 1, .forgetful = 1, .narrow = 1, .closed = 1};
+        const auto swarm = picker.randomProfile(dice);
+        const auto act = i % 10 == 0 ? ActPicker::faultAt(NodeId(1), world, swarm, left, dice)
                                      : picker.pick(world, {}, swarm, left, dice);
         const auto line = act ? sim::toLine(*act, plan->about.names(), {}) : "heal";
         ASSERT_TRUE(readAct(*plan, line)) << line;
@@ -282,12 +282,12 @@ TEST(Search, PicksOnlyActsThatAScenarioCanSay)
 TEST(Search, AimsMostMessageRulesAtTheTraffic)
 {
     const auto plan = planOf("cluster raft nodes=9\n");
-    const Picker picker(Requests::make(plan, {}).value());
+    const ActPicker picker(RequestGenerator::make(plan, {}).value());
     sim::World world(*plan->protocol, plan->setup, plan->settings);
     Dice dice(1);
-    Traffic traffic;
+    RecentFlows traffic;
     NodeId sender; // the first node that sends something
-    while (!traffic.any(dice)) {
+    while (!traffic.randomFlow(dice)) {
         world.step(nullptr);
         if (const auto step = world.observation()) {
             traffic.observe(*step);
@@ -297,8 +297,8 @@ TEST(Search, AimsMostMessageRulesAtTheTraffic)
     int rules = 0;
     int aimed = 0;
     for (int i = 0; i < 3000; ++i) {
-        Budget left;
-        const auto act = picker.pick(world, traffic, picker.swarm(dice), left, dice);
+        FaultBudget left;
+        const auto act = picker.pick(world, traffic, picker.randomProfile(dice), left, dice);
         if (const auto* added = act ? std::get_if<sim::AddRule>(&*act) : nullptr) {
             ++rules;
             aimed += added->rule.from == sender && added->rule.to ? 1 : 0;

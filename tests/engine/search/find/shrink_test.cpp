@@ -75,7 +75,7 @@ TEST(Shrink, KeepsBothProposersOfADuel)
                              "mostBackOff=0ms clients=2\n"
                              "at 20ms request propose tea from c1 to n1\n"
                              "at 26ms request propose rum from c2 to n2\n");
-    const Search goal{
+    const SearchGoal goal{
         .question = "any(chosenIndex > 0)", .within = std::chrono::seconds(1), .steps = 1};
     const auto found = search(plan, goal).value().list.at(0).scenario;
     EXPECT_THAT(found, HasSubstr("request propose tea"));
@@ -94,7 +94,7 @@ TEST(Shrink, AWatchBeginsWhereItBegan)
 
 TEST(Shrink, AQuestionIsNotAnsweredByASmallerClusterAlone)
 {
-    const Search goal{.question = "count(up) == 1 and now > 10ms", .steps = 100'000};
+    const SearchGoal goal{.question = "count(up) == 1 and now > 10ms", .steps = 100'000};
     const auto found = search(planOf("cluster raft nodes=3\n"), goal).value().list.at(0).scenario;
     EXPECT_THAT(found, Not(HasSubstr("nodes=1")));
 }

@@ -23,7 +23,7 @@ TEST(AsWritten, EveryStrategyFindsWhatAPlainRunShows)
 {
     for (const auto strategy :
          {Strategy::Automatic, Strategy::Random, Strategy::Orders, Strategy::All}) {
-        const Search goal{.question = "count(inDoubt) == 2 and tm1.crashed",
+        const SearchGoal goal{.question = "count(inDoubt) == 2 and tm1.crashed",
                           .budget = noBudget,
                           .steps = 1000,
                           .strategy = strategy};
@@ -39,7 +39,7 @@ TEST(AsWritten, AFindingOutlivesAStrategyThatCannotHandleTheScenario)
 {
     const auto plan = planOf("cluster raft nodes=3 mistake=acknowledgesBeforeDurable\n"
                              "load rate=50/s\nrun 1s\n");
-    const Search goal{.steps = 1000, .endsWithFirst = false, .strategy = Strategy::All};
+    const SearchGoal goal{.steps = 1000, .endsWithFirst = false, .strategy = Strategy::All};
     EXPECT_EQ(search(plan, goal).value().list.size(), 1U);
 }
 
@@ -49,9 +49,9 @@ bool undisturbedRunReaches(const std::string& scenario, const std::string& quest
 {
     const auto context = contextOf(planOf(scenario), {.question = question, .settle = 0s}).value();
     const std::unordered_set<std::uint64_t> none;
-    Walk walk(context, Moment(context, std::make_shared<const Origin>(context, seed)), Dice(),
+    RandomWalk walk(context, RunSnapshot(context, std::make_shared<const SeedSetup>(context, seed)), Dice(),
               none);
-    return walk.run(Walk::Kind::Undisturbed).violation.has_value();
+    return walk.run(RandomWalk::Kind::Undisturbed).violation.has_value();
 }
 
 TEST(AsWritten, AnActStaysBehindTheEventThatItWaitedFor)
@@ -69,7 +69,7 @@ TEST(AsWritten, AnActStaysBehindTheEventThatItWaitedFor)
 
 TEST(AsWritten, AnActWithATimeKeepsIt)
 {
-    const auto past = pastOf(planOf("cluster raft nodes=3 latency=1ms\nat 5ms fire n1 election\n"
+    const auto past = recordActs(planOf("cluster raft nodes=3 latency=1ms\nat 5ms fire n1 election\n"
                                     "until n1.role == leader\ncrash n2\ncrash n3\n"
                                     "at 90ms restart n2\n"))
                           .value();
@@ -85,13 +85,13 @@ TEST(AsWritten, AMessageWithANumberGetsAName)
     const std::string start = "cluster raft nodes=2\nsay \"One event more.\"\n"
                               "at 5ms fire n1 election\n";
     const auto sent = session::recordScenario(planOf(start)).value().run->world().packets().at(0);
-    const auto past = pastOf(planOf(start + "drop #" + std::to_string(sent.name.value))).value();
+    const auto past = recordActs(planOf(start + "drop #" + std::to_string(sent.name.value))).value();
     EXPECT_EQ(past.acts.back().text, "drop RequestPreVote from n1 to n2 number 1");
 }
 
 TEST(AsWritten, ALineThatIsNeverReachedIsNamed)
 {
-    Search goal{.question = "n2.crashed", .budget = noBudget, .steps = 1000};
+    SearchGoal goal{.question = "n2.crashed", .budget = noBudget, .steps = 1000};
     const std::string stuck = "cluster raft nodes=3\nuntil count(up) == 4 within 20ms\n";
     const auto error = search(planOf(stuck + "say \"Now.\"\ncrash n2\n"), goal).error();
     EXPECT_EQ(error.line, 4U);
@@ -107,7 +107,7 @@ TEST(AsWritten, ALineThatIsNeverReachedIsNamed)
 
 TEST(Recovery, WithoutRestartsACrashedNodeStaysDown)
 {
-    Search goal{.question = "not any(inDoubt)", .within = 2s, .budget = noBudget, .steps = 1};
+    SearchGoal goal{.question = "not any(inDoubt)", .within = 2s, .budget = noBudget, .steps = 1};
     const auto blocked = search(planOf(blockedCommit), goal).value().list.at(0);
     EXPECT_THAT(blocked.scenario, HasSubstr("crash tm1\n"));
     EXPECT_THAT(blocked.scenario, Not(HasSubstr("restart")));
@@ -119,7 +119,7 @@ TEST(Recovery, WithoutRestartsACrashedNodeStaysDown)
 
 TEST(Recovery, FindsABlockedCommitInAPlainCluster)
 {
-    const Search goal{
+    const SearchGoal goal{
         .question = "not any(inDoubt)", .within = 2s, .steps = 500'000, .leavesFaults = true};
     const auto found = search(planOf("cluster two_phase_commit\n"), goal).value().list.at(0);
     EXPECT_TRUE(shows(found.scenario, found.violation)) << found.scenario;
@@ -130,7 +130,7 @@ TEST(Recovery, FindsAPartialPartitionIfTheFaultsStay)
 {
     const auto plan = planOf("cluster raft nodes=4\nat 5ms fire n1 election\nat 100ms cut n1 n2\n"
                              "request put k 1 to n1\nuntil replied\nisolate n1\ncut n3 n4\n");
-    Search goal{.question = "any(role == leader and up)", .within = 3s, .steps = 1};
+    SearchGoal goal{.question = "any(role == leader and up)", .within = 3s, .steps = 1};
     EXPECT_TRUE(search(plan, goal).value().list.empty());
     goal.leavesFaults = true;
     const auto found = search(plan, goal).value().list.at(0).scenario;

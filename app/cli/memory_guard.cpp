@@ -141,7 +141,7 @@ void guardMemory(std::string_view verb)
     std::set_new_handler(&onFailedAllocation);
     guarded.usualEnd = std::set_terminate(&onUncaughtException);
     allocationWatcher = &checkResidentMemory;
-    session::followLines(&noteRunningLine);
+    session::setLineObserver(&noteRunningLine);
 }
 
 void setGuardedInput(const std::string& file)

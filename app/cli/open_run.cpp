@@ -63,7 +63,7 @@ session::Recording openTraceOrScenario(const std::string& path)
 {
     const ProgressLine shown(path);
     return required(path == standardInputPath && hasExtension(path, ".scenario")
-                        ? session::recordScenario(required(session::planOf(path)), shown.progress())
+                        ? session::recordScenario(required(session::loadPlan(path)), shown.progress())
                         : session::openRecording(path, shown.progress()));
 }
 

@@ -36,7 +36,7 @@ Result<std::unique_ptr<session::Session>> openToEnd(const std::string& path)
 {
     if (path.ends_with(".scenario")) {
         const auto text = session::scenarioTextOf(path);
-        if (text && session::readMarks(*text).fingerprints.empty()) {
+        if (text && session::readMetadata(*text).fingerprints.empty()) {
             return session::openScenario(*text + "\nstop\n", path);
         }
     }
@@ -56,7 +56,7 @@ void listProtocols(window::Services& services)
     }
     const auto folder = resources() + QStringLiteral("/scenarios");
     for (const auto* protocol :
-         desktop::inCourseOrder(session::wholeLibrary(folder.toStdString()))) {
+         desktop::inCourseOrder(session::loadLibraryWithModules(folder.toStdString()))) {
         services.protocols.push_back(
             pages::start::protocolOfCard(protocol->card(), node::valuesText));
     }
@@ -83,7 +83,7 @@ window::Services makeServices()
     services.samples = resources() + QStringLiteral("/nodes");
     services.version = QStringLiteral(LIGHTCONE_VERSION);
     const auto lessons =
-        session::library((resources() + QStringLiteral("/scenarios")).toStdString());
+        session::loadLibrary((resources() + QStringLiteral("/scenarios")).toStdString());
     if (!lessons.empty()) {
         services.first = QString::fromStdString(lessons.front().file.string());
     }

@@ -123,8 +123,8 @@ private:
     void addVerdict(const LineResult& line)
     {
         const auto given = m_machine.latestAnswer(m_machine.currentStop()->line);
-        const bool isWrong = given && given != line.answer;
-        const auto answer = translated(line.answer.value_or(""));
+        const bool isWrong = given && given != line.correctAnswer;
+        const auto answer = translated(line.correctAnswer.value_or(""));
         add(Kind::Earlier, translated(line.text));
         if (isWrong) {
             add(Kind::Wrong, own("Your answer: {answer}", {translated(*given)}));
@@ -180,7 +180,7 @@ private:
                     {std::to_string(score.right), std::to_string(asked)}));
         for (const auto wrong : score.wrong) {
             if (const auto& line = m_machine.lines()[wrong];
-                m_machine.latestAnswer(wrong) != line.answer) {
+                m_machine.latestAnswer(wrong) != line.correctAnswer) {
                 add(Kind::Link, own("Try again: {question}", {translated(line.text)}),
                     fmt::format("askAgain {}", wrong));
             }

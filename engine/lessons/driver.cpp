@@ -14,8 +14,8 @@ session::BranchTree onlyBranchOf(const scenario::parser::PlanPtr& plan)
     session::BranchTree branches;
     branches.add(
         "main",
-        std::make_unique<session::SimulatedSource>(std::make_unique<session::Simulation>(plan),
-                                                   session::SimulatedSource::Inherited{}));
+        std::make_unique<session::SimulatedSource>(std::make_unique<session::TracedSimulation>(plan),
+                                                   session::SimulatedSource::InheritedState{}));
     return branches;
 }
 
@@ -75,7 +75,7 @@ void LessonDriver::finish()
 
 Result<void> LessonDriver::executeLine(std::string_view line)
 {
-    const auto name = m_view->current()->read(line);
+    const auto name = m_view->current()->normalizeAct(line);
     if (!name) {
         return name.error();
     }
@@ -90,7 +90,7 @@ Result<void> LessonDriver::executeLine(std::string_view line)
 
 void LessonDriver::runFor(Duration time)
 {
-    m_core.start({.kind = session::Goal::Kind::Until, .time = time});
+    m_core.start({.kind = session::PlaybackGoal::Kind::Until, .time = time});
     endCommand();
     reportToMachine();
     runUntilIdle();

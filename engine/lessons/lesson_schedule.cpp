@@ -20,15 +20,15 @@ session::Snapshot snapshotOf(const session::Recording& recording)
     branch.trace = recording.trace;
     branch.events = recording.trace->size();
     branch.now = branch.events > 0 ? (*branch.trace)[EventId(branch.events)].at : Instant{};
-    branch.can.grow = false;
+    branch.abilities.grow = false;
     if (recording.run) {
-        snapshot.lessons = session::linesOf(*recording.run, {});
+        snapshot.lineResults = session::lineResultsOf(*recording.run, {});
     } else {
         const auto scenario = session::realScenarioOf(recording);
         check(scenario.has_value(), "a scenario that was run here, or on a real system");
-        snapshot.lessons = session::textsIn(recording, *scenario);
+        snapshot.lineResults = session::recordedLessonLines(recording, *scenario);
     }
-    for (auto& line : snapshot.lessons) {
+    for (auto& line : snapshot.lineResults) {
         line.userAnswer.emplace();
     }
     return snapshot;
@@ -54,7 +54,7 @@ ScheduledText presentTextOf(const LessonMachine& machine, const trace::Trace& tr
     text.displayTime = machine.readingTime();
     text.focus = machine.focus();
     text.coveredFields = machine.coveredFields();
-    text.answer = line.answer ? translate(*line.answer) : std::string();
+    text.answer = line.correctAnswer ? translate(*line.correctAnswer) : std::string();
     for (const auto& choice : line.choices) {
         text.choices.push_back(translate(choice));
     }

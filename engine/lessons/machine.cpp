@@ -98,12 +98,12 @@ std::vector<std::string> LessonMachine::coveredFields() const
         return {};
     }
     if (m_asked) {
-        return lines()[*m_asked].covered;
+        return lines()[*m_asked].hiddenFields;
     }
     const auto asked = std::ranges::find_if(lines(), [&](const session::LineResult& line) {
         return line.kind == session::LineResult::Kind::Ask && line.line == question->line;
     });
-    return asked == lines().end() ? std::vector<std::string>() : asked->covered;
+    return asked == lines().end() ? std::vector<std::string>() : asked->hiddenFields;
 }
 
 void LessonMachine::startOrResume()
@@ -118,7 +118,7 @@ void LessonMachine::startOrResume()
     if (m_snapshot.running) {
         send({Command::Pause});
     }
-    if (!branch().can.grow) {
+    if (!branch().abilities.grow) {
         m_stopIndex = 0;
     }
     setPhase(Phase::Reading);
@@ -181,7 +181,7 @@ void LessonMachine::continueSkipping()
             const auto known = m_skip->to.answers.find(currentLine()->text);
             const bool fits =
                 known != m_skip->to.answers.end() && std::ranges::count(choices, known->second) > 0;
-            answer(fits ? known->second : currentLine()->answer.value_or(choices.at(0)));
+            answer(fits ? known->second : currentLine()->correctAnswer.value_or(choices.at(0)));
         } else {
             goForward();
         }
@@ -222,7 +222,7 @@ void LessonMachine::goForward()
         enterStop(next);
     } else if (next < stops.size()) {
         startTransition({currentStopEvent(), stops[next].at, next});
-    } else if (!branch().can.grow) {
+    } else if (!branch().abilities.grow) {
         startTransition({currentStopEvent(), lastEvent(), next});
     } else {
         runToNextStop();
@@ -394,7 +394,7 @@ void LessonMachine::enterStop(std::size_t place)
     m_stopIndex = place;
     // A recording has no open question, so each is asked like one that is asked again.
     const auto asked = currentStop()->line;
-    if (!branch().can.grow && isOnLessonPath() && !m_asked && currentStop()->kind == StopPoint::Kind::Question
+    if (!branch().abilities.grow && isOnLessonPath() && !m_asked && currentStop()->kind == StopPoint::Kind::Question
         && lines()[asked].isDecidedByEvent && !latestAnswer(asked)) {
         m_asked = asked;
         hideAfter(eventShownFor(currentStopEvent()), timeOf(currentStopEvent()));
@@ -413,7 +413,7 @@ void LessonMachine::startNodes()
     const bool atStart = isOnLessonPath() && !m_transition && m_phase != Phase::Over && lastEvent()
         && lastEvent().value < maxBeforeStart && timeOf(lastEvent()) == Instant{};
     if (!atStart || m_stepped == lastEvent() || m_snapshot.running || m_snapshot.question
-        || !branch().can.grow) {
+        || !branch().abilities.grow) {
         return;
     }
     const auto& trace = *branch().trace;

@@ -194,7 +194,7 @@ public:
     [[nodiscard]] Bookmark bookmark() const;
 
     [[nodiscard]] const LessonOutline& outline() const { return m_outline; }
-    [[nodiscard]] const LessonOutline::Lines& lines() const { return m_snapshot.lessons; }
+    [[nodiscard]] const LessonOutline::Lines& lines() const { return m_snapshot.lineResults; }
     /// The present place as an index of Story::stops(); its size before the first.
     [[nodiscard]] std::size_t stopIndex() const { return m_stopIndex; }
     [[nodiscard]] const StopPoint* currentStop() const;

@@ -145,7 +145,7 @@ void LessonMachine::showSolution()
 bool LessonMachine::isOffered(std::size_t control) const
 {
     const auto& which = offers().controls.at(control);
-    if (which.choices.size() < 2 || !isNarrating() || !branch().can.grow) {
+    if (which.choices.size() < 2 || !isNarrating() || !branch().abilities.grow) {
         return false;
     }
     const auto texts = lessonEnd().texts;

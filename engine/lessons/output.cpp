@@ -10,7 +10,7 @@ void sendToSession(session::Session& session, const LessonCommand& command)
     using Kind = LessonCommand::Kind;
     switch (command.kind) {
     case Kind::RunToNextStop:
-        session.tellOn();
+        session.runToNextText();
         break;
     case Kind::Step:
         session.step(command.number);
@@ -49,13 +49,13 @@ void sendToSession(session::SessionCore& core, const LessonCommand& command)
     using Kind = LessonCommand::Kind;
     switch (command.kind) {
     case Kind::RunToNextStop:
-        core.tellOn();
+        core.runToNextText();
         break;
     case Kind::Step:
         core.step(command.number);
         break;
     case Kind::RunFor:
-        core.start({.kind = session::Goal::Kind::Until, .time = Duration(command.number)});
+        core.start({.kind = session::PlaybackGoal::Kind::Until, .time = Duration(command.number)});
         break;
     case Kind::Answer:
         core.answer(command.text);

@@ -22,7 +22,7 @@ LessonOutline::LessonOutline(const Lines& lines, std::uint64_t events)
             continue;
         }
         m_texts.push_back(i);
-        if (line.state == session::LineResult::State::Ahead || !reported(line.at)) {
+        if (line.state == session::LineResult::State::NotReached || !reported(line.at)) {
             ++m_ahead;
             continue;
         }
@@ -60,7 +60,7 @@ QuizScore scoreOf(const LessonOutline::Lines& lines, const Answers& answers)
             continue; // of a recording, and not answered
         }
         ++score.decided;
-        if ((again != answers.end() ? again->second : *line.userAnswer) == line.answer) {
+        if ((again != answers.end() ? again->second : *line.userAnswer) == line.correctAnswer) {
             ++score.right;
         } else {
             score.wrong.push_back(i);
@@ -72,7 +72,7 @@ QuizScore scoreOf(const LessonOutline::Lines& lines, const Answers& answers)
 Duration timeToRead(const session::LineResult& line, StopPoint::Kind kind, const Translate& translate)
 {
     if (kind == StopPoint::Kind::Verdict) {
-        return scenario::pacing::readingTime(translate(line.answer.value_or("")) + " "
+        return scenario::pacing::readingTime(translate(line.correctAnswer.value_or("")) + " "
                                              + translate(line.because));
     }
     auto text = translate(line.text);

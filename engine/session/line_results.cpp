@@ -6,7 +6,7 @@
 namespace lightcone::session {
 namespace {
 
-LineResult questionResult(const Runner& run, const Answers& answers, std::size_t line,
+LineResult questionResult(const ScenarioRunner& run, const Answers& answers, std::size_t line,
                           const scenario::parser::Ask& ask)
 {
     using State = LineResult::State;
@@ -16,12 +16,12 @@ LineResult questionResult(const Runner& run, const Answers& answers, std::size_t
     result.at = state.at;
     result.about = state.about ? *state.about : scenario::pacing::Focus{};
     result.choices = ask.choices;
-    result.answer = ask.answer;
+    result.correctAnswer = ask.answer;
     result.because = ask.because.value_or("");
     result.isDecidedByEvent = ask.when.has_value();
     result.decidedAt = state.decidedAt;
     if (const auto& query = run.plan().lines[line].query) {
-        result.covered = query->stateFields();
+        result.hiddenFields = query->stateFields();
     }
     const auto given = answers.find(line);
     if (given != answers.end()) {
@@ -30,23 +30,23 @@ LineResult questionResult(const Runner& run, const Answers& answers, std::size_t
     if (state.status == scenario::interpreter::LineState::Status::NotReached
         || state.status == scenario::interpreter::LineState::Status::Failed) {
         result.state =
-            state.status == scenario::interpreter::LineState::Status::NotReached ? State::Ahead : State::Failed;
+            state.status == scenario::interpreter::LineState::Status::NotReached ? State::NotReached : State::Failed;
         return result;
     }
-    const bool isOpen = result.isDecidedByEvent && !state.decidedAt && !run.over();
-    if (run.asked() == line || (result.userAnswer && isOpen)) {
+    const bool isOpen = result.isDecidedByEvent && !state.decidedAt && !run.isOver();
+    if (run.openQuestion() == line || (result.userAnswer && isOpen)) {
         result.state = State::Waiting;
     } else if (!result.userAnswer || !ask.answer || isOpen) {
         result.state = State::Narrated;
     } else {
-        result.state = *result.userAnswer == *ask.answer ? State::Held : State::Failed;
+        result.state = *result.userAnswer == *ask.answer ? State::Passed : State::Failed;
     }
     return result;
 }
 
 } // namespace
 
-std::vector<LineResult> linesOf(const Runner& run, const Answers& answers)
+std::vector<LineResult> lineResultsOf(const ScenarioRunner& run, const Answers& answers)
 {
     std::vector<LineResult> all;
     const auto reports = run.report();
@@ -58,7 +58,7 @@ std::vector<LineResult> linesOf(const Runner& run, const Answers& answers)
         } else if (const auto* say =
                        scenario::interpreter::statementOf<scenario::parser::Say>(planned)) {
             all.push_back({reports[i].line, say->text,
-                           state.at ? LineResult::State::Narrated : LineResult::State::Ahead, state.at,
+                           state.at ? LineResult::State::Narrated : LineResult::State::NotReached, state.at,
                            LineResult::Kind::Say,
                            state.about ? *state.about : scenario::pacing::Focus{}});
         } else if (auto result = resultOf(reports[i])) {
@@ -70,24 +70,24 @@ std::vector<LineResult> linesOf(const Runner& run, const Answers& answers)
 
 std::optional<LineResult> resultOf(const scenario::interpreter::LineReport& line)
 {
-    using Is = scenario::interpreter::LineReport::Status;
+    using LineStatus = scenario::interpreter::LineReport::Status;
     using State = LineResult::State;
-    if (!line.isExpectation && line.status != Is::Failed) {
+    if (!line.isExpectation && line.status != LineStatus::Failed) {
         return std::nullopt;
     }
-    const auto state = line.status == Is::Passed ? State::Held
-        : line.status == Is::Failed            ? State::Failed
-        : line.status == Is::NotChecked         ? State::NotChecked
-        : line.status == Is::Waiting           ? State::Waiting
-                                           : State::Ahead;
+    const auto state = line.status == LineStatus::Passed ? State::Passed
+        : line.status == LineStatus::Failed            ? State::Failed
+        : line.status == LineStatus::NotChecked         ? State::NotChecked
+        : line.status == LineStatus::Waiting           ? State::Waiting
+                                           : State::NotReached;
     return LineResult{.line = line.line,
                       .text = line.text,
                       .state = state,
                       .at = line.at,
-                      .how = line.verdict.sentence()};
+                      .failureReason = line.verdict.sentence()};
 }
 
-void describeLines(const std::vector<scenario::interpreter::LineReport>& lines,
+void addLineResults(const std::vector<scenario::interpreter::LineReport>& lines,
                    const std::vector<scenario::interpreter::RunWarning>& remarks, EventId shown,
                    Snapshot& snapshot)
 {
@@ -96,12 +96,12 @@ void describeLines(const std::vector<scenario::interpreter::LineReport>& lines,
                 resultOf(line.at > shown
                              ? scenario::interpreter::LineReport{line.line, line.text, line.isExpectation}
                              : line)) {
-            snapshot.lessons.push_back(std::move(*result));
+            snapshot.lineResults.push_back(std::move(*result));
         }
     }
     for (const auto& remark : remarks) {
         if (remark.at <= shown) {
-            snapshot.remarks.push_back(remark);
+            snapshot.warnings.push_back(remark);
         }
     }
 }

@@ -21,7 +21,7 @@ class ProgramOutput
 {
 public:
     static constexpr std::size_t maxLines = 5'000; ///< for each node
-    static constexpr std::size_t longestLine = 2'000; ///< bytes; the rest is left out
+    static constexpr std::size_t maxLineBytes = 2'000; ///< bytes; the rest is left out
 
     struct Line
     {
@@ -35,7 +35,7 @@ public:
         const std::lock_guard lock(m_mutex);
         auto& lines = m_lines[node];
         const auto number = lines.empty() ? 1 : lines.back().number + 1;
-        lines.push_back({number, at, std::string(text.substr(0, longestLine))});
+        lines.push_back({number, at, std::string(text.substr(0, maxLineBytes))});
         if (lines.size() > maxLines) {
             lines.pop_front();
         }

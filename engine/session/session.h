@@ -32,7 +32,7 @@ using StatePtr = std::shared_ptr<const trace::ClusterState>;
 struct Pace
 {
     enum class Kind : std::uint8_t {
-        ByHand, ///< nothing happens until the user picks the next event
+        Manual, ///< nothing happens until the user picks the next event
         Scaled, ///< `factor` seconds of virtual time per second
         Unbounded, ///< as fast as possible
     };
@@ -51,7 +51,7 @@ struct Branch
     trace::TracePtr trace{};
     std::uint64_t events = 0; ///< the number of published events
     Instant now{}; ///< its current virtual time
-    Abilities can{};
+    Abilities abilities{};
     BranchId scenarioRoot{}; ///< equal for branches of the same scenario; none for the one that was opened
 
     /// The states at its events; nullptr if unknown. They belong to this trace even after an undo.
@@ -64,27 +64,27 @@ struct LineResult
     /// A question waits until it is answered and, if an event decides it, until that event. Then it
     /// Held if the user's answer is right, and Failed if not. It also Failed if the deciding event
     /// never came: then `decidedAt` is none.
-    enum class State : std::uint8_t { Ahead, Waiting, Held, Failed, Narrated, NotChecked };
+    enum class State : std::uint8_t { NotReached, Waiting, Passed, Failed, Narrated, NotChecked };
     enum class Kind : std::uint8_t { Say, Ask, Expect };
     std::size_t line = 0; ///< in the scenario's text, from 1
     std::string text;
-    State state = State::Ahead;
+    State state = State::NotReached;
     EventId at{};
     Kind kind = Kind::Expect; ///< also for a line that could not be executed
 
     /// For Say and Ask: what the line names; empty: scenario::pacing::focusOf() finds it.
     scenario::pacing::Focus about{};
 
-    std::string how{}; ///< for a line that failed or is not judged: why
+    std::string failureReason{}; ///< for a line that failed or is not judged: why
 
     // For Ask:
     std::vector<std::string> choices{};
-    std::optional<std::string> answer{}; ///< the right one, if the scenario has it
+    std::optional<std::string> correctAnswer{}; ///< the right one, if the scenario has it
     std::string because{}; ///< why it is right
     std::optional<std::string> userAnswer{}; ///< the user's answer on this branch
     bool isDecidedByEvent = false; ///< the question has a `when`: an event decides it
     EventId decidedAt{}; ///< the deciding event; none yet
-    std::vector<std::string> covered{}; ///< the state fields that decide it ("role",
+    std::vector<std::string> hiddenFields{}; ///< the state fields that decide it ("role",
                                         ///< "commitIndex"): hidden while the question is open
 };
 
@@ -123,12 +123,12 @@ struct InjectedFault
 {
     std::string line; ///< as a scenario writes it
     std::string by; ///< the name on the operator's certificate; may be empty
-    std::string ending; ///< the line that ends it
+    std::string repairLine; ///< the line that ends it
     friend bool operator==(const InjectedFault&, const InjectedFault&) = default;
 };
 
 /// How closely a session follows real nodes.
-struct Following
+struct FollowStatus
 {
     enum class Kind : std::uint8_t {
         Steps,
@@ -136,14 +136,14 @@ struct Following
         PollsOnly, ///< too much data, or steps that cannot be repeated: no messages, no checks
     };
     Kind kind = Kind::Steps;
-    Duration behind{}; ///< from the newest repeated step to the present; 0 if it keeps up
+    Duration lag{}; ///< from the newest repeated step to the present; 0 if it keeps up
     std::uint64_t bytes = 0; ///< of the states, if they are too large to be drawn whole
     std::uint64_t maxBytes = 0; ///< beyond which it only polls
-    friend bool operator==(const Following&, const Following&) = default;
+    friend bool operator==(const FollowStatus&, const FollowStatus&) = default;
 };
 
 /// A variant of the scenario that runs beside it: a try, a solution, or other settings.
-struct Variant
+struct ScenarioVariant
 {
     std::string scenario;
     std::string name; ///< of its branch
@@ -160,11 +160,11 @@ struct Snapshot
     BranchId current{};
     std::vector<Branch> branches{};
     std::vector<analysis::checkers::Check> checks{};
-    std::vector<LineResult> lessons{};
-    std::vector<scenario::interpreter::RunWarning> remarks{};
+    std::vector<LineResult> lineResults{};
+    std::vector<scenario::interpreter::RunWarning> warnings{};
     EventId opensAt{}; ///< where a saved session was left; none for any other run
     std::vector<LiveNode> nodes{}; ///< of a session that watches real nodes
-    Following following{};
+    FollowStatus following{};
     std::vector<InjectedFault> injected{};
     std::vector<trace::Symptom> symptoms{}; ///< of those nodes now, whichever event is shown
     std::shared_ptr<const ProgramOutput> output{}; ///< of the programs that it has started, if any
@@ -221,7 +221,7 @@ public:
     /// Runs as fast as possible to the next text, question or deciding event of an answered
     /// question, or to the end of the scenario, and pauses there. A live run has no texts: it does
     /// nothing.
-    virtual void tellOn() = 0;
+    virtual void runToNextText() = 0;
 
     /// Executes a line of the scenario language ("crash n3", "cut n1 n2", "request put x 1", "pick
     /// #812") at an event of the current branch. At an earlier event than the last, a new branch
@@ -242,7 +242,7 @@ public:
     /// Runs a variant to its last line, past its questions, and then makes it the current branch.
     /// It replaces the variant before it, unless that holds work of the user. Returns its number
     /// for Snapshot::variants; Snapshot::problem then says why it could not run.
-    virtual std::uint64_t runVariant(Variant) { return 0; }
+    virtual std::uint64_t runVariant(ScenarioVariant) { return 0; }
 
     /// While this is false no question is open, and a branch that goes on leaves the rest of its
     /// scenario out, for good. A fork from before that moment has it again.
@@ -266,7 +266,7 @@ public:
 
     /// The same with all other branches in comments, as far as scenarios can repeat them. It opens
     /// at that event.
-    [[nodiscard]] virtual Result<std::string> asSession(EventId /*shown*/) const
+    [[nodiscard]] virtual Result<std::string> toSessionText(EventId /*shown*/) const
     {
         return asScenario();
     }

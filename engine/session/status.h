@@ -12,13 +12,13 @@ struct Status
         Ready,
         Paused,
         PausedWhileRecording, ///< real nodes go on, and their events are kept
-        ByHand,
+        Manual,
         Running,
         RunningAtPace, ///< at Snapshot::pace
         RunningUnbounded,
         RunningOnNodes, ///< towards a breakpoint; Snapshot::nodes says which are connected
         Following, ///< the newest events of real nodes
-        Repeating, ///< the past, before the run can go on; with `percent`
+        Replaying, ///< the past, before the run can go on; with `percent`
         Stopped, ///< `detail` says why
         NothingLeft, ///< no further event is possible
         WaitingForAnswer,

@@ -59,7 +59,7 @@ std::string openingOf(const Source& source, const Neighbours& neighbours)
 {
     // The other branches of a saved session repeat its solutions, so they are left out.
     const auto& whole = scenarioToPlay(source);
-    const auto text = session::withMarks(whole, session::readMarks(whole));
+    const auto text = session::withMetadata(whole, session::readMetadata(whole));
     boost::json::object opening{
         {"scenario", source.solutions ? text : scenario::parser::withoutSolutions(text)},
         {"name", source.file.empty() ? "session" : source.file.stem().string() + "-session"},

@@ -295,7 +295,7 @@ private:
         }
         out += "</ol>\n" + element("p", text.typical);
         if (hasCostTable(incident)) {
-            const auto run = session::RunSoFar::of(m_run.recording);
+            const auto run = session::RunPrefix::from(m_run.recording);
             out += tableOf(textOf(incident,
                                   costTableOf(run, incident, {.cancelled = progress.cancelled}),
                                   m_about, m_vocabulary));

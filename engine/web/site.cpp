@@ -109,7 +109,7 @@ Result<std::vector<Listed>> lessonsOf(const SiteOptions& options)
             formatter.narration = std::move(*narration);
             const auto english = std::exchange(entry.title, formatter.translate(entry.title));
             entry.summary = formatter.translate(entry.summary);
-            entry.path = (*paths)(path.summary);
+            entry.pathSummary = (*paths)(path.summary);
             const auto terms = options.play && entry.folder == path.id
                 ? searchTermsOf({entry.topics,
                                  {entry.title, english},
@@ -207,7 +207,7 @@ Result<Document> indexOf(const SiteOptions& options, std::span<const Listed> les
         const auto id = address(first.pathId);
         links += element("a", first.pathTitle, fmt::format(R"( href="#{}")", id));
         paths += "<section>\n" + element("h2", first.pathTitle, fmt::format(R"( id="{}")", id))
-            + element("p", first.entry.path)
+            + element("p", first.entry.pathSummary)
             + listOfPath(options, {lessons.begin(), end}, listed, translations) + "</section>\n";
         lessons = {end, lessons.end()};
     }

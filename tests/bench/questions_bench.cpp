@@ -100,11 +100,11 @@ void askEverything()
     askForMoments(window);
     const auto plan =
         preparePlan(scenario::parser::parseScenario(longRun).value(), {{"preVote", "false"}});
-    const auto other = session::RunSoFar::of(session::recordScenario(plan.value()).value());
+    const auto other = session::RunPrefix::from(session::recordScenario(plan.value()).value());
     pages::compare::Compared both;
     timed(
         "the comparison of two runs",
-        [&] { both.read(session::RunSoFar::of(run.snapshot().branch()), other).value(); },
+        [&] { both.read(session::RunPrefix::from(run.snapshot().branch()), other).value(); },
         [] { return true; });
 }
 

@@ -20,8 +20,8 @@ void runLines(benchmark::State& state, const char* pattern)
     for ([[maybe_unused]] auto round : state) {
         const auto plan = preparePlan(scenario::parser::parseScenario(text).value()).value();
         const auto done = recordScenario(plan).value();
-        benchmark::DoNotOptimize(unservedOf(*done.run, *done.trace));
-        benchmark::DoNotOptimize(done.run->remarks());
+        benchmark::DoNotOptimize(unservedRequestsOf(*done.run, *done.trace));
+        benchmark::DoNotOptimize(done.run->warnings());
     }
 }
 

@@ -70,7 +70,7 @@ class MarkedRun
 public:
     MarkedRun(const std::string& text, const std::vector<scenario::parser::Setting>& settings)
         : m_runner(planFor(text, settings))
-        , m_trace(std::make_shared<trace::Trace>(m_runner.world().about()))
+        , m_trace(std::make_shared<trace::Trace>(m_runner.simulation().about()))
     {
         m_runner.dropInvariants();
         for (const auto& group : about().card.pictures.algorithm) {
@@ -131,7 +131,7 @@ private:
         return *plan;
     }
 
-    bool advance() { return !m_runner.over() && m_runner.advance({m_trace.get(), m_trace}); }
+    bool advance() { return !m_runner.isOver() && m_runner.advance({m_trace.get(), m_trace}); }
 
     [[nodiscard]] std::string occasionOf(const trace::Event& event) const
     {
@@ -142,7 +142,7 @@ private:
 
     void examineStep(EventId id, const trace::Event& event, const RuleNames& ticking)
     {
-        const auto& world = m_runner.world();
+        const auto& world = m_runner.simulation();
         const auto& now = *std::ranges::find(world.sights(), event.node, &node::Sight::id)->node;
         const auto before = std::exchange(m_states[event.node], now.clone());
         const auto rules = m_trace->marks().rules().of(id);
@@ -177,7 +177,7 @@ private:
                 || std::holds_alternative<node::Reply>(each)
                 || std::holds_alternative<node::Write>(each);
         };
-        const auto step = m_runner.world().observation();
+        const auto step = m_runner.simulation().observation();
         if (step && step->event == id && std::ranges::any_of(*step->effects, acts)) {
             return "sends or writes";
         }
@@ -212,7 +212,7 @@ private:
         (filled.isComplete ? reported : diagnostics).insert(filled.text);
     }
 
-    Runner m_runner;
+    ScenarioRunner m_runner;
     std::shared_ptr<trace::Trace> m_trace;
     std::map<NodeId, std::unique_ptr<node::Node>> m_states;
     std::set<std::tuple<const node::RuleCard*, std::string, std::size_t>> m_filled;

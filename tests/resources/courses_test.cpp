@@ -21,11 +21,11 @@ TEST(Courses, ListEveryShippedLessonOnce)
     std::set<std::string> protocols; ///< a new protocol needs no path
     for (const auto& lesson : shippedCourses()) {
         const auto name = lesson.folder + "/" + lesson.name;
-        EXPECT_TRUE(lesson.folder != lesson.protocol || listed.insert(name).second)
+        EXPECT_TRUE(lesson.folder != lesson.pathId || listed.insert(name).second)
             << name << " is listed twice";
         EXPECT_TRUE(std::filesystem::exists(scenarioFolder() / (name + ".scenario")))
             << name << " has no file";
-        protocols.insert(lesson.protocol);
+        protocols.insert(lesson.pathId);
     }
     for (const auto& name : scenarioNames()) {
         const bool hasPath = protocols.contains(name.substr(0, name.find('/')));
@@ -39,8 +39,8 @@ TEST(Courses, KeepTheLessonsOfAPathTogether)
     std::set<std::string> begun;
     std::string current;
     for (const auto& lesson : shippedCourses()) {
-        if (lesson.protocol != current) {
-            current = lesson.protocol;
+        if (lesson.pathId != current) {
+            current = lesson.pathId;
             EXPECT_TRUE(begun.insert(current).second) << current << " begins twice";
         }
     }

@@ -155,7 +155,7 @@ TEST_P(Traces, AreTheSameEachTimeAndAsKept)
         kept[name] = hash;
     }
     std::string text;
-    for (const auto& entry : library(scenarioFolder())) {
+    for (const auto& entry : loadLibrary(scenarioFolder())) {
         if (entry.folder != GetParam()) {
             continue;
         }

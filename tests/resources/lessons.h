@@ -37,7 +37,7 @@ inline bool isLesson(const LibraryEntry& entry)
 inline std::vector<std::string> scenarioNames()
 {
     std::vector<std::string> names;
-    for (const auto& entry : library(scenarioFolder())) {
+    for (const auto& entry : loadLibrary(scenarioFolder())) {
         names.push_back(scenarioName(entry));
     }
     return names;
@@ -45,7 +45,7 @@ inline std::vector<std::string> scenarioNames()
 
 inline std::vector<std::string> lessonNames()
 {
-    static const auto all = library(scenarioFolder());
+    static const auto all = loadLibrary(scenarioFolder());
     std::vector<std::string> names;
     for (const auto& entry : all) {
         if (isLesson(entry)) {
@@ -77,7 +77,7 @@ inline scenario::parser::Scenario scenarioNamed(const std::string& name)
 inline std::vector<std::string> folderNames()
 {
     std::set<std::string> names;
-    for (const auto& entry : library(scenarioFolder())) {
+    for (const auto& entry : loadLibrary(scenarioFolder())) {
         names.insert(entry.folder);
     }
     return {names.begin(), names.end()};
@@ -94,7 +94,7 @@ inline Recording performScenario(const std::string& name, const std::string& mis
     if (isOfRealSystem(name)) {
         return openRecording(path.string()).value();
     }
-    auto plan = planOf(path.string(), overrides);
+    auto plan = loadPlan(path.string(), overrides);
     if (!plan) {
         throw std::runtime_error(plan.error().text());
     }

@@ -23,7 +23,7 @@ class RealLessonFiles : public testing::TestWithParam<std::string>
 {
 protected:
     const std::filesystem::path file = scenarioFolder() / (GetParam() + ".scenario");
-    const RealLesson lesson = realLessonAt(file).value();
+    const RealSystemLesson lesson = realLessonAt(file).value();
 };
 
 INSTANTIATE_TEST_SUITE_P(Shipped, RealLessonFiles, testing::ValuesIn(realLessonNames()),
@@ -40,12 +40,12 @@ TEST_P(RealLessonFiles, HaveASmallRecordingOfThisText)
 TEST_P(RealLessonFiles, OpenWithAllTheirTextsAndQuestions)
 {
     std::size_t texts = 0;
-    for (const auto& line : openFile(file.string()).value()->snapshot().lessons) {
-        EXPECT_THAT(line.state, testing::AnyOf(LineResult::State::Narrated, LineResult::State::Held))
+    for (const auto& line : openFile(file.string()).value()->snapshot().lineResults) {
+        EXPECT_THAT(line.state, testing::AnyOf(LineResult::State::Narrated, LineResult::State::Passed))
             << line.text;
         if (line.kind == LineResult::Kind::Ask) {
             EXPECT_GT(line.decidedAt, line.at) << line.text;
-            EXPECT_THAT(line.choices, testing::Contains(line.answer.value_or("")));
+            EXPECT_THAT(line.choices, testing::Contains(line.correctAnswer.value_or("")));
             ++texts;
         }
         texts += line.kind == LineResult::Kind::Expect ? 0 : 1;
@@ -70,7 +70,7 @@ TEST_P(RealLessonFiles, HaveATwinThatPassesAndIsNoLessonOfItsOwn)
     for (const auto& failure : twin->run->failures()) {
         ADD_FAILURE() << failure.line << ": " << failure.text;
     }
-    EXPECT_EQ(std::ranges::count(library(scenarioFolder()), lesson.twin, &LibraryEntry::file), 0);
+    EXPECT_EQ(std::ranges::count(loadLibrary(scenarioFolder()), lesson.twin, &LibraryEntry::file), 0);
 }
 
 TEST(RealLessons, SayWhyTheirRecordingCannotContinue)
@@ -83,7 +83,7 @@ TEST(RealLessons, SayWhyTheirRecordingCannotContinue)
 TEST(RealLessons, PointAtTheNodesThatTheirQueriesMet)
 {
     const auto recording = performScenario("etcd/a_stale_read");
-    const auto texts = textsIn(recording, scenarioNamed("etcd/a_stale_read"));
+    const auto texts = recordedLessonLines(recording, scenarioNamed("etcd/a_stale_read"));
     const auto oldLeader = texts.at(1).about.nodes;
     ASSERT_EQ(oldLeader.size(), 1U);
     EXPECT_THAT(texts.at(2).about.nodes,

@@ -61,7 +61,7 @@ class ScenarioFolder : public testing::TestWithParam<std::string>
 protected:
     ScenarioFolder()
     {
-        for (auto& entry : library(scenarioFolder())) {
+        for (auto& entry : loadLibrary(scenarioFolder())) {
             if (entry.folder == GetParam()) {
                 entries.push_back(std::move(entry));
             }
@@ -80,7 +80,7 @@ TEST_P(ScenarioFolder, ShowsTheMistakesThatItsTextsSuggest)
 {
     for (const auto& entry : entries) {
         const auto name = scenarioName(entry);
-        for (const auto& mistake : entry.mistakes) {
+        for (const auto& mistake : entry.injectedBugs) {
             const auto run = performScenario(name, mistake).run;
             const auto& cards = run->plan().protocol->card().mistakes;
             const auto card = std::ranges::find(cards, mistake, &node::MistakeCard::name);
@@ -105,8 +105,8 @@ TEST_P(ScenarioFolder, HasALessonForEachKnownMistake)
     for (const auto& mistake : protocol->card().mistakes) {
         EXPECT_TRUE(std::ranges::any_of(entries,
                                         [&](const LibraryEntry& entry) {
-                                            return std::ranges::find(entry.mistakes, mistake.name)
-                                                != entry.mistakes.end();
+                                            return std::ranges::find(entry.injectedBugs, mistake.name)
+                                                != entry.injectedBugs.end();
                                         }))
             << "no text suggests mistake=" << mistake.name;
     }

@@ -46,7 +46,7 @@ inline void expectTranslated(const Phrases& phrases, const std::string& text,
 inline std::vector<std::string> taughtProtocols()
 {
     std::set<std::string> names;
-    for (const auto& entry : library(scenarioFolder())) {
+    for (const auto& entry : loadLibrary(scenarioFolder())) {
         if (isLesson(entry)) {
             names.insert(entry.protocol);
         }

@@ -22,7 +22,7 @@ protected:
         if (!isOfRealSystem(folder)) {
             return node::findProtocol(folder)->card();
         }
-        const auto entries = library(scenarioFolder());
+        const auto entries = loadLibrary(scenarioFolder());
         const auto first = std::ranges::find(entries, folder, &LibraryEntry::protocol);
         return performScenario(scenarioName(*first)).trace->about().card;
     }
@@ -166,13 +166,13 @@ TEST_P(Words, CoverWhatTheCardTellsThePictures)
 
 TEST_P(Words, CoverWhatScenariosSay)
 {
-    for (const auto& entry : library(scenarioFolder())) {
+    for (const auto& entry : loadLibrary(scenarioFolder())) {
         if (entry.protocol != GetParam()) {
             continue;
         }
         const auto name = scenarioName(entry);
         expectAllTranslated(phrases, performScenario(name), name);
-        for (const auto& mistake : entry.mistakes) {
+        for (const auto& mistake : entry.injectedBugs) {
             expectAllTranslated(phrases, performScenario(name, mistake), name + " " + mistake);
         }
     }

@@ -126,8 +126,8 @@ UsefulReplies usefulRepliesOf(const std::string& scenario, const std::string& fa
 {
     UsefulReplies replies;
     UsefulReplySink sink(failure, replies.times);
-    session::Runner runner(preparedRecovery(scenario));
-    while (!runner.over() && runner.advance({&sink})) { }
+    session::ScenarioRunner runner(preparedRecovery(scenario));
+    while (!runner.isOver() && runner.advance({&sink})) { }
     for (const auto& each : runner.failures()) {
         replies.failures.push_back(each.text);
     }

@@ -16,7 +16,7 @@ panels::library::Item itemOf(const session::LibraryEntry& entry, const QString& 
     const Translation translation(path, language);
     panels::library::Item item{translation.of(q(entry.title)), translation.of(q(entry.summary)),
                                path, entry.minutes};
-    for (const auto& name : entry.mistakes) {
+    for (const auto& name : entry.injectedBugs) {
         item.mistakes << q(name);
     }
     item.core = entry.core;

@@ -10,7 +10,7 @@
 
 namespace lightcone::window {
 
-using session::Attention;
+using session::UserActivity;
 
 LongWatch::LongWatch(common::run::RunView& run, const common::theme::Cursor& cursor,
                      QObject* parent, std::chrono::milliseconds untilAway)
@@ -32,13 +32,13 @@ LongWatch::LongWatch(common::run::RunView& run, const common::theme::Cursor& cur
 
 void LongWatch::begin()
 {
-    m_attention = Attention::Present;
+    m_attention = UserActivity::Present;
     m_keptImpossible = false;
     m_run.setSeldom(false);
     if (auto* watch = dialogs::connect::watchOf(m_run)) {
-        m_reported = watch->recorder();
+        m_reported = watch->recorderStatus();
         m_reported.problem.clear();
-        watch->setAttention(m_attention);
+        watch->setUserActivity(m_attention);
         QCoreApplication::instance()->installEventFilter(this);
         m_present.start();
         m_reports.start();
@@ -69,12 +69,12 @@ bool LongWatch::eventFilter(QObject* /*watched*/, QEvent* event)
 void LongWatch::attend()
 {
     auto* watch = dialogs::connect::watchOf(m_run);
-    const auto attention = !m_cursor.followsEnd() || !m_run.showsRealNodes() ? Attention::InThePast
-        : m_present.isActive()                                               ? Attention::Present
-                                                                             : Attention::Away;
+    const auto attention = !m_cursor.followsEnd() || !m_run.showsRealNodes() ? UserActivity::InThePast
+        : m_present.isActive()                                               ? UserActivity::Present
+                                                                             : UserActivity::Away;
     if (watch != nullptr && std::exchange(m_attention, attention) != attention) {
-        watch->setAttention(attention);
-        m_run.setSeldom(attention == Attention::Away);
+        watch->setUserActivity(attention);
+        m_run.setSeldom(attention == UserActivity::Away);
     }
 }
 
@@ -85,13 +85,13 @@ void LongWatch::report()
         return;
     }
     attend();
-    const auto before = std::exchange(m_reported, watch->recorder());
-    if (m_reported.shortenings != before.shortenings) {
+    const auto before = std::exchange(m_reported, watch->recorderStatus());
+    if (m_reported.truncations != before.truncations) {
         emit statusReported(tr("Older events are no longer shown. Open them under File ▸ Flight recorder."));
     }
-    if (m_reported.kept.size() > before.kept.size()) {
+    if (m_reported.capturedFiles.size() > before.capturedFiles.size()) {
         emit statusReported(tr("The events around the trigger were saved to %1.")
-                      .arg(q(m_reported.kept.back().string())));
+                      .arg(q(m_reported.capturedFiles.back().string())));
     }
     if (!m_reported.problem.empty() && m_reported.problem != before.problem) {
         emit warned(q(m_reported.problem));
@@ -105,7 +105,7 @@ void LongWatch::keepIfImpossible()
     const auto& linearizability = m_run.linearizability();
     if (watch != nullptr && m_run.showsRealNodes() && linearizability
         && linearizability->verdict.isViolated() && !std::exchange(m_keptImpossible, true)) {
-        watch->keep(linearizability->verdict.event, linearizability->verdict.text);
+        watch->captureAround(linearizability->verdict.event, linearizability->verdict.text);
     }
 }
 

@@ -19,7 +19,7 @@ public:
     LongWatch(common::run::RunView& run, const common::theme::Cursor& cursor, QObject* parent,
               std::chrono::milliseconds untilAway = std::chrono::seconds(60));
 
-    [[nodiscard]] session::Attention attention() const { return m_attention; }
+    [[nodiscard]] session::UserActivity attention() const { return m_attention; }
 
 signals:
     void statusReported(const QString& message);
@@ -38,7 +38,7 @@ private:
     const common::theme::Cursor& m_cursor;
     QTimer m_present; ///< runs while the user counts as present
     QTimer m_reports;
-    session::Attention m_attention = session::Attention::Present;
+    session::UserActivity m_attention = session::UserActivity::Present;
     session::RecorderStatus m_reported;
     bool m_keptImpossible = false;
 };

@@ -175,7 +175,7 @@ void MainWindow::connectRun()
             m_lastProblem = problem;
             m_panels->notice().warn(problem);
         }
-        const auto& remarks = m_shared.run.snapshot().remarks;
+        const auto& remarks = m_shared.run.snapshot().warnings;
         if (std::exchange(m_remarks, remarks.size()) < remarks.size() && trace
             && !m_panels->lesson().player().isNarrating()) {
             warn(EventFormatter::protocolText(trace->about(), remarks.back().text));
@@ -193,7 +193,7 @@ void MainWindow::connectRun()
     // The banner of a remark goes when an edit has removed its cause.
     connect(&m_shared.run, &common::run::RunView::changed, this,
             [this, reported = std::string()]() mutable {
-                const auto& remarks = m_shared.run.snapshot().remarks;
+                const auto& remarks = m_shared.run.snapshot().warnings;
                 const auto before = std::exchange(reported, remarks.empty() ? "" : remarks.back().text);
                 if (before != reported && !before.empty() && m_shared.run.trace()) {
                     m_panels->notice().withdraw(

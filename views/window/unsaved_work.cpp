@@ -12,8 +12,8 @@ namespace {
 /// Empty if no scenario can repeat the run.
 std::string workOf(const common::run::RunView& run)
 {
-    const auto text = run.session().asSession({});
-    return text ? session::workIn(*text) : std::string();
+    const auto text = run.session().toSessionText({});
+    return text ? session::userChangesIn(*text) : std::string();
 }
 
 bool hasNotes(const common::run::RunView& run)
@@ -35,15 +35,15 @@ void UnsavedWork::begin(const common::run::RunView& run)
     *this = {};
     m_work = workOf(run);
     for (const auto& branch : run.snapshot().branches) {
-        m_recorded[branch.id] = {branch.can.fork ? branch.events : 0, notesOf(branch)};
+        m_recorded[branch.id] = {branch.abilities.fork ? branch.events : 0, notesOf(branch)};
     }
 }
 
 bool UnsavedWork::fitsInAScenario(const common::run::RunView& run)
 {
     const auto& branches = run.snapshot().branches;
-    return std::ranges::all_of(branches, [](const auto& each) { return each.can.repeat; })
-        && std::ranges::any_of(branches, [](const auto& each) { return each.can.grow; });
+    return std::ranges::all_of(branches, [](const auto& each) { return each.abilities.repeat; })
+        && std::ranges::any_of(branches, [](const auto& each) { return each.abilities.grow; });
 }
 
 bool UnsavedWork::any(const common::run::RunView& run, bool isLesson) const
@@ -89,7 +89,7 @@ void UnsavedWork::recovered()
 
 void UnsavedWork::savedScenario(const std::string& text)
 {
-    m_work = session::workIn(text);
+    m_work = session::userChangesIn(text);
     keep();
 }
 

@@ -82,7 +82,7 @@ std::string fileOfLesson(const std::string& word)
 {
     auto file = word;
     Arguments names;
-    for (const auto& entry : session::wholeLibrary(resources() / "scenarios")) {
+    for (const auto& entry : session::loadLibraryWithModules(resources() / "scenarios")) {
         const auto name = entry.file.stem().string();
         if (word == name || word == entry.folder + "/" + name) {
             names.push_back(entry.folder + "/" + name);

@@ -102,9 +102,9 @@ WatchedSession openWatch(const Options& given, const std::string& where)
 }
 
 /// What the reader must know about the lines that follow; empty if they are whole and new.
-std::string limitsOfWatch(const session::Following& following)
+std::string limitsOfWatch(const session::FollowStatus& following)
 {
-    using Kind = session::Following::Kind;
+    using Kind = session::FollowStatus::Kind;
     const auto size = [](std::uint64_t bytes) { return bytesText(static_cast<double>(bytes)); };
     if (following.kind == Kind::PollsOnly) {
         return (following.bytes == 0
@@ -117,7 +117,7 @@ std::string limitsOfWatch(const session::Following& following)
         return "only the nodes' status is polled until their steps have arrived";
     }
     // Each doubling is news.
-    const auto seconds = static_cast<std::uint64_t>(following.behind / std::chrono::seconds(1));
+    const auto seconds = static_cast<std::uint64_t>(following.lag / std::chrono::seconds(1));
     return seconds == 0 ? ""
                         : fmt::format("at least {} s behind the nodes", std::bit_floor(seconds));
 }

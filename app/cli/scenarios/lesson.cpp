@@ -102,7 +102,7 @@ void tell(const session::Recording& recording, const std::string& title, const O
 }
 
 /// Tells the recording that comes with the lesson, and starts no program.
-int tellRealLesson(const session::RealLesson& lesson, const Options& given,
+int tellRealLesson(const session::RealSystemLesson& lesson, const Options& given,
                    const scenario::parser::ScenarioTranslation& narration)
 {
     const auto file = lesson.recording.string();
@@ -143,7 +143,7 @@ int printLesson(const Arguments& arguments)
     if (const auto real = session::realLessonAt(file); real && !given.has("session")) {
         return tellRealLesson(*real, given, narration);
     }
-    const auto plan = required(session::planOf(file));
+    const auto plan = required(session::loadPlan(file));
     if (given.has("session") || !given.has("offers")) {
         warnOfTypos(*plan);
     }

@@ -22,7 +22,7 @@ int replay(const Arguments& arguments)
     given.parse(arguments);
     const auto recording = loadRunArgument(given);
     const auto compared = required(session::replay(recording, ProgressLine("replaying").progress()));
-    const auto& again = compared.again;
+    const auto& again = compared.replayedTrace;
     const auto& first = compared.firstDifference;
     const bool identical = !first;
     const auto release = session::releaseOf(again->about());

@@ -23,7 +23,7 @@ namespace lightcone::cli {
 
 namespace {
 
-using session::Unserved;
+using session::UnservedRequest;
 
 struct RunOptions
 {
@@ -34,20 +34,20 @@ struct RunOptions
     std::optional<Duration> length{};
 };
 
-std::string_view word(const Unserved& request)
+std::string_view word(const UnservedRequest& request)
 {
-    switch (request.how) {
-    case Unserved::How::Failed:
+    switch (request.outcome) {
+    case UnservedRequest::Outcome::Failed:
         return request.failure;
-    case Unserved::How::Refused:
+    case UnservedRequest::Outcome::Refused:
         return "refused";
-    case Unserved::How::Redirected:
+    case UnservedRequest::Outcome::Redirected:
         return "redirected";
-    case Unserved::How::Unknown:
+    case UnservedRequest::Outcome::TimedOut:
         return "unknown";
-    case Unserved::How::Open:
+    case UnservedRequest::Outcome::Pending:
         return "open";
-    case Unserved::How::Waiting:
+    case UnservedRequest::Outcome::Queued:
         return "waiting";
     }
     return "";
@@ -64,15 +64,15 @@ void print(const session::Recording& recording)
     const auto& plan = runner.plan();
     std::cout << plan.scenario.title << '\n';
     printLines(*recording.trace, runner.report());
-    for (const auto& each : session::unservedOf(runner, *recording.trace)) {
-        const bool answered = !each.by.empty();
+    for (const auto& each : session::unservedRequestsOf(runner, *recording.trace)) {
+        const bool answered = !each.responder.empty();
         std::cout << fmt::format(
             "  {}: {}:{}: {}{}: {} ({}#{} at {})\n", answered ? word(each) : "no response",
             plan.scenario.file, each.line, each.text,
             each.operations == 1 ? "" : fmt::format(", {} operations", each.operations), each.why,
-            answered ? each.by + ", " : "", each.event.value, instantOf(recording, each.event));
+            answered ? each.responder + ", " : "", each.event.value, instantOf(recording, each.event));
     }
-    printRemarks(plan.scenario.file, *recording.trace, runner.remarks());
+    printRemarks(plan.scenario.file, *recording.trace, runner.warnings());
     for (const auto& each : runner.monitor().checks()) {
         if (each.verdict.isViolated()) {
             std::cout << fmt::format("  violated: {} at #{} ({}): {}\n", each.card.name,
@@ -105,15 +105,15 @@ boost::json::object toJson(const session::Recording& recording)
     }
     boost::json::array unserved;
     boost::json::array failedRequests;
-    for (const auto& each : session::unservedOf(runner, *recording.trace)) {
-        const bool hasFailed = each.how == Unserved::How::Failed;
+    for (const auto& each : session::unservedRequestsOf(runner, *recording.trace)) {
+        const bool hasFailed = each.outcome == UnservedRequest::Outcome::Failed;
         auto& list = hasFailed ? failedRequests : unserved;
         list.push_back(boost::json::object{
             {"line", each.line},
             {"event", each.event.value},
             {"text", each.text},
             {hasFailed ? "failure" : "outcome", word(each)},
-            {"by", each.by.empty() ? boost::json::value() : boost::json::value(each.by)},
+            {"by", each.responder.empty() ? boost::json::value() : boost::json::value(each.responder)},
             {"why", each.why},
             {"operations", each.operations}});
     }
@@ -130,7 +130,7 @@ boost::json::object toJson(const session::Recording& recording)
             {"failures", jsonOfFailures(runner.failures())},
             {"unserved", std::move(unserved)},
             {"failedRequests", std::move(failedRequests)},
-            {"remarks", jsonOfRemarks(runner.remarks())}};
+            {"remarks", jsonOfRemarks(runner.warnings())}};
 }
 
 /// Runs one scenario and returns its exit status. With --json the result is added to `rows`.

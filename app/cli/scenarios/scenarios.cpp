@@ -47,12 +47,12 @@ int scenarios(const Arguments& arguments)
     }
     boost::json::array rows;
     for (const auto& entry :
-         path != paths.end() ? path->lessons : session::wholeLibrary(resources() / "scenarios")) {
+         path != paths.end() ? path->lessons : session::loadLibraryWithModules(resources() / "scenarios")) {
         if (ofProtocol && entry.protocol != requested.front()) {
             continue;
         }
         if (options.has("json")) {
-            boost::json::array mistakes(entry.mistakes.begin(), entry.mistakes.end());
+            boost::json::array mistakes(entry.injectedBugs.begin(), entry.injectedBugs.end());
             rows.push_back(boost::json::object{{"protocol", entry.protocol},
                                                {"file", entry.file.string()},
                                                {"title", entry.title},
@@ -64,7 +64,7 @@ int scenarios(const Arguments& arguments)
             if (!entry.summary.empty()) {
                 std::cout << "  " << entry.summary << '\n';
             }
-            for (const auto& mistake : entry.mistakes) {
+            for (const auto& mistake : entry.injectedBugs) {
                 std::cout << "  demonstrates --set mistake=" << mistake << '\n';
             }
         }

@@ -58,10 +58,10 @@ void print(const scenario::parser::Plan& plan, const SweepRequest& requested,
 {
     std::cout << plan.scenario.title << "\n\n";
     std::vector<std::string> head{"event", "time", "crash right after", "responses to requests"};
-    for (const auto& column : requested.whiles) {
+    for (const auto& column : requested.durationColumns) {
         head.push_back(column.label);
     }
-    for (const auto& column : requested.ends) {
+    for (const auto& column : requested.endColumns) {
         head.push_back(column.label);
     }
     head.insert(head.end(), {"messages", "forced", "checks"});
@@ -69,15 +69,15 @@ void print(const scenario::parser::Plan& plan, const SweepRequest& requested,
     for (const auto& row : rows) {
         std::vector<std::string> cells;
         if (row.victim) {
-            cells = {fmt::format("#{}", row.after.value), toText(row.at), row.what};
+            cells = {fmt::format("#{}", row.after.value), toText(row.at), row.eventText};
         } else {
             cells = {"", "", "(no crash)"};
         }
-        cells.push_back(fmt::format("{}", fmt::join(row.answers, ", ")));
-        for (const auto lasted : row.whiles) {
+        cells.push_back(fmt::format("{}", fmt::join(row.outcomes, ", ")));
+        for (const auto lasted : row.durations) {
             cells.push_back(trace::durationText(lasted));
         }
-        for (const bool holds : row.ends) {
+        for (const bool holds : row.endValues) {
             cells.emplace_back(holds ? "yes" : "no");
         }
         cells.push_back(std::to_string(row.messages));
@@ -101,19 +101,19 @@ boost::json::object toJson(const scenario::parser::Plan& plan, const SweepReques
     boost::json::array list;
     for (const auto& row : rows) {
         boost::json::object whiles;
-        for (std::size_t i = 0; i < row.whiles.size(); ++i) {
-            whiles[requested.whiles[i].label] = row.whiles[i].count();
+        for (std::size_t i = 0; i < row.durations.size(); ++i) {
+            whiles[requested.durationColumns[i].label] = row.durations[i].count();
         }
         boost::json::object ends;
-        for (std::size_t i = 0; i < row.ends.size(); ++i) {
-            ends[requested.ends[i].label] = bool(row.ends[i]);
+        for (std::size_t i = 0; i < row.endValues.size(); ++i) {
+            ends[requested.endColumns[i].label] = bool(row.endValues[i]);
         }
         list.push_back(boost::json::object{
             {"node", row.victim ? boost::json::value(plan.about.nameOf(row.victim)) : nullptr},
             {"event", row.after.value},
             {"at", row.at.time_since_epoch().count()},
-            {"what", row.what},
-            {"answers", boost::json::array(row.answers.begin(), row.answers.end())},
+            {"what", row.eventText},
+            {"answers", boost::json::array(row.outcomes.begin(), row.outcomes.end())},
             {"while", std::move(whiles)},
             {"end", std::move(ends)},
             {"messages", row.messages},
@@ -123,8 +123,8 @@ boost::json::object toJson(const scenario::parser::Plan& plan, const SweepReques
     return {{"scenario", plan.scenario.file},
             {"title", plan.scenario.title},
             {"protocol", plan.scenario.cluster.protocol},
-            {"crash", requested.who},
-            {"down", requested.down.count()},
+            {"crash", requested.target},
+            {"down", requested.downtime.count()},
             {"settle", requested.settle.count()},
             {"runs", std::move(list)}};
 }
@@ -157,7 +157,7 @@ int sweep(const Arguments& arguments)
     addSweepOptions(given);
     given.parse(arguments);
     const auto file = given.requireSingle("scenario", "expected one scenario file");
-    const auto plan = required(session::planOf(file, overridesOf(given)));
+    const auto plan = required(session::loadPlan(file, overridesOf(given)));
     const auto requested = sweepRequestOf(given, *plan);
     const auto rows = required(session::sweep(plan, requested, ProgressLine(file).progress()));
     if (given.has("json")) {

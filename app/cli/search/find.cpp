@@ -323,7 +323,7 @@ SearchedRun subjectOf(const std::string& file, const Options& given)
     const auto overrides = overridesOf(given);
     const bool isRecorded = hasExtension(file, ".lightcone") || file.ends_with(".flight");
     if (!given.has("shrink") || !isRecorded) {
-        return {required(session::planOf(file, overrides)), {}};
+        return {required(session::loadPlan(file, overrides)), {}};
     }
     if (!overrides.empty()) {
         refuse("is a trace: --set and --seed apply only to scenarios", file);

@@ -347,8 +347,8 @@ void printComparison(const ComparedRun& left, const ComparedRun& right, const Op
                      std::optional<Duration> timeout)
 {
     // Only a cancellation is an error.
-    auto aligned = explain::compare::alignRuns(session::RunSoFar::of(left.recording),
-                                               session::RunSoFar::of(right.recording))
+    auto aligned = explain::compare::alignRuns(session::RunPrefix::from(left.recording),
+                                               session::RunPrefix::from(right.recording))
                        .value();
     if (given.has("first")) {
         const auto found =

@@ -185,7 +185,7 @@ void keepWhatTouches(ExplainedRange range, explain::episodes::EpisodeLog& episod
 std::vector<scenario::interpreter::RunWarning> remarksOnLines(const session::Recording& recording)
 {
     auto remarks =
-        recording.run ? recording.run->remarks() : std::vector<scenario::interpreter::RunWarning>();
+        recording.run ? recording.run->warnings() : std::vector<scenario::interpreter::RunWarning>();
     std::erase_if(remarks,
                   [](const scenario::interpreter::RunWarning& each) { return each.line == 0; });
     return remarks;
@@ -248,7 +248,7 @@ int explain(const Arguments& arguments)
     keepWhatTouches(range, story, outline);
     const auto tableOf = [&](const explain::incidents::Incident& incident) {
         return hasCostTable(incident) && !given.has("no-reruns")
-            ? std::optional(costTableOf(session::RunSoFar::of(recording), incident))
+            ? std::optional(costTableOf(session::RunPrefix::from(recording), incident))
             : std::nullopt;
     };
     if (given.has("json")) {

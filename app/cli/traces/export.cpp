@@ -265,7 +265,7 @@ void writeScenario(std::ostream& out, const std::string& text, const Options& gi
     }
     // The other branches of a saved session repeat its opening comments.
     out << (given.has("no-solutions")
-                ? scenario::parser::withoutSolutions(session::withMarks(text, {}))
+                ? scenario::parser::withoutSolutions(session::withMetadata(text, {}))
                 : text);
 }
 

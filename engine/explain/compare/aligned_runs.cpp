@@ -17,17 +17,17 @@ constexpr Duration startTolerance = std::chrono::seconds(1);
 constexpr std::uint64_t maxAddedEvents = 10'000'000;
 
 /// As far towards the end of the other run as it can come, which may be no further.
-session::RunSoFar simulatedOn(const session::RunSoFar& run, const session::RunSoFar& other,
+session::RunPrefix simulatedOn(const session::RunPrefix& run, const session::RunPrefix& other,
                               const Progress& progress)
 {
-    const auto source = session::Resumable::of(run, progress);
+    const auto source = session::ResumableRun::fromRun(run, progress);
     if (!source) {
         return run;
     }
     const auto simulation = source->forkAt(std::min(run.last(), EventId(source->view.events)));
     simulation->setInterventions(*source->view.interventions);
     const auto maximum = run.last().value + std::max(maxAddedEvents, other.last().value);
-    if (session::runThrough(*simulation, other.end, progress, maximum)) {
+    if (session::simulateUntil(*simulation, other.end, progress, maximum)) {
         simulation->waitUntil(std::max(other.end, simulation->run().now()));
     }
     auto longer = source->resultOf(*simulation);
@@ -67,7 +67,7 @@ EventId AlignedRuns::lastEventBeforeRange(std::size_t side) const
     return fork ? fork : trace::eventAt(runs.at(side).trace(), from - Duration(1));
 }
 
-Result<AlignedRuns> alignRuns(session::RunSoFar left, session::RunSoFar right,
+Result<AlignedRuns> alignRuns(session::RunPrefix left, session::RunPrefix right,
                               const Progress& progress)
 {
     AlignedRuns aligned{.endedAt = {left.end, right.end}};

@@ -12,7 +12,7 @@ namespace lightcone::explain::compare {
 /// Two runs over the same span of time.
 struct AlignedRuns
 {
-    std::array<session::RunSoFar, 2> runs{};
+    std::array<session::RunPrefix, 2> runs{};
 
     /// Where each had ended before. Before `to`: it was simulated further. After `to`: it was cut,
     /// because the other one cannot go on.
@@ -36,7 +36,7 @@ struct AlignedRuns
 
 /// Simulates the shorter run up to the end of the longer one. If it cannot go on, the longer one
 /// is cut. The error says that this was cancelled.
-Result<AlignedRuns> alignRuns(session::RunSoFar left, session::RunSoFar right,
+Result<AlignedRuns> alignRuns(session::RunPrefix left, session::RunPrefix right,
                               const Progress& = {});
 
 /// The settings in which two runs of one protocol differ: "seed", "preVote", "latency".

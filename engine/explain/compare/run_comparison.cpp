@@ -21,7 +21,7 @@ std::uint64_t electionsFrom(const std::vector<episodes::Episode>& all, Instant f
     return count;
 }
 
-episodes::EpisodeLog episodeLogOfSide(const session::RunSoFar& run, const Progress& progress)
+episodes::EpisodeLog episodeLogOfSide(const session::RunPrefix& run, const Progress& progress)
 {
     constexpr std::uint64_t eventsAtOnce = 100'000;
     episodes::EpisodeFinder finder(run.recording.trace, run.recording.states);

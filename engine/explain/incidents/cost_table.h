@@ -69,7 +69,7 @@ class CostTableBuilder
 public:
     /// The incident must have suspects. `source` is the simulation behind the run, or the reason
     /// why there is none.
-    CostTableBuilder(const session::RunSoFar&, const Result<session::Resumable>& source,
+    CostTableBuilder(const session::RunPrefix&, const Result<session::ResumableRun>& source,
                 const Incident&);
 
     /// Does nothing once the state is not Measuring, and changes nothing if it is cancelled.
@@ -80,7 +80,7 @@ public:
 private:
     ImpactRange m_range;
     std::vector<SuspectedFault> m_suspects;
-    std::optional<session::Reruns> m_reruns;
+    std::optional<session::IntervalReplayer> m_reruns;
     CostTable m_table;
     std::vector<Impact> m_seed; ///< the rows so far of the next seed
     std::uint64_t m_eventsLeft = maxRerunEvents;
@@ -88,7 +88,7 @@ private:
 };
 
 /// Measures a whole table. `grown` hears of each further seed.
-CostTable costTableOf(const session::RunSoFar&, const Incident&, const Progress& = {},
+CostTable costTableOf(const session::RunPrefix&, const Incident&, const Progress& = {},
                       const std::function<void(const CostTable&)>& grown = {});
 
 } // namespace lightcone::explain::incidents

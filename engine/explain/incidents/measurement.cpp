@@ -5,7 +5,7 @@
 
 namespace lightcone::explain::incidents {
 
-CostTableBuilder::CostTableBuilder(const session::RunSoFar& run, const Result<session::Resumable>& source,
+CostTableBuilder::CostTableBuilder(const session::RunPrefix& run, const Result<session::ResumableRun>& source,
                          const Incident& incident)
     : m_range(incident.range)
     , m_suspects(incident.suspects)
@@ -26,7 +26,7 @@ CostTableBuilder::CostTableBuilder(const session::RunSoFar& run, const Result<se
     for (const auto& suspect : m_suspects) {
         first = std::min(first, suspect.acts.front());
     }
-    auto reruns = source ? session::Reruns::of(run, *source, first, m_range.to) : source.error();
+    auto reruns = source ? session::IntervalReplayer::create(run, *source, first, m_range.to) : source.error();
     if (!reruns) {
         m_table.state = CostTable::State::NotRepeatable;
         m_table.problem = reruns.error().message;
@@ -41,7 +41,7 @@ void CostTableBuilder::step(const Progress& progress)
     if (m_table.state != CostTable::State::Measuring) {
         return;
     }
-    session::Reruns::Variant variant{.seed = m_table.seeds.size(), .maxEvents = m_eventsLeft};
+    session::IntervalReplayer::Variant variant{.seed = m_table.seeds.size(), .maxEvents = m_eventsLeft};
     for (const auto suspect : m_table.rows[m_seed.size()]) {
         std::ranges::copy(m_suspects[suspect].acts, std::back_inserter(variant.omitted));
     }
@@ -64,15 +64,15 @@ void CostTableBuilder::step(const Progress& progress)
     }
 }
 
-CostTable costTableOf(const session::RunSoFar& run, const Incident& incident,
+CostTable costTableOf(const session::RunPrefix& run, const Incident& incident,
                       const Progress& progress, const std::function<void(const CostTable&)>& grown)
 {
     // A recording is first repeated as a whole.
-    if (!session::Resumable::behind(run.recording.states.get())
+    if (!session::ResumableRun::fromStates(run.recording.states.get())
         && run.last().value > maxRerunEvents) {
         return {CostTable::State::TooLong};
     }
-    CostTableBuilder measurement(run, session::Resumable::of(run, progress), incident);
+    CostTableBuilder measurement(run, session::ResumableRun::fromRun(run, progress), incident);
     const auto& table = measurement.table();
     while (table.state == CostTable::State::Measuring && !progress.cancelled()) {
         const auto seeds = table.seeds.size();

@@ -138,7 +138,7 @@ void takeAnswers(const scenario::parser::Plan& lesson, const scenario::parser::P
 {
     const auto asks = asksIn(lesson);
     const auto own = asksIn(branch);
-    for (const auto& [line, answer] : session::readMarks(branch.scenario.text).answers) {
+    for (const auto& [line, answer] : session::readMetadata(branch.scenario.text).answers) {
         const auto* asked = line < branch.lines.size()
             ? scenario::interpreter::statementOf<scenario::parser::Ask>(branch.lines[line])
             : nullptr;
@@ -211,7 +211,7 @@ Result<Grades> grade(const scenario::parser::PlanPtr& lesson, std::string_view s
 std::string restartedSession(const scenario::parser::Plan& lesson, std::string_view session,
                        const Grades& grades, bool keepsCurrent)
 {
-    session::SavedMarks marks;
+    session::SessionMetadata marks;
     auto given = grades.answers.begin();
     for (std::size_t i = 0; i < lesson.lines.size() && given != grades.answers.end(); ++i) {
         if (scenario::interpreter::statementOf<scenario::parser::Ask>(lesson.lines[i]) != nullptr) {
@@ -223,7 +223,7 @@ std::string restartedSession(const scenario::parser::Plan& lesson, std::string_v
     // The answers have a branch of their own, because an act ends the lines of the one that is
     // told.
     std::vector<session::SavedBranch> kept{
-        {"answers", 0, {}, false, withMarks(lesson.scenario.text, marks)}};
+        {"answers", 0, {}, false, withMetadata(lesson.scenario.text, marks)}};
     const auto all = session::readBranches(session, {});
     for (std::size_t i = 0; all && i < all->size(); ++i) {
         const auto decides = [i](const TaskGrade& each) {

@@ -93,14 +93,14 @@ EventId endOfLines(const scenario::parser::Plan& branch, std::size_t count, Even
     auto plan = std::make_shared<scenario::parser::Plan>(branch);
     plan->lines.resize(count);
     plan->interventions.clear();
-    session::Simulation simulation(plan);
+    session::TracedSimulation simulation(plan);
     const auto& run = simulation.run();
-    while (!run.over() && run.last() < atMost && simulation.advance()) { }
+    while (!run.isOver() && run.last() < atMost && simulation.advance()) { }
     return std::min(run.last(), atMost);
 }
 
 /// The number of a message means nothing in another run, but its type and its ends do.
-void nameMessage(scenario::parser::MessageAction& act, const session::Simulation& simulation,
+void nameMessage(scenario::parser::MessageAction& act, const session::TracedSimulation& simulation,
                  EventId before)
 {
     const auto flights = session::SimulationStates(simulation.view()).at(before).flights;

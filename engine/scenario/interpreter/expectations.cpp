@@ -49,7 +49,7 @@ void Interpreter::startExpectation(std::size_t line, const parser::Expect& expec
         conclude(line, port.checkErasedWrites(), port);
     } else if (expect.kind == When::Violated) {
         if (!m_options.realTime) {
-            conclude(line, port.isBroken(m_lines[line]), {"does not hold"}, port);
+            conclude(line, port.isViolated(m_lines[line]), {"does not hold"}, port);
         }
     } else if (expect.kind == When::Now) {
         auto& query = queryOf(line);
@@ -257,7 +257,7 @@ void Interpreter::finish(RunPort& port)
     for (std::size_t line = 0; m_options.realTime && line < m_lines.size(); ++line) {
         const auto* expect = statementOf<parser::Expect>(m_lines[line]);
         if (expect != nullptr && expect->kind == When::Violated) {
-            conclude(line, port.isBroken(m_lines[line]), {"does not hold"}, port);
+            conclude(line, port.isViolated(m_lines[line]), {"does not hold"}, port);
         }
     }
     m_next = m_lines.size();

@@ -76,7 +76,7 @@ public:
     // Judging
 
     /// Whether the invariant that the line names, or any, is broken.
-    virtual bool isBroken(const parser::PlannedLine&) { return false; }
+    virtual bool isViolated(const parser::PlannedLine&) { return false; }
 
     /// Whether the operations up to an event are linearizable. Nothing while they are being judged.
     virtual std::optional<analysis::checkers::Verdict> checkLinearizability(EventId)

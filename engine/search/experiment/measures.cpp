@@ -17,7 +17,7 @@ namespace lightcone::search::experiment {
 
 struct MeasuredRun
 {
-    const session::Runner& runner;
+    const session::ScenarioRunner& runner;
     trace::TracePtr trace;
     Instant from;
     std::uint64_t matches = 0; ///< events that fit the query, or times that it became true
@@ -90,7 +90,7 @@ MeasureCard cardOfRow(std::string_view name, MeasureCard::Needs needs,
 
 Figure lostWriteCount(const MeasuredRun& run)
 {
-    const auto lost = session::lostWritesOf(run.runner.monitor(), run.runner.world());
+    const auto lost = session::lostWritesOf(run.runner.monitor(), run.runner.simulation());
     std::size_t count = 0;
     for (const auto& loss : lost.losses) {
         count +=
@@ -273,7 +273,7 @@ private:
     Instant m_newestAt{};
 };
 
-std::shared_ptr<const Sample::Problems> troubleOf(const session::Runner& runner,
+std::shared_ptr<const Sample::Problems> troubleOf(const session::ScenarioRunner& runner,
                                                  const std::string& lateFault)
 {
     const auto failures = runner.failures();
@@ -306,7 +306,7 @@ bool majorityWaitedForClients(const MeasuredRun& run)
 std::shared_ptr<const std::vector<scenario::interpreter::RunWarning>>
 remarksOf(const MeasuredRun& run, const MeasureCard& card, const FaultWatch& faults)
 {
-    auto all = run.runner.remarks();
+    auto all = run.runner.warnings();
     if (const auto* last = faults.faultAtEnd(); last != nullptr && faults.lateFault().empty()) {
         all.push_back(
             {last->line.position.line,
@@ -397,12 +397,12 @@ Result<Sample> runAndMeasure(const scenario::parser::PlanPtr& plan, const Measur
     const auto events = std::make_shared<trace::Trace>(plan->about);
     EventsOnlySink sink(*events);
     const session::RunOutput output{&sink, events};
-    session::Runner runner(plan);
+    session::ScenarioRunner runner(plan);
     MeasuredRun run{runner, events, from};
     const auto watch = query ? std::make_unique<QueryWatch>(*query, run) : nullptr;
     FaultWatch faults(run);
     EventId before;
-    for (std::uint64_t steps = 1; !runner.over() && runner.advance(output); ++steps) {
+    for (std::uint64_t steps = 1; !runner.isOver() && runner.advance(output); ++steps) {
         faults.update(std::exchange(before, runner.last()));
         if (const auto seen = watch ? watch->update() : Result<void>(); !seen) {
             return seen.error();

@@ -545,18 +545,18 @@ Result<scenario::parser::PlanPtr> ownTextWith(const std::string& text,
 
 /// The search ends its runs soon after the incident, but a run that is opened should be whole. It
 /// keeps the user's text if that gives the same figures, which it cannot if another node was hit.
-void completeScenarios(MitigationResults& found, const session::RunSoFar& run, const TimedRun& timed,
+void completeScenarios(MitigationResults& found, const session::RunPrefix& run, const TimedRun& timed,
                        const Progress& progress)
 {
-    const auto editor = session::RunEditor::of(run, progress);
+    const auto editor = session::RunEditor::create(run, progress);
     const auto end = std::max(run.end, timed.end);
     const auto whole = timedRunOf(run, end, progress);
     for (auto& mitigation : found.ranked) {
         const auto cluster = clusterWith(mitigation.variable, mitigation.value, *timed.cluster).value();
         if (const auto plan =
                 editor ? ownTextWith(editor->text(), *cluster, end) : editor.error()) {
-            session::Simulation simulation(*plan);
-            if (runThrough(simulation, timed.end, progress) && simulation.run().failures().empty()
+            session::TracedSimulation simulation(*plan);
+            if (simulateUntil(simulation, timed.end, progress) && simulation.run().failures().empty()
                 && impactOf(*simulation.view().trace, found.range, timed.end) == mitigation.impact) {
                 mitigation.scenario = (*plan)->scenario.text;
                 continue;
@@ -572,7 +572,7 @@ void completeScenarios(MitigationResults& found, const session::RunSoFar& run, c
 
 } // namespace
 
-Result<MitigationResults> findMitigations(const session::RunSoFar& run,
+Result<MitigationResults> findMitigations(const session::RunPrefix& run,
                               const explain::incidents::Incident& incident,
                               const Progress& progress,
                               const std::function<void(const MitigationResults&)>& grown)

@@ -24,7 +24,7 @@ std::uint64_t positionIn(const trace::Trace& events, EventId last, Instant at)
     return count;
 }
 
-std::map<std::string, std::string> rolesByName(const session::Runner& run)
+std::map<std::string, std::string> rolesByName(const session::ScenarioRunner& run)
 {
     std::map<std::string, std::string> roles;
     for (const auto& [id, role] : changingRoles(run)) {
@@ -34,7 +34,7 @@ std::map<std::string, std::string> rolesByName(const session::Runner& run)
 }
 
 /// With names in the place of roles and queries.
-faults::actions::Act withVictims(faults::actions::Act act, const session::Runner& run)
+faults::actions::Act withVictims(faults::actions::Act act, const session::ScenarioRunner& run)
 {
     const auto& about = run.plan().about;
     const auto isName = [&](const auto* who) {
@@ -43,7 +43,7 @@ faults::actions::Act withVictims(faults::actions::Act act, const session::Runner
     if (!std::holds_alternative<faults::actions::Request>(act)
         && !std::ranges::all_of(scenario::parser::referencesIn(act), isName)) {
         if (const auto action =
-                scenario::parser::actionOf(act, {&run.plan(), &run.cluster(), &run.world()})) {
+                scenario::parser::actionOf(act, {&run.plan(), &run.cluster(), &run.simulation()})) {
             act = faults::actions::parseAct(sim::toLine(*action, about.names(), about.card.timers))
                       .value_or(act);
         }
@@ -89,7 +89,7 @@ public:
     }
 
     faults::actions::Act apply(const TimedRun::Step& step, faults::actions::Act act,
-                               const session::Runner& run)
+                               const session::ScenarioRunner& run)
     {
         const auto verb = faults::actions::verbOf(act);
         const auto references = scenario::parser::referencesIn(act);
@@ -192,14 +192,14 @@ public:
     {
     }
 
-    [[nodiscard]] const session::Runner& run() const { return m_run; }
+    [[nodiscard]] const session::ScenarioRunner& run() const { return m_run; }
 
     Result<void> approach(Instant at, std::uint64_t position)
     {
         for (std::uint64_t steps = 1;; ++steps) {
             const auto next = m_run.nextAt(m_output).value_or(Instant::max());
             if (next > at
-                || (next == at && !m_run.world().restartsRegion()
+                || (next == at && !m_run.simulation().restartsRegion()
                     && positionIn(*m_trace, m_run.last(), at) >= position)) {
                 m_run.waitUntil(at);
                 return {};
@@ -226,7 +226,7 @@ public:
 
     Rerun finish()
     {
-        m_trace->losses().assign(session::lostWritesOf(m_run.monitor(), m_run.world()).losses);
+        m_trace->losses().assign(session::lostWritesOf(m_run.monitor(), m_run.simulation()).losses);
         return {m_trace, m_text + lineOf(scenario::parser::Stop{}), m_run.failures().size()};
     }
 
@@ -245,7 +245,7 @@ private:
     std::shared_ptr<trace::Trace> m_trace;
     EventsOnlySink m_sink;
     session::RunOutput m_output;
-    session::Runner m_run;
+    session::ScenarioRunner m_run;
     std::uint64_t m_maxEvents;
     const Progress& m_progress;
     std::string m_text;
@@ -254,14 +254,14 @@ private:
 
 } // namespace
 
-Result<TimedRun> timedRunOf(const session::RunSoFar& run, Instant end, const Progress& progress)
+Result<TimedRun> timedRunOf(const session::RunPrefix& run, Instant end, const Progress& progress)
 {
     const auto& events = run.trace();
     const auto last = trace::eventAt(events, end);
     if (last > session::lastMarkedEvent) {
         return fail("this run is too long to be repeated many times");
     }
-    const auto source = session::Resumable::of(run, progress);
+    const auto source = session::ResumableRun::fromRun(run, progress);
     if (!source || source->view.inherited) {
         return source ? fail("this run began on real nodes: expected a simulation")
                       : source.error();
@@ -271,7 +271,7 @@ Result<TimedRun> timedRunOf(const session::RunSoFar& run, Instant end, const Pro
         return cluster.error();
     }
     TimedRun timed{*cluster, {}, {}, end, positionIn(events, last, end), last.value};
-    std::unique_ptr<session::Runner> moment;
+    std::unique_ptr<session::ScenarioRunner> moment;
     for (EventId id(1); id <= last; ++id.value) {
         const auto& event = events[id];
         const auto act =
@@ -280,7 +280,7 @@ Result<TimedRun> timedRunOf(const session::RunSoFar& run, Instant end, const Pro
             timed.leftOut.push_back(faults::actions::toText(*act));
         } else if (act) {
             const EventId before(id.value - 1);
-            moment = source->view.runAt(before, std::move(moment), progress.cancelled);
+            moment = source->view.replayTo(before, std::move(moment), progress.cancelled);
             if (!moment) {
                 return fail("cancelled");
             }

@@ -33,7 +33,7 @@ struct TimedRun
 };
 
 /// The error says why the run cannot be repeated.
-Result<TimedRun> timedRunOf(const session::RunSoFar&, Instant end, const Progress&);
+Result<TimedRun> timedRunOf(const session::RunPrefix&, Instant end, const Progress&);
 
 struct Rerun
 {

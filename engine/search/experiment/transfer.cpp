@@ -44,7 +44,7 @@ bool isSoleRole(const std::map<NodeId, std::string>& roles, const std::string& r
     return std::ranges::count_if(roles, [&](const auto& each) { return each.second == role; }) == 1;
 }
 
-std::optional<std::string> soleRoleIn(const session::Runner& run)
+std::optional<std::string> soleRoleIn(const session::ScenarioRunner& run)
 {
     const auto roles = changingRoles(run);
     const auto sole = std::ranges::find_if(
@@ -79,10 +79,10 @@ public:
         std::erase_if(plan->interventions, [](const auto& each) {
             return std::holds_alternative<scenario::parser::Stop>(each.line.statement);
         });
-        session::Simulation simulation(plan);
+        session::TracedSimulation simulation(plan);
         const auto& run = simulation.run();
         const auto goesOn = [&] {
-            return !run.over() || run.interventionsDone() < plan->interventions.size()
+            return !run.isOver() || run.interventionsDone() < plan->interventions.size()
                 || (run.last() < session::lastMarkedEvent
                     && (run.last() < end || run.now() < Instant(1s)));
         };
@@ -93,25 +93,25 @@ public:
         }
         FinishedRun past;
         past.m_view = simulation.view();
-        past.m_end = std::make_unique<session::Runner>(run);
+        past.m_end = std::make_unique<session::ScenarioRunner>(run);
         return past;
     }
 
-    [[nodiscard]] const session::Runner& end() const { return *m_end; }
+    [[nodiscard]] const session::ScenarioRunner& end() const { return *m_end; }
     [[nodiscard]] const trace::Trace& events() const { return *m_view.trace; }
     [[nodiscard]] Instant timeOf(EventId id) const { return id ? events()[id].at : Instant(); }
 
     /// Ask in rising order.
-    const session::Runner& before(EventId id)
+    const session::ScenarioRunner& before(EventId id)
     {
-        m_moment = m_view.runAt(EventId(id.value - 1), std::move(m_moment));
+        m_moment = m_view.replayTo(EventId(id.value - 1), std::move(m_moment));
         return *m_moment;
     }
 
 private:
     session::SimulationView m_view;
-    std::unique_ptr<session::Runner> m_end;
-    std::unique_ptr<session::Runner> m_moment;
+    std::unique_ptr<session::ScenarioRunner> m_end;
+    std::unique_ptr<session::ScenarioRunner> m_moment;
 };
 
 std::map<EventId, faults::actions::Act> actsAfter(const trace::Trace& events, EventId after)
@@ -157,7 +157,7 @@ public:
             m_design.isDelayed = m_design.isDelayed || isEarlyFault(id);
             takeAct(atTime(m_past.timeOf(id) + (m_design.isDelayed ? 2s : 0s)));
         }
-        addEnd(provideLoad() || m_past.end().world().hasLoad());
+        addEnd(provideLoad() || m_past.end().simulation().hasLoad());
         awaitStart();
         const auto seconds = [](Instant at) {
             return std::chrono::duration<double>(at - Instant()).count();
@@ -280,7 +280,7 @@ private:
 
     /// Adds a `let` line if the node needs a new name. nullptr: the reference can stay.
     Alias* aliasOf(const faults::actions::NodeReference& who, bool isRepaired,
-                   const session::Runner& run)
+                   const session::ScenarioRunner& run)
     {
         const bool isName = !who.query && m_plan.about.names().find(who.source.text);
         const auto hit = scenario::parser::nodeOf(who, {&m_plan, &run.cluster()});
@@ -438,7 +438,7 @@ std::vector<RunLine> linesUpTo(FinishedRun& past, EventId act)
 }
 
 /// As in the single what-if, a later act hits the nodes that it has hit.
-faults::actions::Act withNamesOf(faults::actions::Act act, const session::Runner& run)
+faults::actions::Act withNamesOf(faults::actions::Act act, const session::ScenarioRunner& run)
 {
     for (auto* who : scenario::parser::referencesIn(act)) {
         if (const auto hit = scenario::parser::nodeOf(*who, {&run.plan(), &run.cluster()}); hit
@@ -473,7 +473,7 @@ std::string tellingMeasure(ExperimentDesign design, const Progress& progress)
 
 } // namespace
 
-std::map<NodeId, std::string> changingRoles(const session::Runner& run)
+std::map<NodeId, std::string> changingRoles(const session::ScenarioRunner& run)
 {
     const auto& about = run.plan().about;
     const auto* field = roleFieldOf(about.card);
@@ -513,7 +513,7 @@ Result<ExperimentDesign> designOfRun(const std::string& scenario, const Progress
     return past ? Result<ExperimentDesign>(DesignBuilder(*past).design()) : past.error();
 }
 
-Result<ExperimentDesign> designOfFork(const std::string& scenario, const session::WhatIf& whatIf,
+Result<ExperimentDesign> designOfFork(const std::string& scenario, const session::WhatIfRun& whatIf,
                             const Progress& progress)
 {
     auto past = FinishedRun::of(scenario, progress);

@@ -10,7 +10,7 @@ namespace lightcone::search::experiment {
 Result<ExperimentDesign> designOfRun(const std::string& scenario, const Progress&);
 
 /// Compares that run with a what-if of it, over many seeds from their fork on.
-Result<ExperimentDesign> designOfFork(const std::string& scenario, const session::WhatIf&, const Progress&);
+Result<ExperimentDesign> designOfFork(const std::string& scenario, const session::WhatIfRun&, const Progress&);
 
 /// Reads a file's text. The clicks of a saved session are transferred, unless it has a fork.
 Result<ExperimentDesign> readDesign(const std::string& text, const std::string& file, const Progress&);
@@ -19,7 +19,7 @@ Result<ExperimentDesign> readDesign(const std::string& text, const std::string& 
 std::vector<std::string> targetsOf(const scenario::parser::Plan& cluster);
 
 /// The roles of the running members, where these are won and lost.
-std::map<NodeId, std::string> changingRoles(const session::Runner&);
+std::map<NodeId, std::string> changingRoles(const session::ScenarioRunner&);
 
 /// Members that are not named form a group, also in a cluster of another size.
 void leaveLargestGroupUnnamed(faults::actions::Partition&, const trace::About&);

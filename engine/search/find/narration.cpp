@@ -37,11 +37,11 @@ public:
         }
     }
 
-    void update(const session::Runner& run)
+    void update(const session::ScenarioRunner& run)
     {
-        for (const auto& sight : run.world().sights()) {
+        for (const auto& sight : run.simulation().sights()) {
             if (m_field.empty() || sight.node == nullptr
-                || run.world().lifeOf(sight.id) == trace::Life::Crashed) {
+                || run.simulation().lifeOf(sight.id) == trace::Life::Crashed) {
                 m_now.erase(sight.id);
                 continue;
             }
@@ -148,18 +148,18 @@ std::vector<StateAfterLine> statesAfterLines(const scenario::parser::PlanPtr& pl
     std::vector<StateAfterLine> all;
     const auto trace = std::make_shared<trace::Trace>(plan->about);
     const session::RunOutput output{trace.get(), trace};
-    session::Runner run(plan);
+    session::ScenarioRunner run(plan);
     RoleTracker roles(*plan);
     const auto recorded = session::recordScenario(plan).value();
     LeaderTracker leaders(recorded.trace);
     const auto& lines = run.lines();
-    while (!run.over() && run.last().value < maxAttemptEvents && run.advance(output)) {
+    while (!run.isOver() && run.last().value < maxAttemptEvents && run.advance(output)) {
         while (all.size() < lines.size()
                && lines[all.size()].status != scenario::interpreter::LineState::Status::NotReached) {
             const auto& statement = plan->lines[all.size()].line.statement;
             const bool isReported = std::holds_alternative<scenario::parser::Act>(statement)
                 || std::holds_alternative<scenario::parser::Stop>(statement);
-            const auto& network = run.world().network();
+            const auto& network = run.simulation().network();
             const auto won = isReported ? leaders.upTo(run.last(), run.now()) : "";
             all.push_back({{network.hasCuts(), disturbsMessages(network),
                             run.last() && (*trace)[run.last()].kind == trace::Kind::Drop,

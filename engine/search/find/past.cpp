@@ -74,7 +74,7 @@ std::string withMessageName(std::string text, const std::map<EventId, std::strin
     return text;
 }
 
-std::optional<Error> unreachedLineOf(const session::Runner& run)
+std::optional<Error> unreachedLineOf(const session::ScenarioRunner& run)
 {
     const auto& plan = run.plan();
     const auto failures = run.failures();
@@ -114,7 +114,7 @@ std::optional<Error> unreachedLineOf(const session::Runner& run)
         if (const auto failure = failureOf(line); failure != failures.end()) {
             return errorAt(line, failure->text);
         }
-        if (i >= run.interventionsDone() && !run.over()) {
+        if (i >= run.interventionsDone() && !run.isOver()) {
             return errorAt(line,
                            fmt::format("'{}' is never reached, because the run ends at event {}",
                                        line.text, run.last().value));
@@ -129,7 +129,7 @@ Result<ScenarioActs> recordActs(const scenario::parser::PlanPtr& plan, const Rec
 {
     const auto trace = std::make_shared<trace::Trace>(plan->about);
     const session::RunOutput output{trace.get(), trace};
-    session::Runner run(plan);
+    session::ScenarioRunner run(plan);
     auto names = numberedMessagesOf(*plan);
     auto awaited = options.line.value_or(plan->lines.size());
     ActClock clock;
@@ -140,13 +140,13 @@ Result<ScenarioActs> recordActs(const scenario::parser::PlanPtr& plan, const Rec
             awaited = plan->lines.size();
         }
         for (const auto& packet :
-             names.empty() ? std::vector<sim::Packet>{} : run.world().packets()) {
+             names.empty() ? std::vector<sim::Packet>{} : run.simulation().packets()) {
             if (const auto name = names.find(packet.name); name != names.end()) {
-                name->second = nameInScenario(packet, run.world());
+                name->second = nameInScenario(packet, run.simulation());
             }
         }
         const auto before = run.last();
-        goesOn = !run.over() && run.now() <= options.until && run.advance(output);
+        goesOn = !run.isOver() && run.now() <= options.until && run.advance(output);
         if (run.last().value > maxAttemptEvents) {
             return fail(
                 "the scenario is too long to be searched: it has more than 3 million events");

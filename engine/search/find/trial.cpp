@@ -24,7 +24,7 @@ bool needsHistory(const scenario::parser::Plan& plan)
            });
 }
 
-std::optional<Symptom> brokenInvariant(const session::Runner& run, const Symptom* requested)
+std::optional<Symptom> brokenInvariant(const session::ScenarioRunner& run, const Symptom* requested)
 {
     const auto verdicts = run.monitor().checks();
     const auto isBroken = [](const analysis::checkers::Check& each) {
@@ -49,7 +49,7 @@ public:
     }
 
     /// Returns whether the run is to end.
-    bool seesFailure(const session::Runner& run, AttemptResult& result)
+    bool seesFailure(const session::ScenarioRunner& run, AttemptResult& result)
     {
         const auto& lines = run.lines();
         for (; m_next < lines.size() && lines[m_next].status != Is::NotReached; ++m_next) {
@@ -61,7 +61,7 @@ public:
                            : m_expected->what == line.text) {
                 m_open.push_back(m_next);
                 if (m_expected != nullptr && m_expected->afterRepairs
-                    && !repairsFor(run.world(), m_expected->repairs).empty()) {
+                    && !repairsFor(run.simulation(), m_expected->repairs).empty()) {
                     return true;
                 }
             }
@@ -89,7 +89,7 @@ public:
 private:
     using Is = scenario::interpreter::LineState::Status;
 
-    static bool wasChecked(const session::Runner& run, std::size_t line)
+    static bool wasChecked(const session::ScenarioRunner& run, std::size_t line)
     {
         const auto number = run.plan().lines[line].line.position.line;
         return std::ranges::none_of(run.failures(),
@@ -104,12 +104,12 @@ private:
     bool m_held = false;
 };
 
-std::set<std::size_t> unservedLinesOf(const session::Runner& run, const trace::Trace& trace)
+std::set<std::size_t> unservedLinesOf(const session::ScenarioRunner& run, const trace::Trace& trace)
 {
     std::set<std::size_t> lines;
     const auto& planned = run.plan().lines;
-    for (const auto& request : unservedOf(run, trace)) {
-        if (request.how == session::Unserved::How::Failed) {
+    for (const auto& request : unservedRequestsOf(run, trace)) {
+        if (request.outcome == session::UnservedRequest::Outcome::Failed) {
             continue;
         }
         const auto found = std::ranges::find(planned, request.line,
@@ -163,20 +163,20 @@ AttemptResult runUntilViolation(const scenario::parser::PlanPtr& plan, const Sym
         trace = std::make_shared<trace::Trace>(plan->about);
     }
     const session::RunOutput output{trace.get(), trace};
-    session::Runner run(plan);
+    session::ScenarioRunner run(plan);
     AttemptResult result;
     LineWatch watch(requested);
     bool ends = false;
-    while (!ends && !run.over() && run.last().value < maxAttemptEvents && run.advance(output)) {
+    while (!ends && !run.isOver() && run.last().value < maxAttemptEvents && run.advance(output)) {
         if (checksInvariants && run.monitor().anyViolated()) {
             result.violation = brokenInvariant(run, requested);
         }
         ends = result.violation || watch.seesFailure(run, result);
     }
-    result.held = !ends && run.over() && watch.hasHeld();
+    result.held = !ends && run.isOver() && watch.hasHeld();
     if (result.violation && result.violation->anomaly() != Anomaly::None) {
         result.violation->details =
-            checkAnomaly(result.violation->anomaly(), run.world(), run.monitor(), trace).text;
+            checkAnomaly(result.violation->anomaly(), run.simulation(), run.monitor(), trace).text;
     }
     if (result.violation && !checksInvariants) {
         result.unserved = unservedLinesOf(run, *trace);

@@ -5,11 +5,11 @@
 
 namespace lightcone::session {
 
-Track& BranchTree::add(std::string name, SourcePtr source, const Track* parent, EventId forkedAt)
+BranchState& BranchTree::add(std::string name, SourcePtr source, const BranchState* parent, EventId forkedAt)
 {
     const BranchId id(++m_ids);
-    auto& track = m_tracks.emplace_back(
-        Track{id, name.empty() ? "branch " + std::to_string(id.value) : std::move(name),
+    auto& track = m_branches.emplace_back(
+        BranchState{id, name.empty() ? "branch " + std::to_string(id.value) : std::move(name),
               std::move(source)});
     if (parent == nullptr) {
         m_current = &track;
@@ -21,9 +21,9 @@ Track& BranchTree::add(std::string name, SourcePtr source, const Track* parent, 
     return track;
 }
 
-void BranchTree::remove(Track& track)
+void BranchTree::remove(BranchState& track)
 {
-    for (auto& each : m_tracks) {
+    for (auto& each : m_branches) {
         if (each.parent == track.id) {
             each.parent = track.parent;
             each.forkedAt = std::min(each.forkedAt, track.forkedAt);
@@ -32,29 +32,29 @@ void BranchTree::remove(Track& track)
     if (m_current == &track) {
         m_current = find(track.parent);
     }
-    forgetUndone(track);
-    m_tracks.remove_if([&](const Track& each) { return &each == &track; });
+    clearRedoStack(track);
+    m_branches.remove_if([&](const BranchState& each) { return &each == &track; });
 }
 
-void BranchTree::detachForksOf(const Track& track)
+void BranchTree::detachForksOf(const BranchState& track)
 {
-    for (auto& each : m_tracks) {
+    for (auto& each : m_branches) {
         if (each.parent == track.id) {
             each.forkedAt = {};
         }
     }
 }
 
-bool BranchTree::hasChildren(const Track& track) const
+bool BranchTree::hasChildren(const BranchState& track) const
 {
     return std::ranges::any_of(
-        m_tracks, [&](const Track& each) { return each.parent == track.id && !each.hidden; });
+        m_branches, [&](const BranchState& each) { return each.parent == track.id && !each.hidden; });
 }
 
-Track* BranchTree::find(BranchId id)
+BranchState* BranchTree::find(BranchId id)
 {
-    const auto found = std::ranges::find(m_tracks, id, &Track::id);
-    return found == m_tracks.end() || found->hidden ? nullptr : &*found;
+    const auto found = std::ranges::find(m_branches, id, &BranchState::id);
+    return found == m_branches.end() || found->hidden ? nullptr : &*found;
 }
 
 } // namespace lightcone::session

@@ -11,10 +11,10 @@
 namespace lightcone::session {
 
 /// A branch as the session's thread has it.
-struct Track
+struct BranchState
 {
     /// What an undo has removed: the branch's earlier source, or a whole child.
-    struct Undone
+    struct RedoEntry
     {
         SourcePtr source{};
         BranchId child{};
@@ -27,10 +27,10 @@ struct Track
     EventId forkedAt{};
     BranchId scenarioRoot{};
     SourceViewPtr view{}; ///< as it was last published
-    bool byAct = false; ///< its first act has created it, so undoing that act removes it
+    bool isCreatedByAct = false; ///< its first act has created it, so undoing that act removes it
     bool hidden = false; ///< removed by an undo, and kept for a redo
-    bool byEdit = false; ///< an edit of its parent has created it, so an undo removes it
-    std::vector<Undone> undone{};
+    bool isCreatedByEdit = false; ///< an edit of its parent has created it, so an undo removes it
+    std::vector<RedoEntry> redoStack{};
     std::set<std::size_t> joinedActs{}; ///< counted from 1; each is undone with the act before it
 };
 
@@ -40,36 +40,36 @@ class BranchTree
 {
 public:
     /// The first branch has no parent, and is current until another one is.
-    Track& add(std::string name, SourcePtr, const Track* parent = nullptr, EventId forkedAt = {});
+    BranchState& add(std::string name, SourcePtr, const BranchState* parent = nullptr, EventId forkedAt = {});
 
     /// Its children go to its parent, and so does the user if it is current. It is not the first.
-    void remove(Track&);
+    void remove(BranchState&);
 
     /// Its children share no event with it any more.
-    void detachForksOf(const Track&);
+    void detachForksOf(const BranchState&);
 
     /// Hidden ones do not count.
-    [[nodiscard]] bool hasChildren(const Track&) const;
+    [[nodiscard]] bool hasChildren(const BranchState&) const;
 
     /// nullptr if there is no such branch, or if it is hidden.
-    Track* find(BranchId);
+    BranchState* find(BranchId);
 
     /// Parents come before their children. Hidden branches are included.
-    std::list<Track>& all() { return m_tracks; }
+    std::list<BranchState>& all() { return m_branches; }
 
-    Track& current() { return *m_current; }
-    void setCurrent(Track& track) { m_current = &track; }
+    BranchState& current() { return *m_current; }
+    void setCurrent(BranchState& track) { m_current = &track; }
 
     // Of the current branch: undo.cpp
     [[nodiscard]] bool canUndo() const;
-    [[nodiscard]] bool canRedo() const { return !m_current->undone.empty(); }
+    [[nodiscard]] bool canRedo() const { return !m_current->redoStack.empty(); }
     void undo();
     void redo();
-    void forgetUndone(Track&);
+    void clearRedoStack(BranchState&);
 
 private:
-    std::list<Track> m_tracks;
-    Track* m_current = nullptr;
+    std::list<BranchState> m_branches;
+    BranchState* m_current = nullptr;
     std::uint32_t m_ids = 0;
 };
 

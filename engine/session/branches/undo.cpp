@@ -9,43 +9,43 @@ namespace lightcone::session {
 
 bool BranchTree::canUndo() const
 {
-    return m_current->source->acts() > 0 || (m_current->byEdit && !hasChildren(*m_current));
+    return m_current->source->undoableActCount() > 0 || (m_current->isCreatedByEdit && !hasChildren(*m_current));
 }
 
 void BranchTree::undo()
 {
     auto& track = current();
-    const auto acts = track.source->acts();
-    if ((acts == 0 || (track.byAct && acts == 1)) && !hasChildren(track)) {
+    const auto acts = track.source->undoableActCount();
+    if ((acts == 0 || (track.isCreatedByAct && acts == 1)) && !hasChildren(track)) {
         track.hidden = true;
         m_current = find(track.parent);
-        m_current->undone.push_back({nullptr, track.id});
+        m_current->redoStack.push_back({nullptr, track.id});
         return;
     }
-    track.undone.push_back({std::exchange(track.source, track.source->beforeLastAct())});
+    track.redoStack.push_back({std::exchange(track.source, track.source->beforeLastAct())});
     track.forkedAt = std::min(track.forkedAt, track.source->last());
 }
 
 void BranchTree::redo()
 {
     auto& track = current();
-    auto undone = std::move(track.undone.back());
-    track.undone.pop_back();
+    auto undone = std::move(track.redoStack.back());
+    track.redoStack.pop_back();
     if (undone.source) {
         track.source = std::move(undone.source);
     } else {
-        m_current = &*std::ranges::find(m_tracks, undone.child, &Track::id);
+        m_current = &*std::ranges::find(m_branches, undone.child, &BranchState::id);
         m_current->hidden = false;
     }
 }
 
-void BranchTree::forgetUndone(Track& track)
+void BranchTree::clearRedoStack(BranchState& track)
 {
-    for (const auto& undone : std::exchange(track.undone, {})) {
-        if (const auto child = std::ranges::find(m_tracks, undone.child, &Track::id);
-            child != m_tracks.end()) {
-            forgetUndone(*child);
-            m_tracks.erase(child);
+    for (const auto& undone : std::exchange(track.redoStack, {})) {
+        if (const auto child = std::ranges::find(m_branches, undone.child, &BranchState::id);
+            child != m_branches.end()) {
+            clearRedoStack(*child);
+            m_branches.erase(child);
         }
     }
 }

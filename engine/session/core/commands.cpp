@@ -6,13 +6,13 @@ namespace lightcone::session {
 
 void SessionCore::play(Pace pace)
 {
-    if (pace.kind == Pace::Kind::ByHand) {
-        halt(Source::Halt::ByHand);
+    if (pace.kind == Pace::Kind::Manual) {
+        halt(Source::HaltReason::Manual);
     }
-    if (source().can().changePace) {
+    if (source().abilities().changePace) {
         m_playback.setPace(pace);
     }
-    if (pace.kind != Pace::Kind::ByHand) {
+    if (pace.kind != Pace::Kind::Manual) {
         start({});
     }
 }
@@ -20,32 +20,32 @@ void SessionCore::play(Pace pace)
 void SessionCore::step(std::uint64_t steps)
 {
     // In real time a step waits for its event, and the user may ask for the next one meanwhile.
-    const bool addsUp = m_playback.running() && !source().can().changePace;
+    const bool addsUp = m_playback.running() && !source().abilities().changePace;
     if (steps > 0) {
-        start({Goal::Kind::Steps, steps + (addsUp ? m_playback.goal().steps : 0)});
+        start({PlaybackGoal::Kind::Steps, steps + (addsUp ? m_playback.goal().steps : 0)});
     }
 }
 
-void SessionCore::tellOn()
+void SessionCore::runToNextText()
 {
-    if (!source().can().changePace || !prepare()) {
+    if (!source().abilities().changePace || !prepareSource()) {
         return;
     }
     if (source().isOver()) {
-        halt(Source::Halt::Pause);
+        halt(Source::HaltReason::Pause);
         m_playback.stop(Status::Kind::Over);
     } else {
-        start({Goal::Kind::NextText});
+        start({PlaybackGoal::Kind::NextText});
     }
 }
 
 void SessionCore::answer(const std::string& choice)
 {
-    if (!source().asks()) {
+    if (!source().hasOpenQuestion()) {
         return;
     }
     source().answer(choice);
-    if (m_playback.resumes()) {
+    if (m_playback.resumesAfterAnswer()) {
         start({});
     } else {
         m_playback.stop(Status::Kind::Paused);
@@ -74,7 +74,7 @@ void SessionCore::remove(BranchId branch)
         return;
     }
     if (!track->parent) {
-        m_problem = track->source->can().fork ? "The first branch cannot be removed"
+        m_problem = track->source->abilities().fork ? "The first branch cannot be removed"
                                               : "The live run cannot be removed";
     } else if (track == &m_branches.current()) {
         changeBranch([&] { m_branches.remove(*track); });
@@ -87,13 +87,13 @@ void SessionCore::undo()
 {
     if (m_branches.canUndo()) {
         changeBranch([this] {
-            while (m_branches.current().joinedActs.contains(source().acts())) {
+            while (m_branches.current().joinedActs.contains(source().undoableActCount())) {
                 m_branches.undo();
             }
             m_branches.undo();
         });
     } else {
-        m_problem = source().can().fork ? "There is nothing to undo on this branch"
+        m_problem = source().abilities().fork ? "There is nothing to undo on this branch"
                                         : "Actions on real nodes cannot be undone";
     }
 }
@@ -104,7 +104,7 @@ void SessionCore::redo()
         changeBranch([this] {
             m_branches.redo();
             while (m_branches.canRedo()
-                   && m_branches.current().joinedActs.contains(source().acts() + 1)) {
+                   && m_branches.current().joinedActs.contains(source().undoableActCount() + 1)) {
                 m_branches.redo();
             }
         });
@@ -116,40 +116,40 @@ void SessionCore::redo()
 void SessionCore::act(const UserAct& act, EventId at, bool atEnd)
 {
     m_problem.clear();
-    if (!prepare()) {
+    if (!prepareSource()) {
         return;
     }
-    if (source().can().grow && (atEnd || at >= source().last())) {
+    if (source().abilities().grow && (atEnd || at >= source().last())) {
         source().act(act, m_playback);
     } else if (const auto why = source().whyNotAt(act, at)) {
         m_problem = *why;
     } else if (auto* track = branchOff(at, act.name)) {
-        const auto before = source().acts();
+        const auto before = source().undoableActCount();
         source().act(act, m_playback);
-        track->byAct = before == 0 && source().acts() == 1;
+        track->isCreatedByAct = before == 0 && source().undoableActCount() == 1;
     }
 }
 
 void SessionCore::actTogether(const std::vector<UserAct>& group, EventId at, bool atEnd)
 {
     const auto branch = m_branches.current().id;
-    const auto before = source().acts();
+    const auto before = source().undoableActCount();
     atEnd = atEnd || (group.size() > 1 && at >= source().last());
     for (const auto& each : group) {
         act(each, at, atEnd || m_branches.current().id != branch);
     }
     auto& track = m_branches.current();
     const auto first = (track.id == branch ? before : 0) + 1;
-    if (source().acts() >= first) {
+    if (source().undoableActCount() >= first) {
         track.joinedActs.erase(track.joinedActs.lower_bound(first), track.joinedActs.end());
     }
-    for (auto number = first + 1; number <= source().acts(); ++number) {
+    for (auto number = first + 1; number <= source().undoableActCount(); ++number) {
         track.joinedActs.insert(number);
     }
 }
 
 /// Adds a branch with a scenario of its own, and switches to it.
-void SessionCore::addScenarioBranch(SourcePtr made, const std::string& name, const Track& parent)
+void SessionCore::addScenarioBranch(SourcePtr made, const std::string& name, const BranchState& parent)
 {
     auto& track = m_branches.add(name, std::move(made), &parent);
     track.scenarioRoot = track.id;
@@ -170,22 +170,22 @@ void SessionCore::addFork(SourcePtr made, BranchId parent, EventId at, const std
     }
 }
 
-bool SessionCore::holdsWork(const Track& track) const
+bool SessionCore::hasUserChanges(const BranchState& track) const
 {
-    return track.source->acts() > 0 || m_branches.hasChildren(track)
+    return track.source->undoableActCount() > 0 || m_branches.hasChildren(track)
         || !track.source->view(nullptr)->trace->annotations().upTo(track.source->last()).empty();
 }
 
-void SessionCore::addEdit(SourcePtr made, BranchId parent, const EditBranch& edit)
+void SessionCore::addEdit(SourcePtr made, BranchId parent, const EditBranchOptions& edit)
 {
     auto* from = m_branches.find(parent);
     if (from == nullptr) {
         return;
     }
-    const bool replaces = edit.amends && from->byEdit && !holdsWork(*from);
-    m_branches.forgetUndone(*from);
+    const bool replaces = edit.amends && from->isCreatedByEdit && !hasUserChanges(*from);
+    m_branches.clearRedoStack(*from);
     auto& track = m_branches.add(edit.name, std::move(made), from, edit.forkedAt);
-    track.byEdit = true;
+    track.isCreatedByEdit = true;
     track.scenarioRoot = edit.hasOwnScenario ? track.id : track.scenarioRoot;
     changeBranch([&] { m_branches.setCurrent(track); });
     if (replaces) {
@@ -193,10 +193,10 @@ void SessionCore::addEdit(SourcePtr made, BranchId parent, const EditBranch& edi
     }
 }
 
-void SessionCore::runVariant(const Variant& variant, std::uint64_t number)
+void SessionCore::runVariant(const ScenarioVariant& variant, std::uint64_t number)
 {
     const auto first = m_branches.all().front().source->view(nullptr);
-    m_running = {first->sibling(variant.scenario), variant.name, number};
+    m_running = {first->createSibling(variant.scenario), variant.name, number};
 }
 
 void SessionCore::advanceVariant(const std::function<bool()>& mustYield)
@@ -204,7 +204,7 @@ void SessionCore::advanceVariant(const std::function<bool()>& mustYield)
     bool yielded = false;
     Progress progress;
     progress.cancelled = [&] { return yielded = mustYield(); };
-    const auto done = m_running->source ? m_running->source->runAhead(progress)
+    const auto done = m_running->source ? m_running->source->runToEnd(progress)
                                         : fail("the scenario has an invalid line");
     if (yielded) {
         return;
@@ -212,13 +212,13 @@ void SessionCore::advanceVariant(const std::function<bool()>& mustYield)
     auto variant = *std::exchange(m_running, {});
     m_variantsDone = variant.number;
     if (!done) {
-        halt(Source::Halt::Pause);
+        halt(Source::HaltReason::Pause);
         m_problem = "Cannot run '" + variant.name + "': " + done.error().message;
         return;
     }
     auto* old = m_branches.find(m_variant);
     addScenarioBranch(std::move(variant.source), variant.name, m_branches.all().front());
-    if (old != nullptr && old->name == m_variantName && !holdsWork(*old)) {
+    if (old != nullptr && old->name == m_variantName && !hasUserChanges(*old)) {
         m_branches.remove(*old);
     }
     m_variant = m_branches.current().id;

@@ -32,7 +32,7 @@ Duration SessionCore::runSlice(const std::function<bool()>& mustYield)
     auto rest = untilWoken;
     for (auto& track : m_branches.all()) {
         const auto tended = track.source->doBackgroundWork(m_branches.all().size() > 1);
-        rest = std::min(rest, tended.rest);
+        rest = std::min(rest, tended.idleTime);
         if (tended.renumbered) {
             m_branches.detachForksOf(track);
         }
@@ -72,15 +72,15 @@ SessionViewPtr SessionCore::takeView(std::optional<Status> instead)
         }
         const auto& view = *next->views.emplace_back(track.view);
         snapshot.branches.push_back({track.id, track.name, track.parent, track.forkedAt, view.trace,
-                                     view.last.value, view.now, track.source->can(), track.scenarioRoot,
+                                     view.last.value, view.now, track.source->abilities(), track.scenarioRoot,
                                      view.states});
     }
     if (!changed) {
         return nullptr;
     }
     snapshot.running = m_playback.running();
-    snapshot.pace = source().can().changePace ? m_playback.pace() : Pace{Pace::Kind::Scaled, 1};
-    if (m_playback.followsMessages() && source().can().changePace) {
+    snapshot.pace = source().abilities().changePace ? m_playback.pace() : Pace{Pace::Kind::Scaled, 1};
+    if (m_playback.isAtLessonPace() && source().abilities().changePace) {
         snapshot.pace.factor = m_playback.factor();
     }
     snapshot.current = m_branches.current().id;
@@ -103,7 +103,7 @@ SessionViewPtr SessionCore::takeView(std::optional<Status> instead)
 }
 
 /// Whether the current branch can go on, be acted on or be forked.
-bool SessionCore::prepare()
+bool SessionCore::prepareSource()
 {
     const auto report = [this](double part) {
         m_problem.clear();
@@ -126,28 +126,28 @@ void SessionCore::applySourceUpdate()
         m_problem = std::move(*news.problem);
     }
     if (news.acted) {
-        m_branches.forgetUndone(m_branches.current());
+        m_branches.clearRedoStack(m_branches.current());
         m_playback.setPassedEnd(m_playback.passedEnd() && source().isOver());
     }
 }
 
-void SessionCore::start(Goal goal)
+void SessionCore::start(PlaybackGoal goal)
 {
-    if (!prepare()) {
+    if (!prepareSource()) {
         return;
     }
-    if (source().asks() && m_followsScript) {
+    if (source().hasOpenQuestion() && m_followsScript) {
         m_problem = "Answer the question first";
         return;
     }
-    if (!source().can().grow) {
+    if (!source().abilities().grow) {
         if (branchOff(source().last(), "continued") == nullptr) {
             return;
         }
         m_playback.setPassedEnd(true);
     }
     if (!m_followsScript) {
-        source().leaveScript();
+        source().skipRemainingLines();
         m_playback.setPassedEnd(true);
     }
     m_playback.start(std::move(goal), source().last(), source().now());
@@ -157,10 +157,10 @@ void SessionCore::start(Goal goal)
     }
 }
 
-void SessionCore::halt(Source::Halt why)
+void SessionCore::halt(Source::HaltReason why)
 {
     source().halt(m_playback, why);
-    m_playback.stop(why == Source::Halt::ByHand ? Status::Kind::ByHand : Status::Kind::Paused);
+    m_playback.stop(why == Source::HaltReason::Manual ? Status::Kind::Manual : Status::Kind::Paused);
     source().invalidate();
     applySourceUpdate();
 }
@@ -169,16 +169,16 @@ void SessionCore::halt(Source::Halt why)
 void SessionCore::changeBranch(const std::function<void()>& change)
 {
     m_problem.clear();
-    halt(Source::Halt::OtherBranch);
+    halt(Source::HaltReason::OtherBranch);
     change();
     m_playback.setPassedEnd(source().isOver());
     source().invalidate();
 }
 
-Track* SessionCore::branchOff(EventId at, const std::string& name)
+BranchState* SessionCore::branchOff(EventId at, const std::string& name)
 {
     const auto& parent = m_branches.current();
-    auto fork = prepare() ? source().fork(at, name, parent.name) : fail(m_problem);
+    auto fork = prepareSource() ? source().fork(at, name, parent.name) : fail(m_problem);
     if (!fork) {
         m_problem = fork.error().message;
         return nullptr;

@@ -11,7 +11,7 @@
 namespace lightcone::session {
 
 /// How the run of an edited scenario joins a session.
-struct EditBranch
+struct EditBranchOptions
 {
     std::string name;
     EventId forkedAt{};
@@ -45,15 +45,15 @@ public:
     void play(Pace pace);
     void setMinSleep(Duration sleep) { m_playback.setMinSleep(sleep); }
     void step(std::uint64_t steps);
-    void tellOn();
+    void runToNextText();
     void answer(const std::string& choice);
     void switchTo(BranchId branch);
     void rename(BranchId branch, const std::string& name);
     void remove(BranchId branch);
     void undo();
     void redo();
-    void pause() { halt(Source::Halt::Pause); }
-    void start(Goal);
+    void pause() { halt(Source::HaltReason::Pause); }
+    void start(PlaybackGoal);
 
     /// At the end of the current branch, or on a new branch that begins earlier. atEnd: the user
     /// saw that event as the end, although the run has gone on since.
@@ -62,17 +62,17 @@ public:
     void actTogether(const std::vector<UserAct>&, EventId at, bool atEnd);
 
     /// Forks the current branch and switches to the fork. nullptr if its source refuses.
-    Track* branchOff(EventId, const std::string& name);
+    BranchState* branchOff(EventId, const std::string& name);
     void addBranch(SourcePtr, const std::string& name);
     void addFork(SourcePtr, BranchId parent, EventId at, const std::string& name);
-    void addEdit(SourcePtr, BranchId parent, const EditBranch&);
+    void addEdit(SourcePtr, BranchId parent, const EditBranchOptions&);
     void followScript(bool follows) { m_followsScript = follows; }
 
     /// The next slices run the variant instead of the current branch. It cancels one that has not
     /// ended, as when people drag a slider.
-    void runVariant(const Variant&, std::uint64_t number);
+    void runVariant(const ScenarioVariant&, std::uint64_t number);
     void cancelVariant() { m_running.reset(); }
-    [[nodiscard]] bool runsVariant() const { return m_running.has_value(); }
+    [[nodiscard]] bool isRunningVariant() const { return m_running.has_value(); }
 
 private:
     struct RunningVariant
@@ -83,11 +83,11 @@ private:
     };
 
     void advanceVariant(const std::function<bool()>& mustYield);
-    void addScenarioBranch(SourcePtr, const std::string& name, const Track& parent);
-    [[nodiscard]] bool holdsWork(const Track&) const;
+    void addScenarioBranch(SourcePtr, const std::string& name, const BranchState& parent);
+    [[nodiscard]] bool hasUserChanges(const BranchState&) const;
     void applySourceUpdate();
-    bool prepare();
-    void halt(Source::Halt);
+    bool prepareSource();
+    void halt(Source::HaltReason);
     void changeBranch(const std::function<void()>& change);
     Source& source() { return *m_branches.current().source; }
 

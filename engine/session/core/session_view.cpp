@@ -14,20 +14,20 @@ SourceViewPtr SessionView::viewOf(BranchId branch) const
     return place < views.size() ? views[place] : nullptr;
 }
 
-Result<std::string> SessionView::asSession(EventId shown) const
+Result<std::string> SessionView::toSessionText(EventId shown) const
 {
     const auto& branches = snapshot.branches;
     std::vector<SavedBranch> saved;
     for (const auto& branch : branches) {
-        if (!branch.can.repeat) {
+        if (!branch.abilities.repeat) {
             return current()->scenario();
         }
         const auto view = viewOf(branch.id);
         auto text = view->scenario().value();
         if (!view->answers.empty()) {
-            auto marks = readMarks(text);
+            auto marks = readMetadata(text);
             marks.answers = view->answers;
-            text = withMarks(text, marks);
+            text = withMetadata(text, marks);
         }
         const auto parent = std::ranges::find(branches, branch.parent, &Branch::id);
         const bool isCurrent = branch.id == snapshot.current;
@@ -35,9 +35,9 @@ Result<std::string> SessionView::asSession(EventId shown) const
             {branch.name,
              parent == branches.end() ? 0 : static_cast<std::size_t>(parent - branches.begin()) + 1,
              branch.forkedAt, isCurrent,
-             isCurrent ? openingAt(text, *view->trace, std::min(shown, view->last)) : text});
+             isCurrent ? withOpeningEvent(text, *view->trace, std::min(shown, view->last)) : text});
     }
-    const bool onlyRecording = branches.size() == 1 && !branches.front().can.grow;
+    const bool onlyRecording = branches.size() == 1 && !branches.front().abilities.grow;
     return Result<std::string>(boost::system::in_place_value,
                                onlyRecording ? saved.front().scenario : sessionText(saved));
 }

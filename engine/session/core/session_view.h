@@ -21,7 +21,7 @@ struct SessionView
     [[nodiscard]] SourceViewPtr current() const { return viewOf(snapshot.current); }
 
     /// See Session.
-    [[nodiscard]] Result<std::string> asSession(EventId shown) const;
+    [[nodiscard]] Result<std::string> toSessionText(EventId shown) const;
 };
 
 using SessionViewPtr = std::shared_ptr<const SessionView>;

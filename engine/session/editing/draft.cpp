@@ -61,7 +61,7 @@ std::optional<Instant> startOfLine(const scenario::parser::Line& line, std::opti
     return clock && line.when ? saturatedSum(*clock, line.when->time) : clock;
 }
 
-std::string Draft::text() const
+std::string ScenarioDraft::text() const
 {
     std::string text;
     for (const auto& line : m_lines) {
@@ -70,7 +70,7 @@ std::string Draft::text() const
     return text;
 }
 
-std::vector<DraftLine*> Draft::script()
+std::vector<DraftLine*> ScenarioDraft::scriptedLines()
 {
     std::vector<DraftLine*> lines;
     for (auto& line : m_lines) {
@@ -81,7 +81,7 @@ std::vector<DraftLine*> Draft::script()
     return lines;
 }
 
-DraftLine* Draft::lineAt(std::size_t number)
+DraftLine* ScenarioDraft::lineAt(std::size_t number)
 {
     std::size_t last = 0;
     for (auto& line : m_lines) {
@@ -93,7 +93,7 @@ DraftLine* Draft::lineAt(std::size_t number)
     return nullptr;
 }
 
-std::size_t Draft::editedLine() const
+std::size_t ScenarioDraft::editedLine() const
 {
     std::size_t number = 1;
     for (const auto& line : m_lines) {
@@ -105,14 +105,14 @@ std::size_t Draft::editedLine() const
     return 0;
 }
 
-Draft::Lines::iterator Draft::find(EventId event)
+ScenarioDraft::Lines::iterator ScenarioDraft::find(EventId event)
 {
     return std::ranges::find_if(
         m_lines, [&](const DraftLine& line) { return event && line.line && line.event == event; });
 }
 
 /// The line that ends this fault and does nothing else. The run may not have reached it yet.
-Draft::Lines::iterator Draft::ownRepairOf(EventId fault)
+ScenarioDraft::Lines::iterator ScenarioDraft::ownRepairOf(EventId fault)
 {
     if (const auto repair = m_repairs.find(fault); repair != m_repairs.end()) {
         const auto event = repair->second;
@@ -134,7 +134,7 @@ Draft::Lines::iterator Draft::ownRepairOf(EventId fault)
 }
 
 /// The line stays where it is if that is in the order of time. A wait counts by its end.
-void Draft::moveTo(Lines::iterator line, Instant at)
+void ScenarioDraft::moveTo(Lines::iterator line, Instant at)
 {
     bool isInOrder = line->isScripted();
     bool isBelow = false;
@@ -158,7 +158,7 @@ void Draft::moveTo(Lines::iterator line, Instant at)
     line->setTime(at);
 }
 
-Draft::Lines::iterator Draft::insert(const faults::actions::Act& act, Instant at)
+ScenarioDraft::Lines::iterator ScenarioDraft::insert(const faults::actions::Act& act, Instant at)
 {
     const scenario::parser::Line manual{
         .when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event}, .statement = act};
@@ -167,11 +167,11 @@ Draft::Lines::iterator Draft::insert(const faults::actions::Act& act, Instant at
     return line;
 }
 
-void Draft::drop(DraftLine& line, const std::string& why)
+void ScenarioDraft::commentOut(DraftLine& line, const std::string& why)
 {
     const auto repair = ownRepairOf(line.event);
     if (line.waits()) {
-        const auto lines = script();
+        const auto lines = scriptedLines();
         const auto self = std::ranges::find(lines, &line);
         if (lines.end() - self > 1) {
             self[1]->needsTime = true;
@@ -185,19 +185,19 @@ void Draft::drop(DraftLine& line, const std::string& why)
     }
     line = {line.comment + text};
     if (repair != m_lines.end() && repair->line) {
-        drop(*repair, "its fault was removed");
+        commentOut(*repair, "its fault was removed");
     }
 }
 
 /// Makes the manual acts from that instant on lines of the script.
-void Draft::scheduleFrom(Instant from)
+void ScenarioDraft::scheduleFrom(Instant from)
 {
     std::vector<Lines::iterator> manual;
     for (auto line = m_lines.begin(); line != m_lines.end(); ++line) {
         if (!line->obsolete.empty()) {
-            drop(*line, std::string(line->obsolete));
+            commentOut(*line, std::string(line->obsolete));
         } else if (line->begin >= from && needsEventNumbers(*line)) {
-            drop(*line, "the event numbers have changed");
+            commentOut(*line, "the event numbers have changed");
         } else if (line->begin >= from && line->isManual()) {
             manual.push_back(line);
         } else if (line->lostRepair) {
@@ -212,7 +212,7 @@ void Draft::scheduleFrom(Instant from)
     }
 }
 
-void Draft::showTimes()
+void ScenarioDraft::convertEventsToTimes()
 {
     if ((m_leftScript || std::ranges::any_of(m_lines, &DraftLine::isManual))
         && std::ranges::none_of(m_lines, needsEventNumbers)) {
@@ -222,9 +222,9 @@ void Draft::showTimes()
 }
 
 /// A name that was given before the change still means its node.
-void Draft::pinFrom(Instant from)
+void ScenarioDraft::pinFrom(Instant from)
 {
-    for (const auto* line : script()) {
+    for (const auto* line : scriptedLines()) {
         if (!line->obsolete.empty()) { // a line that failed has made an event
             from = std::min(from, line->begin);
         }
@@ -232,7 +232,7 @@ void Draft::pinFrom(Instant from)
     m_changed = from;
     scheduleFrom(from);
     std::set<std::string> names;
-    for (auto* line : script()) {
+    for (auto* line : scriptedLines()) {
         if (const auto* let = line->as<scenario::parser::Let>();
             let != nullptr && line->begin < from) {
             names.insert(let->name.text);
@@ -253,10 +253,10 @@ void Draft::pinFrom(Instant from)
     }
 }
 
-void Draft::keepTimes()
+void ScenarioDraft::keepTimes()
 {
     std::optional<Instant> clock = Instant{};
-    for (auto* line : script()) {
+    for (auto* line : scriptedLines()) {
         if (line->begin == Instant::max()) {
             return;
         }

@@ -48,12 +48,12 @@ struct DraftLine
 };
 
 /// The text of a run while it is being edited. README.md has the rules.
-class Draft
+class ScenarioDraft
 {
 public:
     using Lines = std::list<DraftLine>;
 
-    static Result<Draft> of(const RunSoFar&, const SimulationView&, const Progress&);
+    static Result<ScenarioDraft> fromRun(const RunPrefix&, const SimulationView&, const Progress&);
 
     [[nodiscard]] const std::vector<EditableFault>& faults() const { return m_faults; }
     [[nodiscard]] const std::vector<SkippedAct>& skipped() const { return m_skipped; }
@@ -63,7 +63,7 @@ public:
     [[nodiscard]] Instant end() const { return m_end; }
 
     /// One for each of Plan::lines.
-    [[nodiscard]] std::vector<DraftLine*> script();
+    [[nodiscard]] std::vector<DraftLine*> scriptedLines();
 
     /// The statement at a line of text(), or nullptr.
     [[nodiscard]] DraftLine* lineAt(std::size_t number);
@@ -72,12 +72,12 @@ public:
     [[nodiscard]] std::size_t editedLine() const;
 
     /// Gives all manual acts a time in the place of their event, if each of them can have one.
-    void showTimes();
+    void convertEventsToTimes();
 
     Result<void> edit(const FaultEdit&);
 
     /// Turns a statement, and the line that repairs only it, into marked comments.
-    void drop(DraftLine&, const std::string& why);
+    void commentOut(DraftLine&, const std::string& why);
 
     /// Rewrites the lines that would otherwise run at another time than DraftLine::begin.
     void keepTimes();
@@ -85,7 +85,7 @@ public:
 private:
     // draft_reading.cpp
     void split(const scenario::parser::Scenario&);
-    void readScript(const Runner&, const SimulationView&);
+    void readScript(const ScenarioRunner&, const SimulationView&);
     void readManualActs(const SimulationView&);
     Result<void> readTargets(const SimulationView&, const Progress&);
     void readFaults();

@@ -47,12 +47,12 @@ bool cutsLinks(const faults::actions::Act& act)
     return repair && std::holds_alternative<faults::actions::LinkAction>(*repair);
 }
 
-Result<void> Draft::edit(const FaultEdit& edit)
+Result<void> ScenarioDraft::edit(const FaultEdit& edit)
 {
     return std::visit([this](const auto& each) { return this->apply(each); }, edit);
 }
 
-Result<void> Draft::apply(const AddFault& add)
+Result<void> ScenarioDraft::apply(const AddFault& add)
 {
     if (auto fits = checkFaultTimes(add.from, add.to, m_end); !fits) {
         return fits;
@@ -67,7 +67,7 @@ Result<void> Draft::apply(const AddFault& add)
     return setEnd(line, add.to);
 }
 
-Result<void> Draft::apply(const DeleteFault& remove)
+Result<void> ScenarioDraft::apply(const DeleteFault& remove)
 {
     const auto line = find(remove.fault);
     if (line == m_lines.end()) {
@@ -87,7 +87,7 @@ Result<void> Draft::apply(const DeleteFault& remove)
     return {};
 }
 
-Result<void> Draft::apply(const ChangeFault& change)
+Result<void> ScenarioDraft::apply(const ChangeFault& change)
 {
     const auto line = find(change.fault);
     if (line == m_lines.end()) {
@@ -132,7 +132,7 @@ Result<void> Draft::apply(const ChangeFault& change)
     return old.to || change.to ? setEnd(line, change.to) : Result<void>();
 }
 
-Result<void> Draft::setEnd(Lines::iterator fault, std::optional<Instant> to)
+Result<void> ScenarioDraft::setEnd(Lines::iterator fault, std::optional<Instant> to)
 {
     to = to ? std::max(*to, fault->begin + Duration(1)) : to;
     const auto repair = ownRepairOf(fault->event);
@@ -160,7 +160,7 @@ Result<void> Draft::setEnd(Lines::iterator fault, std::optional<Instant> to)
 
 /// A line with `heal` would also end a cut that shares links with its own. The end of a `for`
 /// spares the other cuts of the script, so overlapping cuts get that form.
-void Draft::separateCuts(const DraftLine& fault, Instant to)
+void ScenarioDraft::separateCuts(const DraftLine& fault, Instant to)
 {
     const auto sharesLinks = [&](const EditableFault& other) {
         return other.event != fault.event && cutsLinks(other.act) && other.from < to
@@ -204,7 +204,7 @@ void Draft::separateCuts(const DraftLine& fault, Instant to)
 
 /// A plain `heal` ends all faults of links. Where the edit would make one end the wrong fault, each
 /// fault that it has ended gets a repair of its own.
-void Draft::narrowRepairs(const DraftLine& fault, Instant to)
+void ScenarioDraft::narrowRepairs(const DraftLine& fault, Instant to)
 {
     const auto isOfLinks = [](const faults::actions::Act& act) {
         const auto repair = scenario::parser::repairOf(act);
@@ -241,7 +241,7 @@ void Draft::narrowRepairs(const DraftLine& fault, Instant to)
     }
 }
 
-void Draft::nameRule(DraftLine& line)
+void ScenarioDraft::nameRule(DraftLine& line)
 {
     auto* rule = std::get_if<faults::actions::AddRule>(&line.pinned.value());
     if (rule == nullptr || !rule->name.empty()) {
@@ -255,7 +255,7 @@ void Draft::nameRule(DraftLine& line)
 }
 
 /// `unrule 2` means another rule after an edit of the rules.
-void Draft::nameRemovedRules()
+void ScenarioDraft::nameRemovedRules()
 {
     for (const auto& fault : m_faults) {
         const auto line = find(fault.event);

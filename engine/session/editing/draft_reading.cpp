@@ -47,7 +47,7 @@ std::optional<faults::actions::MessageName> nameOfMessage(EventId message, const
 Instant endOfLine(const DraftLine& line, const scenario::interpreter::LineState& state,
                   const trace::Trace& trace)
 {
-    using Is = scenario::interpreter::LineState::Status;
+    using LineStatus = scenario::interpreter::LineState::Status;
     if (const auto* run = line.as<scenario::parser::RunFor>()) {
         return saturatedSum(line.begin, run->time);
     }
@@ -55,11 +55,11 @@ Instant endOfLine(const DraftLine& line, const scenario::interpreter::LineState&
     if (until == nullptr) {
         return line.begin;
     }
-    if (state.status == Is::NotChecked) {
+    if (state.status == LineStatus::NotChecked) {
         return saturatedSum(line.begin,
                             until->within.value_or(scenario::interpreter::InterpreterOptions{}.maxWait));
     }
-    return state.status == Is::Passed ? std::max(line.begin, state.at ? trace[state.at].at : Instant{})
+    return state.status == LineStatus::Passed ? std::max(line.begin, state.at ? trace[state.at].at : Instant{})
                                 : Instant::max();
 }
 
@@ -73,34 +73,34 @@ EventId actEventBefore(const trace::Trace& trace, EventId last)
     return last;
 }
 
-Result<Draft> Draft::of(const RunSoFar& run, const SimulationView& view, const Progress& progress)
+Result<ScenarioDraft> ScenarioDraft::fromRun(const RunPrefix& run, const SimulationView& view, const Progress& progress)
 {
-    const auto parsed = scenario::parser::parseScenario(withMarks(view.plan->about.scenario, {}));
+    const auto parsed = scenario::parser::parseScenario(withMetadata(view.plan->about.scenario, {}));
     if (!parsed) {
         return parsed.error();
     }
-    const auto atEnd = view.runAt(run.last(), nullptr, progress.cancelled);
+    const auto atEnd = view.replayTo(run.last(), nullptr, progress.cancelled);
     if (!atEnd) {
         return fail("cancelled");
     }
-    Draft draft;
-    draft.m_trace = run.recording.trace;
-    draft.m_end = run.end;
-    draft.m_leftScript = view.scriptEnd.has_value();
-    draft.split(*parsed);
-    if (draft.script().size() != atEnd->lines().size() || atEnd->last() != run.last()) {
+    ScenarioDraft scenarioDraft;
+    scenarioDraft.m_trace = run.recording.trace;
+    scenarioDraft.m_end = run.end;
+    scenarioDraft.m_leftScript = view.scriptEnd.has_value();
+    scenarioDraft.split(*parsed);
+    if (scenarioDraft.scriptedLines().size() != atEnd->lines().size() || atEnd->last() != run.last()) {
         return fail("this run does not match its scenario");
     }
-    draft.readManualActs(view);
-    draft.readScript(*atEnd, view);
-    if (const auto done = draft.readTargets(view, progress); !done) {
+    scenarioDraft.readManualActs(view);
+    scenarioDraft.readScript(*atEnd, view);
+    if (const auto done = scenarioDraft.readTargets(view, progress); !done) {
         return done.error();
     }
-    draft.readFaults();
-    return draft;
+    scenarioDraft.readFaults();
+    return scenarioDraft;
 }
 
-void Draft::split(const scenario::parser::Scenario& scenario)
+void ScenarioDraft::split(const scenario::parser::Scenario& scenario)
 {
     std::string_view rest = scenario.text;
     std::size_t number = 0;
@@ -128,7 +128,7 @@ void Draft::split(const scenario::parser::Scenario& scenario)
 }
 
 /// The branch may have other manual acts than its text. They go to the end, in their order.
-void Draft::readManualActs(const SimulationView& view)
+void ScenarioDraft::readManualActs(const SimulationView& view)
 {
     Lines manual;
     for (const auto& each : *view.interventions) {
@@ -158,10 +158,10 @@ void Draft::readManualActs(const SimulationView& view)
     m_lines.splice(m_lines.end(), manual);
 }
 
-void Draft::readScript(const Runner& run, const SimulationView& view)
+void ScenarioDraft::readScript(const ScenarioRunner& run, const SimulationView& view)
 {
-    using Is = scenario::interpreter::LineState::Status;
-    const auto lines = script();
+    using LineStatus = scenario::interpreter::LineState::Status;
+    const auto lines = scriptedLines();
     Instant clock{};
     bool isCut = false;
     for (std::size_t i = 0; i < lines.size(); ++i) {
@@ -171,12 +171,12 @@ void Draft::readScript(const Runner& run, const SimulationView& view)
         line.begin = startOfLine(*line.line, clock).value();
         if (isCut || (view.scriptEnd && i >= view.scriptEnd->line)) {
             line.obsolete = "the run skipped this line";
-        } else if (state.status == Is::Failed
+        } else if (state.status == LineStatus::Failed
                    && (isAct || line.waits() || line.as<scenario::parser::Let>() != nullptr)) {
             line.obsolete = "this line failed";
         } else if (line.as<scenario::parser::Stop>() != nullptr && line.begin < m_end) {
             line.obsolete = "the run continued past this line";
-        } else if (isAct && state.status == Is::Done) {
+        } else if (isAct && state.status == LineStatus::Done) {
             line.event = actEventBefore(*m_trace, state.at);
             line.begin = (*m_trace)[line.event].at;
         }
@@ -190,10 +190,10 @@ void Draft::readScript(const Runner& run, const SimulationView& view)
 }
 
 /// Roles, queries and the numbers of messages need the run as it was just before their act.
-Result<void> Draft::readTargets(const SimulationView& view, const Progress& progress)
+Result<void> ScenarioDraft::readTargets(const SimulationView& view, const Progress& progress)
 {
     const auto& about = m_trace->about();
-    std::unique_ptr<Runner> run;
+    std::unique_ptr<ScenarioRunner> run;
     for (auto& line : m_lines) {
         line.pinned =
             line.event ? faults::actions::parseActEvent((*m_trace)[line.event]) : std::nullopt;
@@ -204,8 +204,8 @@ Result<void> Draft::readTargets(const SimulationView& view, const Progress& prog
         if (progress.cancelled()) {
             return fail("cancelled");
         }
-        const auto before = [&]() -> const Runner& {
-            run = view.runAt(EventId(line.event.value - 1), std::move(run));
+        const auto before = [&]() -> const ScenarioRunner& {
+            run = view.replayTo(EventId(line.event.value - 1), std::move(run));
             return *run;
         };
         for (auto* who : scenario::parser::referencesIn(*line.pinned)) {
@@ -218,14 +218,14 @@ Result<void> Draft::readTargets(const SimulationView& view, const Progress& prog
         }
         auto* act = std::get_if<faults::actions::MessageAction>(&*line.pinned);
         if (act != nullptr && !act->name && act->verb != faults::actions::Verb::Pick) {
-            act->name = nameOfMessage(act->message, before().world());
+            act->name = nameOfMessage(act->message, before().simulation());
             act->message = act->name ? EventId{} : act->message;
         }
     }
     return {};
 }
 
-void Draft::readFaults()
+void ScenarioDraft::readFaults()
 {
     analysis::requests::FaultConditions conditions(*m_trace);
     std::set<EventId> all;
@@ -261,7 +261,7 @@ void Draft::readFaults()
     std::ranges::sort(m_faults, {}, &EditableFault::event);
 }
 
-EditableFault Draft::faultOf(const DraftLine& line) const
+EditableFault ScenarioDraft::faultOf(const DraftLine& line) const
 {
     EditableFault fault{line.event, line.pinned.value(), {}, (*m_trace)[line.event].at};
     for (const auto* who : scenario::parser::referencesIn(fault.act)) {

@@ -23,7 +23,7 @@ Result<scenario::parser::PlanPtr> planOfText(const std::string& text,
 
 /// Continues with another plan from the last keyframe that its changes do not touch; nullptr if
 /// there is none.
-std::unique_ptr<Simulation> resumeWithPlan(const SimulationView& view,
+std::unique_ptr<TracedSimulation> resumeWithPlan(const SimulationView& view,
                                            const scenario::parser::PlanPtr& plan)
 {
     for (EventId event(view.events); event && event >= view.inherited;) {
@@ -32,7 +32,7 @@ std::unique_ptr<Simulation> resumeWithPlan(const SimulationView& view,
             break;
         }
         if (auto run = frame->withPlan(plan)) {
-            return std::make_unique<Simulation>(*view.trace, std::move(run),
+            return std::make_unique<TracedSimulation>(*view.trace, std::move(run),
                                                 view.trace->about().origin);
         }
         event = EventId(frame->last().value - 1);
@@ -55,7 +55,7 @@ statesAfter(std::shared_ptr<const trace::StateSource> before, const SimulationVi
 /// Advances past questions while `goesOn` accepts the time of the next event. `end` is the time
 /// that counts as all of the progress.
 template <class Condition>
-Result<void> advanceWhile(Simulation& simulation, Instant end, const Progress& progress,
+Result<void> advanceWhile(TracedSimulation& simulation, Instant end, const Progress& progress,
                           Condition goesOn)
 {
     constexpr std::uint64_t stepsBetweenReports = 256;
@@ -73,8 +73,8 @@ Result<void> advanceWhile(Simulation& simulation, Instant end, const Progress& p
         if (!simulation.advance()) {
             break;
         }
-        simulation.answered();
-        if (fillsTheMemory(before, run.last())) {
+        simulation.closeQuestion();
+        if (isMemoryLow(before, run.last())) {
             return fail(fmt::format("out of memory after {} events", run.last().value));
         }
     }
@@ -85,16 +85,16 @@ Result<void> advanceWhile(Simulation& simulation, Instant end, const Progress& p
 class ConflictFinder
 {
 public:
-    ConflictFinder(Draft& draft, const Runner& run)
+    ConflictFinder(ScenarioDraft& scenarioDraft, const ScenarioRunner& run)
         : m_run(run)
-        , m_lines(draft.script())
+        , m_lines(scenarioDraft.scriptedLines())
         , m_due(m_lines.size(), Instant::max())
     {
         for (auto i = m_lines.size(); i-- > 1;) {
             const auto& line = *m_lines[i];
             const bool isTimed =
                 line.as<faults::actions::Act>() != nullptr || startOfLine(*line.line, {});
-            m_due[i - 1] = isTimed && line.begin <= draft.end() ? line.begin : m_due[i];
+            m_due[i - 1] = isTimed && line.begin <= scenarioDraft.end() ? line.begin : m_due[i];
         }
     }
 
@@ -104,10 +104,10 @@ public:
         for (; m_index < m_lines.size(); ++m_index) {
             auto* line = m_lines[m_index];
             const auto is = m_run.lines()[m_index].status;
-            if (is == Is::NotReached || (is == Is::Waiting && line->waits())) {
+            if (is == LineStatus::NotReached || (is == LineStatus::Waiting && line->waits())) {
                 return next > m_due[m_index] ? line : nullptr;
             }
-            if (is == Is::Failed && line->as<scenario::parser::Expect>() == nullptr
+            if (is == LineStatus::Failed && line->as<scenario::parser::Expect>() == nullptr
                 && line->as<scenario::parser::Ask>() == nullptr) {
                 return line;
             }
@@ -118,37 +118,37 @@ public:
     /// Why that line has failed; empty if it is only late.
     [[nodiscard]] std::string failure() const
     {
-        return m_run.lines()[m_index].status == Is::Failed ? m_run.report()[m_index].verdict.text : "";
+        return m_run.lines()[m_index].status == LineStatus::Failed ? m_run.report()[m_index].verdict.text : "";
     }
 
 private:
-    using Is = scenario::interpreter::LineState::Status;
+    using LineStatus = scenario::interpreter::LineState::Status;
 
-    const Runner& m_run;
+    const ScenarioRunner& m_run;
     std::vector<DraftLine*> m_lines;
     std::vector<Instant> m_due; ///< when each line must be done
     std::size_t m_index = 0;
 };
 
-Result<void> resolveConflict(Draft& draft, DraftLine* line, const std::string& failure)
+Result<void> resolveConflict(ScenarioDraft& scenarioDraft, DraftLine* line, const std::string& failure)
 {
     if (line == nullptr || line->isEdited) {
         return fail(failure);
     }
     if (!failure.empty() || line->waits() || std::exchange(line->needsTime, true)) {
-        draft.drop(*line, failure.empty() ? "this line would delay a later one" : failure);
+        scenarioDraft.commentOut(*line, failure.empty() ? "this line would delay a later one" : failure);
     }
     return {};
 }
 
 /// Simulates from the start, so that all keyframes have this plan.
-Result<EditedRun> runWholePlan(const RunSoFar& old, const scenario::parser::PlanPtr& plan,
+Result<EditedRun> runWholePlan(const RunPrefix& old, const scenario::parser::PlanPtr& plan,
                                Instant end, bool toLastLine, const Progress& progress)
 {
-    Simulation simulation(plan);
+    TracedSimulation simulation(plan);
     const auto& run = simulation.run();
     const auto done = advanceWhile(simulation, old.end, progress, [&](Instant next) {
-        return next <= end || (toLastLine && !run.over());
+        return next <= end || (toLastLine && !run.isOver());
     });
     if (!done) {
         return done.error();
@@ -158,7 +158,7 @@ Result<EditedRun> runWholePlan(const RunSoFar& old, const scenario::parser::Plan
     }
     const auto other =
         trace::firstDifference(old.trace(), old.last(), *simulation.trace(), run.last());
-    return EditedRun{plan->scenario.text, Resumable{}.resultOf(simulation),
+    return EditedRun{plan->scenario.text, ResumableRun{}.resultOf(simulation),
                      other ? EventId(other->value - 1) : run.last()};
 }
 
@@ -177,11 +177,11 @@ bool continuesScenario(const trace::About& old, const scenario::parser::Scenario
 
 } // namespace
 
-struct RunEditor::Base
+struct RunEditor::OriginalRun
 {
-    RunSoFar run;
+    RunPrefix run;
     SimulationView view;
-    Draft draft;
+    ScenarioDraft draft;
 
     [[nodiscard]] Result<scenario::parser::PlanPtr> planOf(const std::string& text) const
     {
@@ -191,22 +191,22 @@ struct RunEditor::Base
 
 bool isEditable(const Branch& branch)
 {
-    return branch.trace && branch.can.repeat
-        && (branch.can.grow || node::findProtocol(branch.trace->about().card.id) != nullptr);
+    return branch.trace && branch.abilities.repeat
+        && (branch.abilities.grow || node::findProtocol(branch.trace->about().card.id) != nullptr);
 }
 
-Result<RunEditor> RunEditor::of(const RunSoFar& run, const Progress& progress)
+Result<RunEditor> RunEditor::create(const RunPrefix& run, const Progress& progress)
 {
-    const auto source = Resumable::of(run, progress);
+    const auto source = ResumableRun::fromRun(run, progress);
     if (source && source->prior.states) {
         return fail("the run began as a live run, so no scenario can reproduce it");
     }
-    auto draft = source ? Draft::of(run, source->view, progress) : source.error();
+    auto draft = source ? ScenarioDraft::fromRun(run, source->view, progress) : source.error();
     if (!draft) {
         return draft.error();
     }
     RunEditor editor;
-    editor.m_base = std::make_shared<const Base>(Base{run, source->view, std::move(*draft)});
+    editor.m_base = std::make_shared<const OriginalRun>(OriginalRun{run, source->view, std::move(*draft)});
     return editor;
 }
 
@@ -218,7 +218,7 @@ const std::vector<EditableFault>& RunEditor::faults() const
 std::string RunEditor::text() const
 {
     auto draft = m_base->draft;
-    draft.showTimes();
+    draft.convertEventsToTimes();
     return draft.text();
 }
 
@@ -226,7 +226,7 @@ Result<EditedRun> RunEditor::preview(const FaultEdit& edit, const Progress& prog
 {
     auto draft = m_base->draft;
     auto done = draft.edit(edit);
-    std::unique_ptr<Simulation> simulation;
+    std::unique_ptr<TracedSimulation> simulation;
     std::shared_ptr<const trace::StateSource> earlier; // before `simulation` was resumed
     auto fork = m_base->run.last();
     // Each round resolves one conflict, and goes on from the keyframe before it.
@@ -240,7 +240,7 @@ Result<EditedRun> RunEditor::preview(const FaultEdit& edit, const Progress& prog
         auto resumed = simulation ? resumeWithPlan(simulation->view(), *plan) : nullptr;
         earlier = statesAfter(earlier, resumed ? simulation->view() : m_base->view);
         resumed = resumed ? std::move(resumed) : resumeWithPlan(m_base->view, *plan);
-        simulation = resumed ? std::move(resumed) : std::make_unique<Simulation>(*plan);
+        simulation = resumed ? std::move(resumed) : std::make_unique<TracedSimulation>(*plan);
         const auto& run = simulation->run();
         fork = std::min(fork, run.last());
         ConflictFinder finder(draft, run);
@@ -293,11 +293,11 @@ Result<EditedRun> RunEditor::apply(const FaultEdit& edit, const Progress& progre
     return edited;
 }
 
-Result<EditedRun> runEditedText(const RunSoFar& old, const std::string& text,
+Result<EditedRun> runEditedText(const RunPrefix& old, const std::string& text,
                                 const Progress& progress)
 {
     auto plan = planOfText(text, node::catalog());
-    if (const auto plain = withMarks(text, {}); plan && plain != text) {
+    if (const auto plain = withMetadata(text, {}); plan && plain != text) {
         plan = planOfText(plain, node::catalog());
     }
     if (!plan) {
@@ -316,20 +316,20 @@ Result<EditedRun> runEditedText(const RunSoFar& old, const std::string& text,
     return runWholePlan(old, *plan, end, true, progress);
 }
 
-bool keepEdit(Session& session, const trace::TracePtr& parent, const EditedRun& edited,
+bool addEditAsBranch(Session& session, const trace::TracePtr& parent, const EditedRun& edited,
               const std::string& name, bool amends)
 {
     auto* branching = dynamic_cast<BranchingSession*>(&session);
-    const auto source = Resumable::behind(edited.run.recording.states.get());
+    const auto source = ResumableRun::fromStates(edited.run.recording.states.get());
     if (branching == nullptr || !source) {
         return false;
     }
     const auto& run = *edited.run.recording.run;
-    auto simulation = std::make_unique<Simulation>(source->view, std::make_unique<Runner>(run),
+    auto simulation = std::make_unique<TracedSimulation>(source->view, std::make_unique<ScenarioRunner>(run),
                                                    source->view.trace->about().origin);
     return branching->addEdit(
         std::make_unique<SimulatedSource>(std::move(simulation),
-                                          SimulatedSource::Inherited{{}, run.interventionsDone()}),
+                                          SimulatedSource::InheritedState{{}, run.interventionsDone()}),
         parent, {name, edited.fork, !continuesScenario(parent->about(), run.plan().scenario), amends});
 }
 

@@ -13,7 +13,7 @@ namespace lightcone::session {
 struct EditedRun
 {
     std::string text{};
-    RunSoFar run{}; ///< a preview has only its trace and its end
+    RunPrefix run{}; ///< a preview has only its trace and its end
     EventId fork{}; ///< the last event that it shares with the old run; in a preview, the keyframe
     EventId fault{}; ///< the Act event of the changed or added fault
     std::size_t line = 0; ///< of that fault in `text`, from 1
@@ -29,7 +29,7 @@ bool isEditable(const Branch&);
 class RunEditor
 {
 public:
-    static Result<RunEditor> of(const RunSoFar&, const Progress& = {});
+    static Result<RunEditor> create(const RunPrefix&, const Progress& = {});
 
     /// In the order of their events.
     [[nodiscard]] const std::vector<EditableFault>& faults() const;
@@ -45,18 +45,18 @@ public:
     [[nodiscard]] Result<EditedRun> apply(const FaultEdit&, const Progress& = {}) const;
 
 private:
-    struct Base;
-    std::shared_ptr<const Base> m_base;
+    struct OriginalRun;
+    std::shared_ptr<const OriginalRun> m_base;
 };
 
 /// Simulates a typed text to its last line. If no line waits or stops after its last act, it runs
 /// at least as far as the old run. A text that names a program or a real system is an error.
-Result<EditedRun> runEditedText(const RunSoFar& old, const std::string& text, const Progress& = {});
+Result<EditedRun> runEditedText(const RunPrefix& old, const std::string& text, const Progress& = {});
 
 /// Adds the run as a branch of the one with that trace, and switches to it. One undo() removes it.
 /// With `amends`, it replaces that branch if that is an edit which holds no other work. False for a
 /// preview, and if the session no longer has such a branch.
-bool keepEdit(Session&, const trace::TracePtr& parent, const EditedRun&, const std::string& name,
+bool addEditAsBranch(Session&, const trace::TracePtr& parent, const EditedRun&, const std::string& name,
               bool amends = false);
 
 } // namespace lightcone::session

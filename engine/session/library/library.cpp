@@ -54,7 +54,7 @@ void readText(std::ifstream& in, LibraryEntry& entry)
             std::istringstream(line.substr(line.find(' '))) >> entry.protocol;
         }
         if (!cluster) {
-            addMistakes(line, entry.mistakes);
+            addMistakes(line, entry.injectedBugs);
         }
         if (line.starts_with('#') && opening.size() == number && number < maxHeaderLines) {
             opening.push_back(faults::actions::parseCommentLine(std::string_view(line).substr(1)));
@@ -109,9 +109,9 @@ std::vector<CourseLesson> courseLessons(std::istream& in)
         } else if (name == "title:") {
             path.title = restOfLine(words);
         } else if (auto lesson = path;
-                   !path.protocol.empty() && words >> lesson.minutes && lesson.minutes > 0) {
+                   !path.pathId.empty() && words >> lesson.minutes && lesson.minutes > 0) {
             const auto slash = name.find('/');
-            lesson.folder = slash != std::string::npos ? name.substr(0, slash) : path.protocol;
+            lesson.folder = slash != std::string::npos ? name.substr(0, slash) : path.pathId;
             lesson.name = slash != std::string::npos ? name.substr(slash + 1) : name;
             std::string kind;
             words >> kind;
@@ -122,7 +122,7 @@ std::vector<CourseLesson> courseLessons(std::istream& in)
     return lessons;
 }
 
-std::vector<LibraryEntry> library(const std::filesystem::path& folder)
+std::vector<LibraryEntry> loadLibrary(const std::filesystem::path& folder)
 {
     std::ifstream courses(folder / "courses.txt");
     const auto order = courseLessons(courses);
@@ -146,9 +146,9 @@ std::vector<LibraryEntry> library(const std::filesystem::path& folder)
     }
     // The places of a path and of a lesson; what is not listed comes last.
     const auto placeOf = [&order](const LibraryEntry& entry) {
-        const auto path = std::ranges::find(order, entry.folder, &CourseLesson::protocol);
+        const auto path = std::ranges::find(order, entry.folder, &CourseLesson::pathId);
         const auto lesson = std::ranges::find_if(order, [&entry](const CourseLesson& each) {
-            return each.protocol == entry.folder && listsEntry(each, entry);
+            return each.pathId == entry.folder && listsEntry(each, entry);
         });
         return std::tuple(path, entry.folder, lesson, entry.file);
     };
@@ -156,20 +156,20 @@ std::vector<LibraryEntry> library(const std::filesystem::path& folder)
         const auto [path, name, lesson, file] = placeOf(entry);
         entry.minutes = lesson == order.end() ? 0 : lesson->minutes;
         entry.core = lesson != order.end() && lesson->core;
-        entry.path = path == order.end() ? "" : path->path;
+        entry.pathSummary = path == order.end() ? "" : path->pathSummary;
     }
     std::ranges::sort(entries, {}, placeOf);
     return entries;
 }
 
-std::vector<LibraryEntry> wholeLibrary(const std::filesystem::path& folder)
+std::vector<LibraryEntry> loadLibraryWithModules(const std::filesystem::path& folder)
 {
-    return withModules(folder, library);
+    return withModules(folder, loadLibrary);
 }
 
 std::vector<LearningPath> learningPaths(const std::filesystem::path& folder)
 {
-    const auto entries = library(folder);
+    const auto entries = loadLibrary(folder);
     std::vector<LearningPath> paths;
     const auto add = [&paths](LearningPath requested, LibraryEntry lesson) {
         auto path = std::ranges::find(paths, requested.id, &LearningPath::id);
@@ -186,11 +186,11 @@ std::vector<LearningPath> learningPaths(const std::filesystem::path& folder)
             auto lesson = *entry;
             lesson.minutes = listed.minutes;
             lesson.core = listed.core;
-            add({listed.protocol, listed.title, listed.path}, std::move(lesson));
+            add({listed.pathId, listed.title, listed.pathSummary}, std::move(lesson));
         }
     }
     for (const auto& entry : entries) {
-        add({entry.folder, {}, entry.path}, entry);
+        add({entry.folder, {}, entry.pathSummary}, entry);
     }
     return paths;
 }

@@ -17,10 +17,10 @@ struct LibraryEntry
 
     /// The known mistakes that it shows: each NAME for which the text suggests `mistake=NAME`, in a
     /// comment or in the narration.
-    std::vector<std::string> mistakes;
+    std::vector<std::string> injectedBugs;
 
     int minutes = 0; ///< to read and watch it; zero if the courses do not list it
-    std::string path; ///< what all lessons of its folder are about, in a few words
+    std::string pathSummary; ///< what all lessons of its folder are about, in a few words
     bool core = false; ///< one of the few lessons that its path teaches first
     std::vector<std::string> topics{}; ///< the terms of textbooks that find it, in any language
     std::string folder{}; ///< the name of its folder, and of the path that it belongs to
@@ -29,10 +29,10 @@ struct LibraryEntry
 /// The scenarios in folder/<path>/, in the order of folder/courses.txt. Those that it does not
 /// list follow: scenarios at the end of their path, paths after all others, both by name.
 /// Empty if the folder is missing; unreadable files are left out.
-std::vector<LibraryEntry> library(const std::filesystem::path& folder);
+std::vector<LibraryEntry> loadLibrary(const std::filesystem::path& folder);
 
 /// The same, and then the scenarios that the modules of protocols have brought.
-std::vector<LibraryEntry> wholeLibrary(const std::filesystem::path& folder);
+std::vector<LibraryEntry> loadLibraryWithModules(const std::filesystem::path& folder);
 
 /// Lessons that build on each other.
 struct LearningPath
@@ -53,10 +53,10 @@ std::vector<LearningPath> allLearningPaths(const std::filesystem::path& folder);
 /// A line of courses.txt: a lesson in its place.
 struct CourseLesson
 {
-    std::string protocol; ///< the id of its path
+    std::string pathId; ///< the id of its path
     std::string name; ///< of the file, without its extension
     int minutes = 0;
-    std::string path; ///< what the path's lessons are about
+    std::string pathSummary; ///< what the path's lessons are about
     bool core = false;
     std::string folder{}; ///< of the file
     std::string title{}; ///< of the path

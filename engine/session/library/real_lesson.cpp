@@ -65,7 +65,7 @@ public:
         if (!query || (query->usesStates() && !m_states)) {
             return;
         }
-        line.covered = query->stateFields();
+        line.hiddenFields = query->stateFields();
         std::vector<EventId> events;
         for (auto id = line.at.value + 1;
              id <= std::min(m_trace->size(), line.at.value + maxEventsPerText)
@@ -149,7 +149,7 @@ EventId eventSaying(const trace::Trace& trace, EventId after, const std::string&
 
 } // namespace
 
-std::optional<RealLesson> realLessonAt(const std::filesystem::path& file)
+std::optional<RealSystemLesson> realLessonAt(const std::filesystem::path& file)
 {
     const auto folder = file.parent_path();
     const auto recording = folder / "recordings" / file.filename().replace_extension(".lightcone");
@@ -162,7 +162,7 @@ std::optional<RealLesson> realLessonAt(const std::filesystem::path& file)
         return std::nullopt;
     }
     const auto twin = folder / "twins" / file.filename();
-    return RealLesson{std::move(*read), recording, isFileThere(twin) ? twin : ""};
+    return RealSystemLesson{std::move(*read), recording, isFileThere(twin) ? twin : ""};
 }
 
 bool isTwin(const std::filesystem::path& file)
@@ -182,7 +182,7 @@ std::optional<scenario::parser::Scenario> realScenarioOf(const Recording& record
                                                          : std::nullopt;
 }
 
-std::vector<LineResult> textsIn(const Recording& recording,
+std::vector<LineResult> recordedLessonLines(const Recording& recording,
                                 const scenario::parser::Scenario& scenario)
 {
     const RecordedQueries queries(recording);
@@ -203,7 +203,7 @@ std::vector<LineResult> textsIn(const Recording& recording,
         ended = !text.at;
         if (ask != nullptr) {
             text.choices = ask->choices;
-            text.answer = ask->answer;
+            text.correctAnswer = ask->answer;
             text.because = ask->because.value_or("");
             text.isDecidedByEvent = ask->when.has_value();
             text.userAnswer.emplace();

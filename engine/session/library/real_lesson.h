@@ -13,7 +13,7 @@
 namespace lightcone::session {
 
 /// What belongs to such a lesson's NAME.scenario.
-struct RealLesson
+struct RealSystemLesson
 {
     scenario::parser::Scenario scenario;
     std::filesystem::path recording; ///< recordings/NAME.lightcone: one run of it
@@ -21,7 +21,7 @@ struct RealLesson
 };
 
 /// Nothing unless the file is a scenario for a real system, and has a recording.
-std::optional<RealLesson> realLessonAt(const std::filesystem::path&);
+std::optional<RealSystemLesson> realLessonAt(const std::filesystem::path&);
 
 /// Whether the file is the twin of a lesson.
 bool isTwin(const std::filesystem::path&);
@@ -32,6 +32,6 @@ std::optional<scenario::parser::Scenario> realScenarioOf(const Recording&);
 /// The scenario's texts and questions as they came in the recording, with what they are about and
 /// the events that decide them. A question has an empty `given`: the reader answers it while the
 /// recording is told.
-std::vector<LineResult> textsIn(const Recording&, const scenario::parser::Scenario&);
+std::vector<LineResult> recordedLessonLines(const Recording&, const scenario::parser::Scenario&);
 
 } // namespace lightcone::session

@@ -21,7 +21,7 @@ std::filesystem::path codeFolderOf(const std::filesystem::path& resources,
         : resources / "../engine/protocols" / protocol;
 }
 
-std::vector<RuleCode> codeOfRule(const std::filesystem::path& folder, std::string_view rule)
+std::vector<RuleSourceLocation> codeOfRule(const std::filesystem::path& folder, std::string_view rule)
 {
     std::set<std::filesystem::path> files;
     std::error_code missing;
@@ -31,8 +31,8 @@ std::vector<RuleCode> codeOfRule(const std::filesystem::path& folder, std::strin
         }
     }
     const auto literal = '"' + std::string(rule) + '"';
-    std::vector<RuleCode> calls;
-    std::vector<RuleCode> others;
+    std::vector<RuleSourceLocation> calls;
+    std::vector<RuleSourceLocation> others;
     for (const auto& file : files) {
         const auto name = file.filename().string();
         const auto text = language::readText(file);

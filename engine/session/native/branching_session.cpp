@@ -6,23 +6,23 @@
 
 namespace lightcone::session {
 
-Opening Opening::of(std::string name, SourcePtr source)
+InitialSessionState InitialSessionState::withBranch(std::string name, SourcePtr source)
 {
-    Opening opening;
+    InitialSessionState opening;
     opening.branches.add(std::move(name), std::move(source));
     return opening;
 }
 
-BranchingSession::BranchingSession(Opening opening)
+BranchingSession::BranchingSession(InitialSessionState opening)
     : m_core(std::move(opening.branches), std::move(opening.problem), opening.opensAt)
     , m_loop(std::move(opening.loop))
 {
     const auto report = [this](double part) {
-        publish(Status{Status::Kind::Repeating, {}, static_cast<std::uint64_t>(part * 100)});
+        publish(Status{Status::Kind::Replaying, {}, static_cast<std::uint64_t>(part * 100)});
     };
     m_core.setProgress({report, [this] { return m_quit.load(); }});
     publish();
-    m_thread = std::thread([this] { work(); });
+    m_thread = std::thread([this] { threadMain(); });
 }
 
 BranchingSession::~BranchingSession()
@@ -33,7 +33,7 @@ BranchingSession::~BranchingSession()
     m_thread.join();
 }
 
-void BranchingSession::work()
+void BranchingSession::threadMain()
 {
     while (!m_quit) {
         if (m_variantBegun != m_variantsRequested) {
@@ -42,7 +42,7 @@ void BranchingSession::work()
         runCommands();
         m_core.setMinSleep(m_frameInterval.load() / 3);
         const auto end = std::chrono::steady_clock::now() + sliceTime;
-        const bool yieldsToCommands = !m_core.runsVariant();
+        const bool yieldsToCommands = !m_core.isRunningVariant();
         const auto rest = m_core.runSlice([&] {
             return (yieldsToCommands && m_hasCommands) || std::chrono::steady_clock::now() >= end;
         });
@@ -55,7 +55,7 @@ void BranchingSession::work()
 /// Commands that follow a variant wait for its end.
 void BranchingSession::runCommands()
 {
-    while (m_hasCommands && !m_quit && !m_core.runsVariant()) {
+    while (m_hasCommands && !m_quit && !m_core.isRunningVariant()) {
         std::unique_lock lock(m_mutex);
         const auto command = std::move(m_commands.front());
         m_commands.pop_front();
@@ -111,10 +111,10 @@ void BranchingSession::setFrameInterval(Duration interval)
 void BranchingSession::stateAt(BranchId branch, EventId event, std::function<void(StatePtr)> done)
 {
     const std::lock_guard lock(m_mutex);
-    m_stateWorker.ask(
+    m_stateWorker.submit(
         [this, branch, event,
          seen = m_seen ? m_seen->viewOf(branch) : nullptr](const IsStale& stale) {
-            const auto view = seen && seen->hasEvent(event) ? seen : viewWith(branch, event, seen);
+            const auto view = seen && seen->hasEvent(event) ? seen : waitForView(branch, event, seen);
             return view ? view->stateAt(event, stale) : nullptr;
         },
         std::move(done));
@@ -122,7 +122,7 @@ void BranchingSession::stateAt(BranchId branch, EventId event, std::function<voi
 
 /// Waits for a view that includes the event: the window can read events slightly before they are
 /// published. nullptr if none comes, or if the number means an event of another trace by then.
-SourceViewPtr BranchingSession::viewWith(BranchId branch, EventId event, const SourceViewPtr& seen)
+SourceViewPtr BranchingSession::waitForView(BranchId branch, EventId event, const SourceViewPtr& seen)
 {
     SourceViewPtr view;
     std::unique_lock lock(m_mutex);
@@ -163,19 +163,19 @@ Result<void> BranchingSession::runUntil(std::string_view query)
         return parsed.error();
     }
     post([this, breakpoint = std::move(*parsed)] {
-        m_core.start({.kind = Goal::Kind::Until, .query = breakpoint});
+        m_core.start({.kind = PlaybackGoal::Kind::Until, .query = breakpoint});
     });
     return {};
 }
 
 void BranchingSession::runFor(Duration time)
 {
-    post([this, time] { m_core.start({.kind = Goal::Kind::Until, .time = time}); });
+    post([this, time] { m_core.start({.kind = PlaybackGoal::Kind::Until, .time = time}); });
 }
 
-void BranchingSession::tellOn()
+void BranchingSession::runToNextText()
 {
-    post([this] { m_core.tellOn(); });
+    post([this] { m_core.runToNextText(); });
 }
 
 void BranchingSession::answer(std::string choice)
@@ -192,7 +192,7 @@ Result<void> BranchingSession::actTogether(const std::vector<std::string>& lines
 {
     std::vector<UserAct> group;
     for (const auto& line : lines) {
-        auto name = published()->current()->read(line);
+        auto name = published()->current()->normalizeAct(line);
         if (!name) {
             return name.error();
         }
@@ -216,7 +216,7 @@ bool BranchingSession::addBranch(const std::string& scenario, const std::string&
 {
     const auto now = published();
     auto sibling =
-        now->snapshot.branches.front().can.grow ? now->views.front()->sibling(scenario) : nullptr;
+        now->snapshot.branches.front().abilities.grow ? now->views.front()->createSibling(scenario) : nullptr;
     if (!sibling) {
         return false;
     }
@@ -245,7 +245,7 @@ bool BranchingSession::addFork(SourcePtr source, const trace::TracePtr& parent, 
     return true;
 }
 
-bool BranchingSession::addEdit(SourcePtr source, const trace::TracePtr& parent, EditBranch edit)
+bool BranchingSession::addEdit(SourcePtr source, const trace::TracePtr& parent, EditBranchOptions edit)
 {
     const auto now = published();
     const auto found = std::ranges::find(now->snapshot.branches, parent, &Branch::trace);
@@ -257,7 +257,7 @@ bool BranchingSession::addEdit(SourcePtr source, const trace::TracePtr& parent, 
     return true;
 }
 
-std::uint64_t BranchingSession::runVariant(Variant variant)
+std::uint64_t BranchingSession::runVariant(ScenarioVariant variant)
 {
     const auto number = ++m_variantsRequested;
     post([this, number, variant = std::move(variant)] {
@@ -304,9 +304,9 @@ Result<std::string> BranchingSession::asScenario() const
     return published()->current()->scenario();
 }
 
-Result<std::string> BranchingSession::asSession(EventId shown) const
+Result<std::string> BranchingSession::toSessionText(EventId shown) const
 {
-    return published()->asSession(shown);
+    return published()->toSessionText(shown);
 }
 
 Result<void> BranchingSession::save(const std::string& path, const Progress& progress)

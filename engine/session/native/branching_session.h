@@ -18,7 +18,7 @@
 namespace lightcone::session {
 
 /// What a session begins with.
-struct Opening
+struct InitialSessionState
 {
     BranchTree branches{};
     std::string problem{};
@@ -26,7 +26,7 @@ struct Opening
     std::shared_ptr<EventLoop> loop = std::make_shared<EventLoop>();
 
     /// With one branch.
-    static Opening of(std::string name, SourcePtr);
+    static InitialSessionState withBranch(std::string name, SourcePtr);
 };
 
 /// The session for every kind of run: a SessionCore with a thread, a queue of commands, and the
@@ -34,7 +34,7 @@ struct Opening
 class BranchingSession : public Session
 {
 public:
-    explicit BranchingSession(Opening);
+    explicit BranchingSession(InitialSessionState);
     ~BranchingSession() override;
 
     [[nodiscard]] Snapshot snapshot() const override;
@@ -48,14 +48,14 @@ public:
     void step(std::uint64_t steps) final;
     Result<void> runUntil(std::string_view query) final;
     void runFor(Duration) final;
-    void tellOn() final;
+    void runToNextText() final;
     void answer(std::string choice) final;
 
     Result<void> act(std::string_view line, EventId at) final;
     Result<void> actTogether(const std::vector<std::string>& lines, EventId at) final;
     void fork(EventId at, std::string name) final;
     bool addBranch(const std::string& scenario, const std::string& name) final;
-    std::uint64_t runVariant(Variant) final;
+    std::uint64_t runVariant(ScenarioVariant) final;
     void followScript(bool follows) final;
     void switchTo(BranchId) final;
     void rename(BranchId, std::string name) final;
@@ -66,7 +66,7 @@ public:
     [[nodiscard]] bool canRedo() const final { return published()->canRedo; }
 
     [[nodiscard]] Result<std::string> asScenario() const final;
-    [[nodiscard]] Result<std::string> asSession(EventId shown) const final;
+    [[nodiscard]] Result<std::string> toSessionText(EventId shown) const final;
     Result<void> save(const std::string& path, const Progress&) final;
 
     /// Adds a source that was made elsewhere as a fork of the branch with that trace, and switches
@@ -74,7 +74,7 @@ public:
     bool addFork(SourcePtr, const trace::TracePtr& parent, EventId at, std::string name);
 
     /// The same for the run of an edited scenario.
-    bool addEdit(SourcePtr, const trace::TracePtr& parent, EditBranch);
+    bool addEdit(SourcePtr, const trace::TracePtr& parent, EditBranchOptions);
 
 protected:
     /// Queues a command for the session's thread.
@@ -82,10 +82,10 @@ protected:
 
 private:
     [[nodiscard]] SessionViewPtr published() const;
-    [[nodiscard]] SourceViewPtr viewWith(BranchId, EventId, const SourceViewPtr& seen);
+    [[nodiscard]] SourceViewPtr waitForView(BranchId, EventId, const SourceViewPtr& seen);
 
     // On the session's thread:
-    void work();
+    void threadMain();
     void runCommands();
     void publish(std::optional<Status> instead = {});
 

@@ -98,7 +98,7 @@ Result<std::unique_ptr<Session>> openFile(const std::string& path,
     if (!text) {
         return text.error();
     }
-    if (overrides.empty() && (namesBranches(*text) || !readMarks(*text).fingerprints.empty())) {
+    if (overrides.empty() && (namesBranches(*text) || !readMetadata(*text).fingerprints.empty())) {
         return openSaved(*text, path, progress);
     }
     return openScenario(*text, path, overrides);

@@ -10,11 +10,11 @@ namespace lightcone::session {
 
 std::unique_ptr<Session> simulatedSession(const scenario::parser::PlanPtr& plan)
 {
-    auto opening = Opening::of(
+    auto opening = InitialSessionState::withBranch(
         "main",
-        std::make_unique<SimulatedSource>(openedSimulation(plan), SimulatedSource::Inherited{}));
+        std::make_unique<SimulatedSource>(openedSimulation(plan), SimulatedSource::InheritedState{}));
     opening.problem = plan->notice;
-    opening.opensAt = readMarks(plan->scenario.text).opensAt;
+    opening.opensAt = readMetadata(plan->scenario.text).opensAt;
     return std::make_unique<BranchingSession>(std::move(opening));
 }
 
@@ -22,7 +22,7 @@ std::unique_ptr<Session> restoredSession(std::vector<RestoredBranch> branches)
 {
     auto tree = treeOf(std::move(branches));
     return std::make_unique<BranchingSession>(
-        Opening{std::move(tree.branches), std::move(tree.problem), tree.opensAt});
+        InitialSessionState{std::move(tree.branches), std::move(tree.problem), tree.opensAt});
 }
 
 } // namespace lightcone::session

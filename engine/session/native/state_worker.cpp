@@ -5,7 +5,7 @@
 namespace lightcone::session {
 
 StateWorker::StateWorker()
-    : m_thread([this] { work(); })
+    : m_thread([this] { threadMain(); })
 {
 }
 
@@ -20,7 +20,7 @@ StateWorker::~StateWorker()
     m_thread.join();
 }
 
-void StateWorker::ask(Finder find, Answer answer)
+void StateWorker::submit(Finder find, Callback answer)
 {
     {
         const std::lock_guard lock(m_mutex);
@@ -35,10 +35,10 @@ bool StateWorker::isStale(std::uint64_t number) const
     return number != m_newest;
 }
 
-void StateWorker::work()
+void StateWorker::threadMain()
 {
     while (true) {
-        std::vector<Question> questions;
+        std::vector<StateRequest> questions;
         {
             std::unique_lock lock(m_mutex);
             m_wake.wait(lock, [this] { return m_stop || !m_waiting.empty(); });
@@ -49,7 +49,7 @@ void StateWorker::work()
         }
         for (const auto& question : questions) {
             const auto stale = [this, &question] { return isStale(question.number); };
-            question.answer(stale() ? nullptr : question.find(stale));
+            question.callback(stale() ? nullptr : question.find(stale));
         }
     }
 }

@@ -17,7 +17,7 @@ namespace lightcone::session {
 class StateWorker
 {
 public:
-    using Answer = std::function<void(StatePtr)>;
+    using Callback = std::function<void(StatePtr)>;
 
     /// Called on the worker thread, one call at a time.
     using Finder = std::function<StatePtr(const IsStale&)>;
@@ -27,22 +27,22 @@ public:
     StateWorker(const StateWorker&) = delete;
     StateWorker& operator=(const StateWorker&) = delete;
 
-    void ask(Finder, Answer);
+    void submit(Finder, Callback);
 
 private:
-    struct Question
+    struct StateRequest
     {
         Finder find;
-        Answer answer;
+        Callback callback;
         std::uint64_t number = 0;
     };
 
-    void work();
+    void threadMain();
     [[nodiscard]] bool isStale(std::uint64_t number) const;
 
     mutable std::mutex m_mutex;
     std::condition_variable m_wake;
-    std::vector<Question> m_waiting;
+    std::vector<StateRequest> m_waiting;
     std::uint64_t m_newest = 0;
     bool m_stop = false;
     std::thread m_thread; ///< last, because it uses the members above

@@ -14,7 +14,7 @@ Breakpoint::Breakpoint(analysis::query::Query query, const trace::TracePtr& trac
     }
 }
 
-void Breakpoint::pass(EventId last, const analysis::query::ClusterView* states)
+void Breakpoint::skipTo(EventId last, const analysis::query::ClusterView* states)
 {
     if (m_filter) {
         m_filter->skipTo(last, states);

@@ -17,13 +17,13 @@ public:
 
     /// Whether the query needs the nodes' states. If not, `states` may be nullptr in the calls
     /// below.
-    [[nodiscard]] bool asksStates() const { return m_query.usesStates(); }
+    [[nodiscard]] bool needsStates() const { return m_query.usesStates(); }
 
     /// Whether the query also needs the nodes' states at earlier events.
-    [[nodiscard]] bool asksPastStates() const { return m_query.usesPastStates(); }
+    [[nodiscard]] bool needsPastStates() const { return m_query.usesPastStates(); }
 
     /// Records the events up to `last` as history. They do not trigger the breakpoint.
-    void pass(EventId last, const analysis::query::ClusterView* states);
+    void skipTo(EventId last, const analysis::query::ClusterView* states);
 
     /// Whether the query holds after `last`. The error says why it cannot be evaluated.
     [[nodiscard]] Result<bool> reached(EventId last, const analysis::query::ClusterView* states);

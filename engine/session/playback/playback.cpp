@@ -7,7 +7,7 @@
 
 namespace lightcone::session {
 
-void Playback::start(Goal goal, EventId last, Instant now)
+void Playback::start(PlaybackGoal goal, EventId last, Instant now)
 {
     stop(Status::Kind::Paused);
     m_goal = std::move(goal);
@@ -15,7 +15,7 @@ void Playback::start(Goal goal, EventId last, Instant now)
     m_lastChecked = last;
     m_until = m_goal.time ? std::optional(now + std::min(*m_goal.time, Instant::max() - now))
                           : std::nullopt;
-    m_status = {followsMessages() ? Status::Kind::Running
+    m_status = {isAtLessonPace() ? Status::Kind::Running
                     : paced()     ? Status::Kind::RunningAtPace
                                   : Status::Kind::RunningUnbounded};
     m_next = now;
@@ -26,7 +26,7 @@ void Playback::start(Goal goal, EventId last, Instant now)
 void Playback::stop(Status::Kind why, std::string detail)
 {
     m_resumes =
-        m_running && m_goal.kind == Goal::Kind::Play && why == Status::Kind::WaitingForAnswer;
+        m_running && m_goal.kind == PlaybackGoal::Kind::Play && why == Status::Kind::WaitingForAnswer;
     m_running = false;
     m_status = {why, std::move(detail)};
     m_breakpoint.reset();
@@ -35,7 +35,7 @@ void Playback::stop(Status::Kind why, std::string detail)
 
 bool Playback::paced() const
 {
-    return m_running && m_goal.kind == Goal::Kind::Play && m_pace.kind == Pace::Kind::Scaled;
+    return m_running && m_goal.kind == PlaybackGoal::Kind::Play && m_pace.kind == Pace::Kind::Scaled;
 }
 
 Instant Playback::limit() const
@@ -47,17 +47,17 @@ Instant Playback::limit() const
     constexpr double maximum = 1e18; // thirty years: far below an overflow
     const auto reached = m_begin
         + Duration(static_cast<std::int64_t>(std::clamp(real.count() * factor(), 0.0, maximum)));
-    return followsMessages() ? std::min(reached, std::max(m_next, m_begin)) : reached;
+    return isAtLessonPace() ? std::min(reached, std::max(m_next, m_begin)) : reached;
 }
 
-void Playback::approach(const trace::TracePtr& trace, EventId last, Instant now, Instant next)
+void Playback::adjustSpeed(const trace::TracePtr& trace, EventId last, Instant now, Instant next)
 {
     if (next == m_next) {
         return;
     }
     // Sleeping ends late. Without carrying that over, each of many short gaps would take a frame.
     const auto maxCarried = std::chrono::milliseconds(20) + m_minSleep;
-    carryOver(now, m_factor, maxCarried);
+    rebaseClock(now, m_factor, maxCarried);
     m_next = next;
     m_factor = scenario::pacing::speedFactorAt(*trace, last, next);
 }
@@ -73,11 +73,11 @@ Duration Playback::sleepBefore(Instant next) const
 
 void Playback::fallBehind(Instant now)
 {
-    carryOver(now, paced() ? factor() : 1, m_minSleep);
+    rebaseClock(now, paced() ? factor() : 1, m_minSleep);
 }
 
 /// Measures from `now` on. Real time that is still owed stays due, up to `most`.
-void Playback::carryOver(Instant now, double pastFactor, Duration maximum)
+void Playback::rebaseClock(Instant now, double pastFactor, Duration maximum)
 {
     const auto present = Clock::now();
     const auto taken = std::chrono::duration<double, std::nano>(now - m_begin) / pastFactor;
@@ -89,7 +89,7 @@ void Playback::carryOver(Instant now, double pastFactor, Duration maximum)
 
 void Playback::countStep()
 {
-    if (m_running && m_goal.kind == Goal::Kind::Steps && --m_goal.steps == 0) {
+    if (m_running && m_goal.kind == PlaybackGoal::Kind::Steps && --m_goal.steps == 0) {
         stop(Status::Kind::Paused);
     }
 }
@@ -102,7 +102,7 @@ void Playback::checkBreakpoint(const trace::TracePtr& trace, EventId last,
     }
     if (trace != m_trace) {
         m_trace = trace;
-        m_breakpoint.emplace(*m_goal.query, trace).pass(m_lastChecked, states);
+        m_breakpoint.emplace(*m_goal.query, trace).skipTo(m_lastChecked, states);
     }
     m_lastChecked = last;
     if (const auto holds = m_breakpoint->reached(last, states); !holds || *holds) {
@@ -110,12 +110,12 @@ void Playback::checkBreakpoint(const trace::TracePtr& trace, EventId last,
     }
 }
 
-bool Playback::asksStates() const
+bool Playback::needsStates() const
 {
     return m_goal.query && (m_goal.query->usesStates() || !m_goal.query->usesEvents());
 }
 
-Breakpoint* Playback::needsPastStates(const trace::TracePtr& trace)
+Breakpoint* Playback::breakpointNeedingHistory(const trace::TracePtr& trace)
 {
     if (!m_goal.query || !m_goal.query->usesPastStates()) {
         return nullptr;
@@ -127,7 +127,7 @@ Breakpoint* Playback::needsPastStates(const trace::TracePtr& trace)
 bool Playback::stopsAtEnd() const
 {
     return m_running && !m_passedEnd
-        && (m_goal.kind == Goal::Kind::Play || m_goal.kind == Goal::Kind::NextText);
+        && (m_goal.kind == PlaybackGoal::Kind::Play || m_goal.kind == PlaybackGoal::Kind::NextText);
 }
 
 } // namespace lightcone::session

@@ -14,7 +14,7 @@ namespace lightcone::session {
 constexpr Pace lessonPace{Pace::Kind::Scaled, 0};
 
 /// How far a run goes on.
-struct Goal
+struct PlaybackGoal
 {
     enum class Kind : std::uint8_t { Play, Steps, Until, NextText };
     Kind kind = Kind::Play;
@@ -29,15 +29,15 @@ class Playback
 {
 public:
     /// last, now: where the branch stands.
-    void start(Goal, EventId last, Instant now);
+    void start(PlaybackGoal, EventId last, Instant now);
     void stop(Status::Kind why, std::string detail = {});
 
     [[nodiscard]] bool running() const { return m_running; }
-    [[nodiscard]] const Goal& goal() const { return m_goal; }
+    [[nodiscard]] const PlaybackGoal& goal() const { return m_goal; }
     [[nodiscard]] const Status& status() const { return m_status; }
 
     /// Whether a question has interrupted playing, which goes on after the answer.
-    [[nodiscard]] bool resumes() const { return m_resumes; }
+    [[nodiscard]] bool resumesAfterAnswer() const { return m_resumes; }
 
     /// The pace of Goal::Kind::Play. Other goals are reached as fast as possible.
     [[nodiscard]] Pace pace() const { return m_pace; }
@@ -48,10 +48,10 @@ public:
 
     /// Whether it is running at the pace of lessons. Then the source calls approach() before each
     /// step.
-    [[nodiscard]] bool followsMessages() const { return paced() && m_pace == lessonPace; }
+    [[nodiscard]] bool isAtLessonPace() const { return paced() && m_pace == lessonPace; }
 
     /// Chooses the speed for the time between `now` and the next thing that happens.
-    void approach(const trace::TracePtr&, EventId last, Instant now, Instant next);
+    void adjustSpeed(const trace::TracePtr&, EventId last, Instant now, Instant next);
 
     /// The virtual time for each second at this moment.
     [[nodiscard]] double factor() const { return m_pace == lessonPace ? m_factor : m_pace.factor; }
@@ -75,10 +75,10 @@ public:
     /// Stops if the goal's query holds after `last`, or cannot be judged. `states` may be nullptr
     /// unless asksStates(). The trace may be a new one with the same events.
     void checkBreakpoint(const trace::TracePtr&, EventId last, const analysis::query::ClusterView* states);
-    [[nodiscard]] bool asksStates() const;
+    [[nodiscard]] bool needsStates() const;
 
     /// The breakpoint, if it must be shown the states at earlier events before it can judge.
-    Breakpoint* needsPastStates(const trace::TracePtr&);
+    Breakpoint* breakpointNeedingHistory(const trace::TracePtr&);
 
     /// Playing stops at the end of a scenario once, and then goes beyond it.
     [[nodiscard]] bool stopsAtEnd() const;
@@ -89,12 +89,12 @@ public:
     void setMinSleep(Duration sleep) { m_minSleep = sleep; }
 
 private:
-    void carryOver(Instant now, double pastFactor, Duration maximum);
+    void rebaseClock(Instant now, double pastFactor, Duration maximum);
 
     Duration m_minSleep{};
     using Clock = std::chrono::steady_clock;
 
-    Goal m_goal;
+    PlaybackGoal m_goal;
     Pace m_pace;
     Status m_status;
     bool m_running = false;

@@ -9,7 +9,7 @@
 
 namespace lightcone::session {
 
-std::optional<Resumable> Resumable::behind(const trace::StateSource* states)
+std::optional<ResumableRun> ResumableRun::fromStates(const trace::StateSource* states)
 {
     PriorRun prior;
     if (const auto* joined = dynamic_cast<const JoinedStates*>(states)) {
@@ -17,12 +17,12 @@ std::optional<Resumable> Resumable::behind(const trace::StateSource* states)
         states = joined->after().get();
     }
     const auto* simulated = dynamic_cast<const SimulationStates*>(states);
-    return simulated != nullptr ? std::optional(Resumable{simulated->view(), prior}) : std::nullopt;
+    return simulated != nullptr ? std::optional(ResumableRun{simulated->view(), prior}) : std::nullopt;
 }
 
-Result<Resumable> Resumable::of(const RunSoFar& run, const Progress& progress)
+Result<ResumableRun> ResumableRun::fromRun(const RunPrefix& run, const Progress& progress)
 {
-    if (auto atHand = behind(run.recording.states.get())) {
+    if (auto atHand = fromStates(run.recording.states.get())) {
         return std::move(*atHand);
     }
     if (run.recording.damage) {
@@ -32,30 +32,30 @@ Result<Resumable> Resumable::of(const RunSoFar& run, const Progress& progress)
     if (!repeated) {
         return repeated.error();
     }
-    return Resumable{(*repeated)->view()};
+    return ResumableRun{(*repeated)->view()};
 }
 
-std::unique_ptr<Simulation> Resumable::forkAt(EventId event) const
+std::unique_ptr<TracedSimulation> ResumableRun::forkAt(EventId event) const
 {
-    auto there = view.runAt(event);
+    auto there = view.replayTo(event);
     if (view.scriptEnd && there->last() >= view.scriptEnd->at) {
-        there->leaveScript(*view.scriptEnd);
+        there->skipRemainingLines(*view.scriptEnd);
     }
-    return std::make_unique<Simulation>(view, std::move(there), view.trace->about().origin);
+    return std::make_unique<TracedSimulation>(view, std::move(there), view.trace->about().origin);
 }
 
-RunSoFar Resumable::resultOf(const Simulation& simulation) const
+RunPrefix ResumableRun::resultOf(const TracedSimulation& simulation) const
 {
     Recording recording{simulation.trace(), std::make_shared<SimulationStates>(simulation.view()),
-                        std::make_shared<const Runner>(simulation.run())};
+                        std::make_shared<const ScenarioRunner>(simulation.run())};
     if (prior.states) {
         recording.states =
             std::make_shared<JoinedStates>(prior.states, prior.end, recording.states);
     }
-    return RunSoFar::of(std::move(recording));
+    return RunPrefix::from(std::move(recording));
 }
 
-Result<void> runThrough(Simulation& simulation, Instant end, const Progress& progress,
+Result<void> simulateUntil(TracedSimulation& simulation, Instant end, const Progress& progress,
                         std::uint64_t maxEvents)
 {
     constexpr std::uint64_t stepsBetweenReports = 1024;
@@ -70,8 +70,8 @@ Result<void> runThrough(Simulation& simulation, Instant end, const Progress& pro
         }
         const auto before = run.last();
         simulation.advance();
-        simulation.answered();
-        if (run.last().value > maxEvents || fillsTheMemory(before, run.last())) {
+        simulation.closeQuestion();
+        if (run.last().value > maxEvents || isMemoryLow(before, run.last())) {
             return fail(fmt::format("out of memory after {} events", run.last().value));
         }
     }

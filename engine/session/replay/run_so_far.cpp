@@ -5,9 +5,9 @@
 
 namespace lightcone::session {
 
-RunSoFar RunSoFar::of(Recording recording)
+RunPrefix RunPrefix::from(Recording recording)
 {
-    RunSoFar run{std::move(recording)};
+    RunPrefix run{std::move(recording)};
     run.end = run.last() ? run.trace()[run.last()].at : Instant{};
     if (run.recording.run) {
         run.end = std::max(run.end, run.recording.run->now());
@@ -15,15 +15,15 @@ RunSoFar RunSoFar::of(Recording recording)
     return run;
 }
 
-RunSoFar RunSoFar::of(const Branch& branch)
+RunPrefix RunPrefix::from(const Branch& branch)
 {
-    auto run = of(Recording{branch.trace->fork(EventId(branch.events), branch.trace->about()),
+    auto run = from(Recording{branch.trace->fork(EventId(branch.events), branch.trace->about()),
                             branch.states});
     run.end = std::max(run.end, branch.now);
     return run;
 }
 
-RunSoFar RunSoFar::cutAfter(EventId event, Instant newEnd) const
+RunPrefix RunPrefix::cutAfter(EventId event, Instant newEnd) const
 {
     return {
         {event < last() ? trace().fork(event, trace().about()) : recording.trace, recording.states},

@@ -6,15 +6,15 @@
 namespace lightcone::session {
 
 /// A run up to an instant. It does not grow, even if the branch that it was taken from does.
-struct RunSoFar
+struct RunPrefix
 {
     Recording recording{};
     Instant end{}; ///< not before its last event; time can pass without events
 
-    static RunSoFar of(Recording);
+    static RunPrefix from(Recording);
 
     /// Safe on any thread.
-    static RunSoFar of(const Branch&);
+    static RunPrefix from(const Branch&);
 
     [[nodiscard]] const trace::Trace& trace() const { return *recording.trace; }
     [[nodiscard]] EventId last() const { return EventId(trace().size()); }
@@ -23,7 +23,7 @@ struct RunSoFar
     [[nodiscard]] Instant begin() const { return last() ? trace()[EventId(1)].at : Instant{}; }
 
     /// Without what came after that event.
-    [[nodiscard]] RunSoFar cutAfter(EventId, Instant newEnd) const;
+    [[nodiscard]] RunPrefix cutAfter(EventId, Instant newEnd) const;
 };
 
 } // namespace lightcone::session

@@ -82,18 +82,18 @@ struct PastAct
 namespace {
 
 /// Reads the acts of a run in order. For that it repeats the run, from keyframe to keyframe.
-class PastActs
+class PastActReader
 {
 public:
-    explicit PastActs(const SimulationView& view)
+    explicit PastActReader(const SimulationView& view)
         : m_view(view)
     {
     }
 
     Result<PastAct> read(EventId id)
     {
-        m_run = m_view.runAt(EventId(id.value - 1), std::move(m_run));
-        const auto& world = m_run->world();
+        m_run = m_view.replayTo(EventId(id.value - 1), std::move(m_run));
+        const auto& world = m_run->simulation();
         const auto line = readAct(m_run->plan(), trace::textOf((*m_view.trace)[id]));
         if (!line) {
             return line.error();
@@ -126,7 +126,7 @@ private:
 
     [[nodiscard]] std::uint32_t ruleOf(const sim::Action& action) const
     {
-        const auto& network = m_run->world().network();
+        const auto& network = m_run->simulation().network();
         if (const auto* add = std::get_if<sim::AddRule>(&action)) {
             auto changed = network;
             changed.apply(*add);
@@ -138,14 +138,14 @@ private:
     }
 
     const SimulationView& m_view;
-    std::unique_ptr<Runner> m_run;
+    std::unique_ptr<ScenarioRunner> m_run;
 };
 
 /// Does the acts of a run again in a simulation that lacks some of them.
-class Reenactment
+class ActReplayer
 {
 public:
-    Reenactment(const trace::Trace& past, Simulation& simulation, std::uint64_t maxEvents)
+    ActReplayer(const trace::Trace& past, TracedSimulation& simulation, std::uint64_t maxEvents)
         : m_past(past)
         , m_simulation(simulation)
         , m_maxEvents(maxEvents)
@@ -162,7 +162,7 @@ public:
     /// Runs up to an instant, and within it as far as the past run had come by that event.
     Result<void> approach(Instant at, EventId reached, const Progress& progress)
     {
-        if (auto done = runThrough(m_simulation, at - Duration(1), progress, m_maxEvents); !done) {
+        if (auto done = simulateUntil(m_simulation, at - Duration(1), progress, m_maxEvents); !done) {
             return done;
         }
         const auto before = ownEventsAt(m_past, reached, at);
@@ -183,15 +183,15 @@ public:
             return line.error();
         }
         const auto action =
-            scenario::parser::actionOf(*act, {&run().plan(), &run().cluster(), &run().world()});
-        if (action && !past.wasIdle && isIdleIn(run().world(), *action)) {
+            scenario::parser::actionOf(*act, {&run().plan(), &run().cluster(), &run().simulation()});
+        if (action && !past.wasIdle && isIdleIn(run().simulation(), *action)) {
             return fail("the action would have no effect");
         }
         return m_simulation.intervene(std::move(*line));
     }
 
 private:
-    [[nodiscard]] const Runner& run() const { return m_simulation.run(); }
+    [[nodiscard]] const ScenarioRunner& run() const { return m_simulation.run(); }
 
     /// Messages and rules have other numbers here.
     [[nodiscard]] Result<scenario::parser::Act> counterpartOf(const PastAct& past) const
@@ -204,7 +204,7 @@ private:
             }
         } else if (auto* remove = std::get_if<scenario::parser::RemoveRule>(&act);
                    remove != nullptr && past.rule != 0) {
-            const auto& rules = run().world().network().rules();
+            const auto& rules = run().simulation().network().rules();
             const auto earlier =
                 std::ranges::lower_bound(m_omittedRules, past.rule) - m_omittedRules.begin();
             const auto id = past.rule - static_cast<std::uint32_t>(earlier);
@@ -224,7 +224,7 @@ private:
     {
         EventId best;
         auto distance = Duration::max();
-        for (const auto& flight : run().world().networkState().flights) {
+        for (const auto& flight : run().simulation().networkState().flights) {
             const auto& event = (*m_simulation.trace())[flight.message];
             if (signatureOf(event) == signatureOf(sent) && abs(event.at - sent.at) < distance) {
                 best = flight.message;
@@ -235,7 +235,7 @@ private:
     }
 
     const trace::Trace& m_past;
-    Simulation& m_simulation;
+    TracedSimulation& m_simulation;
     std::uint64_t m_maxEvents;
     std::vector<std::uint32_t> m_omittedRules; ///< their ids in the past run, in order
 };
@@ -247,15 +247,15 @@ bool isActOf(const trace::Trace& trace, std::uint64_t events, EventId id)
 
 } // namespace
 
-struct Reruns::ReplayInterval
+struct IntervalReplayer::ReplayInterval
 {
-    RunSoFar past;
-    Resumable source;
+    RunPrefix past;
+    ResumableRun source;
     Instant until;
     std::vector<PastAct> acts{}; ///< never empty
 };
 
-Result<Reruns> Reruns::of(const RunSoFar& run, const Resumable& source, EventId first,
+Result<IntervalReplayer> IntervalReplayer::create(const RunPrefix& run, const ResumableRun& source, EventId first,
                           Instant until)
 {
     if (!isActOf(run.trace(), run.last().value, first)) {
@@ -265,7 +265,7 @@ Result<Reruns> Reruns::of(const RunSoFar& run, const Resumable& source, EventId 
         return fail("this part of the run used real nodes, so it cannot be rerun");
     }
     ReplayInterval interval{run, source, std::max(until, run.trace()[first].at)};
-    PastActs acts(source.view);
+    PastActReader acts(source.view);
     for (auto id = first; id <= run.last() && run.trace()[id].at <= interval.until; ++id.value) {
         if (run.trace()[id].kind == trace::Kind::Act) {
             auto past = acts.read(id);
@@ -275,20 +275,20 @@ Result<Reruns> Reruns::of(const RunSoFar& run, const Resumable& source, EventId 
             interval.acts.push_back(std::move(*past));
         }
     }
-    Reruns reruns;
+    IntervalReplayer reruns;
     reruns.m_interval = std::make_shared<const ReplayInterval>(std::move(interval));
     return reruns;
 }
 
-Result<WhatIf> Reruns::run(const Variant& variant, const Progress& progress) const
+Result<WhatIfRun> IntervalReplayer::run(const Variant& variant, const Progress& progress) const
 {
     const auto& past = m_interval->past;
     const auto& all = m_interval->acts;
     const auto until = m_interval->until;
-    WhatIf whatIf{.fork = EventId(all.front().event.value - 1), .omitted = all.front().act};
+    WhatIfRun whatIf{.fork = EventId(all.front().event.value - 1), .omitted = all.front().act};
     const auto simulation = m_interval->source.forkAt(whatIf.fork);
-    simulation->leaveScript();
-    Reenactment again(past.trace(), *simulation, variant.maxEvents);
+    simulation->skipRemainingLines();
+    ActReplayer again(past.trace(), *simulation, variant.maxEvents);
     Progress betweenActs = progress;
     betweenActs.report = [&](double) {
         progress.report(static_cast<double>(simulation->run().now().time_since_epoch().count())
@@ -315,7 +315,7 @@ Result<WhatIf> Reruns::run(const Variant& variant, const Progress& progress) con
     // The past run may have stopped between two steps of its last instant.
     const auto done = until >= past.end
         ? again.approach(until, past.last(), betweenActs)
-        : runThrough(*simulation, until, betweenActs, variant.maxEvents);
+        : simulateUntil(*simulation, until, betweenActs, variant.maxEvents);
     if (!done) {
         return done.error();
     }
@@ -324,33 +324,33 @@ Result<WhatIf> Reruns::run(const Variant& variant, const Progress& progress) con
     return whatIf;
 }
 
-std::optional<NoWhatIf> whyNoWhatIf(const Branch& branch, EventId act)
+std::optional<WhatIfError> whyNoWhatIf(const Branch& branch, EventId act)
 {
     if (!branch.trace || !isActOf(*branch.trace, branch.events, act)) {
-        return NoWhatIf::NoAct;
+        return WhatIfError::NoAct;
     }
-    const auto source = Resumable::behind(branch.states.get());
+    const auto source = ResumableRun::fromStates(branch.states.get());
     const bool isSimulated = source
         ? act > source->prior.end
-        : branch.can.repeat && node::findProtocol(branch.trace->about().card.id) != nullptr;
-    return isSimulated ? std::nullopt : std::optional(NoWhatIf::NotSimulated);
+        : branch.abilities.repeat && node::findProtocol(branch.trace->about().card.id) != nullptr;
+    return isSimulated ? std::nullopt : std::optional(WhatIfError::NotSimulated);
 }
 
-Result<WhatIf> runWithout(const RunSoFar& run, EventId act, const Progress& progress)
+Result<WhatIfRun> runWithout(const RunPrefix& run, EventId act, const Progress& progress)
 {
     if (!isActOf(run.trace(), run.last().value, act)) {
         return fail("event " + std::to_string(act.value) + " is not an action");
     }
-    const auto source = Resumable::of(run, progress);
-    const auto reruns = source ? Reruns::of(run, *source, act, run.end) : source.error();
+    const auto source = ResumableRun::fromRun(run, progress);
+    const auto reruns = source ? IntervalReplayer::create(run, *source, act, run.end) : source.error();
     return reruns ? reruns->run({{act}}, progress) : reruns.error();
 }
 
-bool keepWhatIf(Session& session, const trace::TracePtr& parent, const WhatIf& whatIf,
+bool addWhatIfAsBranch(Session& session, const trace::TracePtr& parent, const WhatIfRun& whatIf,
                 const std::string& name)
 {
     auto* branching = dynamic_cast<BranchingSession*>(&session);
-    const auto source = Resumable::behind(whatIf.run.recording.states.get());
+    const auto source = ResumableRun::fromStates(whatIf.run.recording.states.get());
     if (branching == nullptr || !source) {
         return false;
     }
@@ -358,12 +358,12 @@ bool keepWhatIf(Session& session, const trace::TracePtr& parent, const WhatIf& w
     const auto inherited = std::ranges::count_if(*run.interventions(), [&](const auto& each) {
         return each.line.when->event < whatIf.fork;
     });
-    auto simulation = std::make_unique<Simulation>(source->view, std::make_unique<Runner>(run),
+    auto simulation = std::make_unique<TracedSimulation>(source->view, std::make_unique<ScenarioRunner>(run),
                                                    source->view.trace->about().origin);
     return branching->addFork(
         std::make_unique<SimulatedSource>(
             std::move(simulation),
-            SimulatedSource::Inherited{source->prior, static_cast<std::size_t>(inherited)}),
+            SimulatedSource::InheritedState{source->prior, static_cast<std::size_t>(inherited)}),
         parent, whatIf.fork, name);
 }
 

@@ -21,31 +21,31 @@ struct SkippedAct
 };
 
 /// A run that was simulated again without one act.
-struct WhatIf
+struct WhatIfRun
 {
-    RunSoFar run{}; ///< up to the end of the run as it was
+    RunPrefix run{}; ///< up to the end of the run as it was
     EventId fork{}; ///< the last event that both share
     scenario::parser::Act omitted{}; ///< with the names of its nodes
     std::vector<SkippedAct> skipped{};
 };
 
-enum class NoWhatIf : std::uint8_t {
+enum class WhatIfError : std::uint8_t {
     NoAct, ///< the event is no act of this branch
     NotSimulated, ///< it was done to real nodes, or is known from a log
 };
 
 /// Nothing if runWithout() is worth a try. Cheap.
-std::optional<NoWhatIf> whyNoWhatIf(const Branch&, EventId act);
+std::optional<WhatIfError> whyNoWhatIf(const Branch&, EventId act);
 
 /// Simulates the run again from just before an Act event, without it. Later acts come at their
 /// times, and hit the nodes and rules that they hit before, whether a person or a scenario's line
 /// made them. The scenario's other later lines, such as texts and expectations, are left out.
-Result<WhatIf> runWithout(const RunSoFar&, EventId act, const Progress& = {});
+Result<WhatIfRun> runWithout(const RunPrefix&, EventId act, const Progress& = {});
 
-struct Resumable;
+struct ResumableRun;
 
 /// Simulates one stretch of a run again and again, as runWithout() does once.
-class Reruns
+class IntervalReplayer
 {
 public:
     struct Variant
@@ -56,10 +56,10 @@ public:
     };
 
     /// The stretch begins just before the Act event `first`, and includes the instant `until`.
-    static Result<Reruns> of(const RunSoFar&, const Resumable&, EventId first, Instant until);
+    static Result<IntervalReplayer> create(const RunPrefix&, const ResumableRun&, EventId first, Instant until);
 
     /// The error says that this was cancelled, or that the run has too many events.
-    [[nodiscard]] Result<WhatIf> run(const Variant&, const Progress& = {}) const;
+    [[nodiscard]] Result<WhatIfRun> run(const Variant&, const Progress& = {}) const;
 
 private:
     struct ReplayInterval;
@@ -68,6 +68,6 @@ private:
 
 /// Adds the what-if to a session as a fork of the branch with that trace, and switches to it. False
 /// if the session no longer has such a branch.
-bool keepWhatIf(Session&, const trace::TracePtr& parent, const WhatIf&, const std::string& name);
+bool addWhatIfAsBranch(Session&, const trace::TracePtr& parent, const WhatIfRun&, const std::string& name);
 
 } // namespace lightcone::session

@@ -43,7 +43,7 @@ public:
         m_frameSize = size;
         while (m_frames.size() > minFrames
                && (m_frames.size() > maxFrames || m_frames.size() * size > maxBytes)) {
-            thin();
+            dropEverySecond();
         }
     }
 
@@ -87,7 +87,7 @@ private:
     static constexpr std::size_t maxBytes = std::size_t{256} << 20;
 
     /// Drops every second keyframe except the first, so the distance between two doubles.
-    void thin()
+    void dropEverySecond()
     {
         for (auto frame = std::next(m_frames.begin()); frame != m_frames.end();) {
             frame = m_frames.erase(frame);

@@ -38,12 +38,12 @@ linearizationPointsOf(const analysis::history::History& history, const analysis:
     return places;
 }
 
-Linearizability checkOperationHistory(const analysis::history::History& history,
+LinearizabilityResult checkOperationHistory(const analysis::history::History& history,
                        const analysis::checkers::SearchLimits& limits, const trace::Trace& trace,
                        EventId last)
 {
     using analysis::checkers::Verdict;
-    Linearizability found{.applies = true, .operations = history.operations().size()};
+    LinearizabilityResult found{.applies = true, .operations = history.operations().size()};
     auto result =
         analysis::checkers::checkLinearizability(history, analysis::checkers::ObjectModel::Kv, limits);
     if (!result) {
@@ -77,8 +77,8 @@ Linearizability checkOperationHistory(const analysis::history::History& history,
 LinearizabilityPtr initialOf(const trace::TracePtr& trace)
 {
     const auto lacks = [](const char* why) {
-        return std::make_shared<const Linearizability>(
-            Linearizability{.verdict = analysis::checkers::Verdict::notChecked(why)});
+        return std::make_shared<const LinearizabilityResult>(
+            LinearizabilityResult{.verdict = analysis::checkers::Verdict::notChecked(why)});
     };
     if (!trace || !analysis::history::hasHistory(trace->about())) {
         return lacks("the requests of this protocol are not about keys and values");
@@ -86,12 +86,12 @@ LinearizabilityPtr initialOf(const trace::TracePtr& trace)
     if (!trace::capabilitiesOf(trace->about()).seesRequests) {
         return lacks("the client requests of this cluster are not recorded");
     }
-    return std::make_shared<const Linearizability>(Linearizability{true, true});
+    return std::make_shared<const LinearizabilityResult>(LinearizabilityResult{true, true});
 }
 
 } // namespace
 
-Linearizability linearizabilityOf(const trace::TracePtr& trace, EventId last,
+LinearizabilityResult linearizabilityOf(const trace::TracePtr& trace, EventId last,
                                   std::uint64_t maxSteps)
 {
     if (const auto initial = initialOf(trace); !initial->applies) {
@@ -144,13 +144,13 @@ void LinearizabilityChecker::setTrace(const trace::TracePtr& trace, std::uint64_
     m_wake.notify_one();
 }
 
-LinearizabilityPtr LinearizabilityChecker::newest() const
+LinearizabilityPtr LinearizabilityChecker::latestResult() const
 {
     const std::scoped_lock lock(m_mutex);
     return m_newest;
 }
 
-bool LinearizabilityChecker::settled() const
+bool LinearizabilityChecker::isUpToDate() const
 {
     const std::scoped_lock lock(m_mutex);
     return m_checkedEvents == m_events;
@@ -179,7 +179,7 @@ void LinearizabilityChecker::run()
         const auto before = gathered->size();
         const bool news = gathered->readEvents(EventId(events))
             || (wasBroken && analysis::checkers::hasOutsideWrite(*trace, before, EventId(events)));
-        const auto deadline = begun + m_limits.longest;
+        const auto deadline = begun + m_limits.timeout;
         analysis::checkers::SearchLimits limits;
         limits.memory = m_limits.memory;
         limits.stop = [&] {
@@ -190,7 +190,7 @@ void LinearizabilityChecker::run()
         if (news || isFirst) {
             auto linearizability = checkOperationHistory(gathered->history(), limits, *trace, EventId(events));
             linearizability.events = events;
-            made = std::make_shared<const Linearizability>(std::move(linearizability));
+            made = std::make_shared<const LinearizabilityResult>(std::move(linearizability));
         }
         lock.lock();
         if (version != m_version) {
@@ -201,7 +201,7 @@ void LinearizabilityChecker::run()
         }
         m_checkedEvents = events;
         const auto took = Clock::now() - begun;
-        const auto rest = std::max<Clock::duration>(m_limits.rest, took * m_limits.restFactor);
+        const auto rest = std::max<Clock::duration>(m_limits.minPause, took * m_limits.pauseFactor);
         const auto end = Clock::now() + rest;
         const auto replaced = [&] { return m_stop || version != m_version; };
         for (std::uint64_t seen = 0; seen != m_events && !replaced() && Clock::now() < end;) {

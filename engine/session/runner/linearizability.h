@@ -16,7 +16,7 @@
 namespace lightcone::session {
 
 /// Whether a run's client operations are linearizable, as far as it is known.
-struct Linearizability
+struct LinearizabilityResult
 {
     bool applies = false; ///< the run shows requests about keys and values
     bool pending = false; ///< the first judgement has not ended
@@ -28,18 +28,18 @@ struct Linearizability
 
     std::shared_ptr<const render::Linearization> linearization{}; ///< nullptr while nothing is known
 };
-using LinearizabilityPtr = std::shared_ptr<const Linearizability>;
+using LinearizabilityPtr = std::shared_ptr<const LinearizabilityResult>;
 
 /// Judges the operations up to an event at once. The result is the same on every machine.
-Linearizability linearizabilityOf(const trace::TracePtr&, EventId last,
+LinearizabilityResult linearizabilityOf(const trace::TracePtr&, EventId last,
                                   std::uint64_t maxSteps = 100'000'000);
 
 /// Limits for one judgement.
 struct LinearizabilityLimits
 {
-    std::chrono::milliseconds longest = std::chrono::minutes(10); ///< gives up after this time
-    std::chrono::milliseconds rest{250}; ///< the shortest pause between two judgements
-    int restFactor =
+    std::chrono::milliseconds timeout = std::chrono::minutes(10); ///< gives up after this time
+    std::chrono::milliseconds minPause{250}; ///< the shortest pause between two judgements
+    int pauseFactor =
         30; ///< while the run grows: the pause as a multiple of the last judgement's duration
     std::chrono::milliseconds idleTimeout{
         2500}; ///< a run that has not grown for so long ends the pause
@@ -61,10 +61,10 @@ public:
     void setTrace(const trace::TracePtr&, std::uint64_t events);
 
     /// The newest result for the current trace; never nullptr. Another pointer means a new result.
-    [[nodiscard]] LinearizabilityPtr newest() const;
+    [[nodiscard]] LinearizabilityPtr latestResult() const;
 
     /// Whether all events so far have been judged.
-    [[nodiscard]] bool settled() const;
+    [[nodiscard]] bool isUpToDate() const;
 
 private:
     void run();

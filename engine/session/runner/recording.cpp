@@ -41,10 +41,10 @@ void takeStageLines(Recording& recording, const scenario::parser::Scenario& less
     }
 }
 
-Result<Replayed> replayWithPlan(const Recording& recording, const scenario::parser::PlanPtr& plan,
+Result<ReplayResult> replayWithPlan(const Recording& recording, const scenario::parser::PlanPtr& plan,
                                 const Progress& work)
 {
-    Simulation simulation(plan);
+    TracedSimulation simulation(plan);
     std::uint64_t nextReport = betweenReports;
     const auto end = recording.trace->size();
     while (simulation.run().last().value < end && simulation.advance()) {
@@ -56,13 +56,13 @@ Result<Replayed> replayWithPlan(const Recording& recording, const scenario::pars
             }
         }
     }
-    Replayed replayed;
-    replayed.again = simulation.trace();
+    ReplayResult replayed;
+    replayed.replayedTrace = simulation.trace();
     replayed.firstDifference = trace::firstDifference(
-        *recording.trace, EventId(end), *replayed.again, EventId(replayed.again->size()));
+        *recording.trace, EventId(end), *replayed.replayedTrace, EventId(replayed.replayedTrace->size()));
     // A step makes several events. Events beyond the end of the recording are not a difference.
     if (replayed.firstDifference && replayed.firstDifference->value == end + 1
-        && replayed.again->size() > end) {
+        && replayed.replayedTrace->size() > end) {
         replayed.firstDifference.reset();
     }
     return replayed;
@@ -86,7 +86,7 @@ Result<std::string> scenarioTextOf(const std::string& path)
     return Result<std::string>(boost::system::in_place_value, std::move(text));
 }
 
-Result<scenario::parser::PlanPtr> planOf(const std::string& path,
+Result<scenario::parser::PlanPtr> loadPlan(const std::string& path,
                                          const std::vector<scenario::parser::Setting>& overrides)
 {
     const auto text = scenarioTextOf(path);
@@ -99,9 +99,9 @@ Result<scenario::parser::PlanPtr> planOf(const std::string& path,
 
 Result<Recording> recordScenario(const scenario::parser::PlanPtr& plan, const Progress& work)
 {
-    Simulation simulation(plan);
+    TracedSimulation simulation(plan);
     std::uint64_t nextReport = betweenReports;
-    while (!simulation.run().over() && simulation.advance()) {
+    while (!simulation.run().isOver() && simulation.advance()) {
         if (simulation.run().last().value < nextReport) {
             continue;
         }
@@ -115,7 +115,7 @@ Result<Recording> recordScenario(const scenario::parser::PlanPtr& plan, const Pr
     Recording recording;
     recording.trace = simulation.trace();
     recording.states = std::make_shared<SimulationStates>(simulation.view());
-    recording.run = std::make_shared<const Runner>(simulation.run());
+    recording.run = std::make_shared<const ScenarioRunner>(simulation.run());
     return recording;
 }
 
@@ -129,7 +129,7 @@ Result<Recording> openRecording(const std::string& path, const Progress& work)
         return recording;
     }
     if (path.ends_with(".scenario")) {
-        const auto plan = planOf(path);
+        const auto plan = loadPlan(path);
         return plan ? recordScenario(*plan, work) : plan.error();
     }
     if (path.ends_with(".flight") && !isPlainRecording(path)) {
@@ -158,7 +158,7 @@ Result<void> saveRecording(const Recording& recording, const std::string& path,
                                          options);
 }
 
-Result<Replayed> replay(const Recording& recording, const Progress& work)
+Result<ReplayResult> replay(const Recording& recording, const Progress& work)
 {
     const auto& about = recording.trace->about();
     if (about.scenario.empty()) {
@@ -176,7 +176,7 @@ Result<Replayed> replay(const Recording& recording, const Progress& work)
     if (!today || !today->firstDifference) {
         return today;
     }
-    for (const auto& old : withStepsOfEachRelease(*plan)) {
+    for (const auto& old : plansForAllReleases(*plan)) {
         if (old != *plan) {
             if (auto again = replayWithPlan(recording, old, work);
                 !again || !again->firstDifference) {

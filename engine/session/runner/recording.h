@@ -20,7 +20,7 @@ struct Recording
 {
     trace::TracePtr trace;
     std::shared_ptr<const trace::StateSource> states; ///< nullptr if unknown
-    std::shared_ptr<const Runner> run{}; ///< its last state, if it was just simulated
+    std::shared_ptr<const ScenarioRunner> run{}; ///< its last state, if it was just simulated
     std::optional<std::uint64_t> savedHash{}; ///< the trace's hash from the file
     std::optional<std::string> damage{}; ///< what was lost from a damaged file, in one sentence
 };
@@ -36,7 +36,7 @@ Result<std::string> scenarioTextOf(const std::string& path);
 
 /// Reads and prepares a scenario file.
 Result<scenario::parser::PlanPtr>
-planOf(const std::string& path, const std::vector<scenario::parser::Setting>& overrides = {});
+loadPlan(const std::string& path, const std::vector<scenario::parser::Setting>& overrides = {});
 
 /// Opens a .lightcone file, or runs a .scenario.
 Result<Recording> openRecording(const std::string& path, const Progress& = {});
@@ -45,14 +45,14 @@ Result<Recording> openRecording(const std::string& path, const Progress& = {});
 Result<void> saveRecording(const Recording&, const std::string& path, const Progress& = {});
 
 /// The result of repeating a recorded simulation.
-struct Replayed
+struct ReplayResult
 {
-    trace::TracePtr again;
+    trace::TracePtr replayedTrace;
     std::optional<EventId> firstDifference; ///< nothing if both are identical
 };
 
 /// The error says why the run cannot be repeated: it was not simulated, or its protocol is unknown.
-Result<Replayed> replay(const Recording&, const Progress& = {});
+Result<ReplayResult> replay(const Recording&, const Progress& = {});
 
 /// What the function `lightconeFileReader` of a module returns, if the module reads a file format.
 struct FileReader

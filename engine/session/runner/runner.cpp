@@ -18,22 +18,22 @@ using scenario::interpreter::statementOf;
 
 namespace {
 
-thread_local LineFollower lineFollower = nullptr;
+thread_local LineObserver lineFollower = nullptr;
 
 /// The line that waits or is due; after the end, the last one.
 std::size_t runningLineOf(const scenario::parser::Plan& plan,
                           const std::vector<scenario::interpreter::LineState>& states)
 {
-    using Is = scenario::interpreter::LineState::Status;
+    using LineStatus = scenario::interpreter::LineState::Status;
     if (states.empty()) {
         return plan.scenario.cluster.firstLine;
     }
     const auto hasBegun = [](const scenario::interpreter::LineState& state) {
-        return state.status != Is::NotReached;
+        return state.status != LineStatus::NotReached;
     };
     const auto next =
         static_cast<std::size_t>(std::ranges::partition_point(states, hasBegun) - states.begin());
-    const bool waits = next > 0 && states[next - 1].status == Is::Waiting
+    const bool waits = next > 0 && states[next - 1].status == LineStatus::Waiting
         && (statementOf<scenario::parser::RunFor>(plan.lines[next - 1]) != nullptr
             || statementOf<scenario::parser::Until>(plan.lines[next - 1]) != nullptr);
     return plan.lines[waits || next == states.size() ? next - 1 : next].line.position.line;
@@ -56,66 +56,66 @@ scenario::parser::PlanPtr atClusterLine(scenario::parser::PlanPtr plan)
 
 } // namespace
 
-void followLines(LineFollower follower)
+void setLineObserver(LineObserver follower)
 {
     lineFollower = follower;
 }
 
-Runner::Runner(scenario::parser::PlanPtr plan)
+ScenarioRunner::ScenarioRunner(scenario::parser::PlanPtr plan)
     : m_plan(atClusterLine(std::move(plan)))
-    , m_world(*m_plan->protocol, m_plan->setup, m_plan->settings)
+    , m_simulation(*m_plan->protocol, m_plan->setup, m_plan->settings)
     , m_monitor(*m_plan->protocol, m_plan->setup)
-    , m_script(m_plan->lines)
+    , m_interpreter(m_plan->lines)
     , m_interventions(
           std::make_shared<const std::vector<scenario::parser::PlannedLine>>(m_plan->interventions))
     , m_paused(m_plan->setup->members.size(), false)
 {
 
     if (auto mark = punctuationWarning(m_plan->scenario.cluster); !mark.empty()) {
-        m_script.addWarning({m_plan->scenario.cluster.firstLine, {}, std::move(mark)});
+        m_interpreter.addWarning({m_plan->scenario.cluster.firstLine, {}, std::move(mark)});
     }
     if (auto why = whyBugCannotTrigger(*m_plan)) {
-        m_script.addWarning({m_plan->scenario.cluster.firstLine, {}, std::move(*why)});
+        m_interpreter.addWarning({m_plan->scenario.cluster.firstLine, {}, std::move(*why)});
     }
     if (const auto& lines = m_plan->scenario.experiment; !lines.empty()) {
-        m_script.addWarning(
+        m_interpreter.addWarning(
             {lines.front().source.position().line,
              {},
              "this is a single run: only 'lightcone-cli experiment' reads the experiment lines"});
     }
     const RunOutput none;
-    WorldPort port(*this, none);
-    m_script.completeReadyLines(port);
+    SimulationPort port(*this, none);
+    m_interpreter.completeReadyLines(port);
 }
 
-Runner::Runner(scenario::parser::PlanPtr plan, sim::World world,
+ScenarioRunner::ScenarioRunner(scenario::parser::PlanPtr plan, sim::World world,
                analysis::checkers::InvariantMonitor monitor)
     : m_plan(std::move(plan))
-    , m_world(std::move(world))
+    , m_simulation(std::move(world))
     , m_monitor(std::move(monitor))
-    , m_script(m_plan->lines)
+    , m_interpreter(m_plan->lines)
     , m_interventions(std::make_shared<const std::vector<scenario::parser::PlannedLine>>())
     , m_paused(m_plan->setup->members.size(), false)
 {
 }
 
-Runner::Runner(const Runner& other)
+ScenarioRunner::ScenarioRunner(const ScenarioRunner& other)
     : m_plan(other.m_plan)
-    , m_world(other.m_world)
+    , m_simulation(other.m_simulation)
     , m_monitor(other.m_monitor)
-    , m_script(other.m_script)
+    , m_interpreter(other.m_interpreter)
     , m_named(other.m_named)
     , m_awaitsBoots(other.m_awaitsBoots)
     , m_interventions(other.m_interventions)
     , m_nextIntervention(other.m_nextIntervention)
     , m_paused(other.m_paused)
     , m_observed(other.m_observed)
-    , m_moved(other.m_moved)
+    , m_lastEvaluated(other.m_lastEvaluated)
 
 {
 }
 
-std::unique_ptr<Runner> Runner::withPlan(scenario::parser::PlanPtr plan) const
+std::unique_ptr<ScenarioRunner> ScenarioRunner::withPlan(scenario::parser::PlanPtr plan) const
 {
     const auto& acts = plan->interventions;
     const auto ahead = std::ranges::find_if(
@@ -123,110 +123,110 @@ std::unique_ptr<Runner> Runner::withPlan(scenario::parser::PlanPtr plan) const
     const auto done = std::span(*m_interventions).first(m_nextIntervention);
     const auto same = [](const auto& one, const auto& other) { return one.line == other.line; };
     if (!std::equal(acts.begin(), ahead, done.begin(), done.end(), same)
-        || !m_script.canAdopt(plan->lines, now())) {
+        || !m_interpreter.canAdopt(plan->lines, now())) {
         return nullptr;
     }
-    auto run = std::make_unique<Runner>(*this);
-    run->m_script.adopt(plan->lines);
+    auto run = std::make_unique<ScenarioRunner>(*this);
+    run->m_interpreter.adopt(plan->lines);
     run->m_interventions = std::make_shared<const std::vector<scenario::parser::PlannedLine>>(acts);
     run->m_plan = std::move(plan);
     return run;
 }
 
-bool Runner::over() const
+bool ScenarioRunner::isOver() const
 {
-    return m_script.isStopped()
-        || (m_script.isDone() && m_nextIntervention >= m_interventions->size());
+    return m_interpreter.isStopped()
+        || (m_interpreter.isDone() && m_nextIntervention >= m_interventions->size());
 }
 
-bool Runner::booting() const
+bool ScenarioRunner::isBooting() const
 {
-    return now() == Instant{} && m_world.nextDue() == now()
+    return now() == Instant{} && m_simulation.nextDue() == now()
         && std::ranges::any_of(m_plan->setup->members, [this](const node::Member& member) {
-               return !member.spare && m_world.lifeOf(member.id) == trace::Life::NotStarted;
+               return !member.spare && m_simulation.lifeOf(member.id) == trace::Life::NotStarted;
            });
 }
 
-Runner::Next Runner::next(const RunOutput& output) const
+ScenarioRunner::NextStep ScenarioRunner::next(const RunOutput& output) const
 {
     // At the same instant the first candidate wins. Interventions come first, because they were
     // made before anything else happened at their event. Deadlines come last, after all events of
     // that instant.
-    Next best;
-    const auto offer = [&](Next::What what, Instant at, std::size_t which = 0) {
+    NextStep best;
+    const auto offer = [&](NextStep::Kind what, Instant at, std::size_t which = 0) {
         at = std::max(at, now());
-        if (best.what == Next::What::Nothing || at < best.at) {
+        if (best.kind == NextStep::Kind::Nothing || at < best.at) {
             best = {what, at, which};
         }
     };
-    if (const auto end = m_script.waitEnds(now())) {
-        offer(Next::What::Wait, *end);
+    if (const auto end = m_interpreter.waitEnds(now())) {
+        offer(NextStep::Kind::Wait, *end);
     }
     if (m_nextIntervention < m_interventions->size()) {
         const auto& when = *(*m_interventions)[m_nextIntervention].line.when;
         if (when.event == last()) {
             const auto base = when.event ? (*output.history)[when.event].at : Instant{};
-            offer(Next::What::Intervention, base + when.time);
+            offer(NextStep::Kind::Intervention, base + when.time);
         } else if (when.event < last()) {
-            offer(Next::What::Intervention, now());
+            offer(NextStep::Kind::Intervention, now());
         }
     }
-    if (m_script.dueLine(now()) != nullptr && !(m_awaitsBoots && booting())
-        && !m_world.restartsRegion()) {
-        offer(Next::What::Line, now());
+    if (m_interpreter.dueLine(now()) != nullptr && !(m_awaitsBoots && isBooting())
+        && !m_simulation.restartsRegion()) {
+        offer(NextStep::Kind::Line, now());
     }
-    if (const auto due = m_world.nextDue()) {
-        offer(Next::What::Step, *due);
+    if (const auto due = m_simulation.nextDue()) {
+        offer(NextStep::Kind::Step, *due);
     }
-    if (const auto deadline = m_script.deadline(now())) {
-        offer(Next::What::Deadline, deadline->at, deadline->line);
+    if (const auto deadline = m_interpreter.deadline(now())) {
+        offer(NextStep::Kind::Deadline, deadline->at, deadline->line);
     }
     return best;
 }
 
-std::optional<Instant> Runner::nextAt(const RunOutput& output) const
+std::optional<Instant> ScenarioRunner::nextAt(const RunOutput& output) const
 {
     const auto found = next(output);
-    return found.what == Next::What::Nothing ? std::nullopt : std::optional(found.at);
+    return found.kind == NextStep::Kind::Nothing ? std::nullopt : std::optional(found.at);
 }
 
-bool Runner::advance(const RunOutput& output)
+bool ScenarioRunner::advance(const RunOutput& output)
 {
-    tellLine(*m_plan, m_script.lines());
+    tellLine(*m_plan, m_interpreter.lines());
     const auto what = next(output);
-    if (what.what == Next::What::Nothing) {
+    if (what.kind == NextStep::Kind::Nothing) {
         return false;
     }
-    if (what.what != Next::What::Step) {
-        m_world.waitUntil(what.at);
+    if (what.kind != NextStep::Kind::Step) {
+        m_simulation.waitUntil(what.at);
     }
-    WorldPort port(*this, output);
-    switch (what.what) {
-    case Next::What::Wait:
-        m_script.completeReadyLines(port);
+    SimulationPort port(*this, output);
+    switch (what.kind) {
+    case NextStep::Kind::Wait:
+        m_interpreter.completeReadyLines(port);
         return true;
-    case Next::What::Intervention:
+    case NextStep::Kind::Intervention:
         performIntervention(output);
         break;
-    case Next::What::Line:
+    case NextStep::Kind::Line:
         performLine(output);
         break;
-    case Next::What::Deadline:
-        m_script.handleDeadline(what.which, port);
+    case NextStep::Kind::Deadline:
+        m_interpreter.handleDeadline(what.line, port);
         break;
     default:
-        m_world.step(output.sink);
+        m_simulation.step(output.sink);
         break;
     }
-    moved(output);
+    onNewEvents(output);
     return true;
 }
 
 /// Called after new events: runs the checks and queries, then the lines that they allow.
-void Runner::moved(const RunOutput& output)
+void ScenarioRunner::onNewEvents(const RunOutput& output)
 {
     // If a line makes no step or fails, the observation is still that of the previous step.
-    const auto observation = m_world.observation();
+    const auto observation = m_simulation.observation();
     const bool isNew = observation && observation->event > m_observed;
     m_stepped = m_clusterFresh && isNew ? observation->node : NodeId{};
     m_clusterFresh = false;
@@ -238,17 +238,17 @@ void Runner::moved(const RunOutput& output)
             violation.cause = observation->event;
             violation.node = observation->node;
             violation.tag = static_cast<std::uint16_t>(place);
-            const bool done = m_world.apply(violation, {}, output.sink).has_value();
+            const bool done = m_simulation.apply(violation, {}, output.sink).has_value();
             check(done, "an annotation can always be made");
             m_monitor.setRecordedEvent(place, last());
         }
     }
-    WorldPort port(*this, output);
-    m_script.observe(port);
-    m_moved = last();
+    SimulationPort port(*this, output);
+    m_interpreter.observe(port);
+    m_lastEvaluated = last();
 }
 
-const analysis::query::ClusterView& Runner::cluster() const
+const analysis::query::ClusterView& ScenarioRunner::cluster() const
 {
     if (!m_cluster) {
         m_cluster = std::make_unique<analysis::query::RunningCluster>();
@@ -256,50 +256,50 @@ const analysis::query::ClusterView& Runner::cluster() const
         m_stepped = {};
     }
     if (!m_clusterFresh) {
-        m_cluster->update(m_world.sights(), {m_paused.data(), m_paused.size()}, now(), m_stepped);
+        m_cluster->update(m_simulation.sights(), {m_paused.data(), m_paused.size()}, now(), m_stepped);
         m_clusterFresh = true;
         m_stepped = {};
     }
     return *m_cluster;
 }
 
-void Runner::performLine(const RunOutput& output)
+void ScenarioRunner::performLine(const RunOutput& output)
 {
-    const auto& line = *m_script.dueLine(now());
+    const auto& line = *m_interpreter.dueLine(now());
     // An act that needs a running node comes after the first steps of all.
-    if (!m_awaitsBoots && booting()
+    if (!m_awaitsBoots && isBooting()
         && (statementOf<scenario::parser::Let>(line) != nullptr
             || (statementOf<scenario::parser::Act>(line) != nullptr && whyNot(line)))) {
-        m_script.closeQuestion();
+        m_interpreter.closeQuestion();
         m_awaitsBoots = true;
         return;
     }
-    WorldPort port(*this, output);
-    m_script.performLine(port);
+    SimulationPort port(*this, output);
+    m_interpreter.performLine(port);
 }
 
-void Runner::performIntervention(const RunOutput& output)
+void ScenarioRunner::performIntervention(const RunOutput& output)
 {
     const auto& line = (*m_interventions)[m_nextIntervention++];
     const auto failed = [&](std::string why) {
-        m_script.fail(line, analysis::checkers::Verdict::violated(std::move(why), last()));
+        m_interpreter.fail(line, analysis::checkers::Verdict::violated(std::move(why), last()));
     };
-    WorldPort port(*this, output);
+    SimulationPort port(*this, output);
     if (line.line.when->event != last()) {
         failed(fmt::format("'{}' was never executed: no step ends at event {}", toText(line.line),
                            line.line.when->event.value));
     } else if (statementOf<scenario::parser::Stop>(line) != nullptr) {
-        m_script.setStopped(true);
+        m_interpreter.setStopped(true);
     } else if (statementOf<scenario::parser::Act>(line) != nullptr) {
-        if (const auto done = m_script.performAct(line, port); !done) {
+        if (const auto done = m_interpreter.performAct(line, port); !done) {
             failed("cannot " + line.text + ": " + done.error().message);
         }
     } else if (const auto* say = statementOf<scenario::parser::Say>(line)) {
-        m_script.recordNarration(*say, port);
+        m_interpreter.recordNarration(*say, port);
     }
 }
 
-Result<void> Runner::intervene(scenario::parser::PlannedLine line, const RunOutput& output)
+Result<void> ScenarioRunner::intervene(scenario::parser::PlannedLine line, const RunOutput& output)
 {
     const auto* act = std::get_if<scenario::parser::Act>(&line.line.statement);
     if (act == nullptr) {
@@ -310,8 +310,8 @@ Result<void> Runner::intervene(scenario::parser::PlannedLine line, const RunOutp
     const auto base = at ? (*output.history)[at].at : Instant{};
     const auto later = now() - base;
     line.line.position.line = 0; // it is not in the scenario's text
-    WorldPort port(*this, output);
-    if (auto done = m_script.performAct(line, port); !done) {
+    SimulationPort port(*this, output);
+    if (auto done = m_interpreter.performAct(line, port); !done) {
         return done;
     }
     line.line.when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event, later, at};
@@ -321,12 +321,12 @@ Result<void> Runner::intervene(scenario::parser::PlannedLine line, const RunOutp
     m_nextIntervention = interventions.size();
     m_interventions = std::make_shared<const std::vector<scenario::parser::PlannedLine>>(
         std::move(interventions));
-    m_script.setStopped(false);
-    moved(output);
+    m_interpreter.setStopped(false);
+    onNewEvents(output);
     return {};
 }
 
-std::optional<std::string> Runner::whyNot(const scenario::parser::PlannedLine& line) const
+std::optional<std::string> ScenarioRunner::whyNot(const scenario::parser::PlannedLine& line) const
 {
     const auto* act = std::get_if<scenario::parser::Act>(&line.line.statement);
     if (act == nullptr) {
@@ -334,16 +334,16 @@ std::optional<std::string> Runner::whyNot(const scenario::parser::PlannedLine& l
     }
     const auto action =
         actionOf(scenario::parser::withNamesResolved(*act, m_named, m_plan->about),
-                 scenario::parser::BindingContext{m_plan.get(), &cluster(), &m_world});
-    return action ? m_world.whyNot(*action) : action.error().message;
+                 scenario::parser::BindingContext{m_plan.get(), &cluster(), &m_simulation});
+    return action ? m_simulation.whyNot(*action) : action.error().message;
 }
 
-std::vector<analysis::checkers::Verdict> Runner::failures() const
+std::vector<analysis::checkers::Verdict> ScenarioRunner::failures() const
 {
-    auto all = m_script.failures();
+    auto all = m_interpreter.failures();
     for (const auto& each :
          m_monitor.anyViolated() ? m_monitor.checks() : std::vector<analysis::checkers::Check>()) {
-        if (each.verdict.isViolated() && !m_script.expectsViolation(each.card.name)) {
+        if (each.verdict.isViolated() && !m_interpreter.expectsViolation(each.card.name)) {
             all.push_back(
                 analysis::checkers::Verdict::violated(
                     "'" + each.card.name + "' was violated: " + each.verdict.text, each.recorded)
@@ -353,10 +353,10 @@ std::vector<analysis::checkers::Verdict> Runner::failures() const
     return all;
 }
 
-std::vector<scenario::interpreter::RunWarning> Runner::remarks() const
+std::vector<scenario::interpreter::RunWarning> ScenarioRunner::warnings() const
 {
-    auto all = m_script.warnings(over(), &m_world.network(), last());
-    auto lost = lostWritesOf(m_monitor, m_world);
+    auto all = m_interpreter.warnings(isOver(), &m_simulation.network(), last());
+    auto lost = lostWritesOf(m_monitor, m_simulation);
     for (auto& loss : lost.losses) {
         all.push_back({0, loss.at, std::move(loss.text)});
     }

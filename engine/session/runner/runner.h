@@ -34,44 +34,44 @@ using Interventions = std::shared_ptr<const std::vector<scenario::parser::Planne
 /// Executes a scenario: the world, its checks and the position in the lines. A copy is a snapshot;
 /// a copy that continues is a branch. The same plan and interventions always give the same events.
 /// When a line is executed depends only on earlier events, never on when somebody looks.
-class Runner
+class ScenarioRunner
 {
 public:
-    explicit Runner(scenario::parser::PlanPtr);
-    Runner(const Runner&);
-    Runner& operator=(const Runner&) = delete;
+    explicit ScenarioRunner(scenario::parser::PlanPtr);
+    ScenarioRunner(const ScenarioRunner&);
+    ScenarioRunner& operator=(const ScenarioRunner&) = delete;
 
     /// Continues in an existing world, with invariants that have seen its past. The plan has no
     /// lines.
-    Runner(scenario::parser::PlanPtr plan, sim::World world, analysis::checkers::InvariantMonitor monitor);
-    ~Runner() = default;
+    ScenarioRunner(scenario::parser::PlanPtr plan, sim::World world, analysis::checkers::InvariantMonitor monitor);
+    ~ScenarioRunner() = default;
 
     /// A copy that continues with another plan for the same cluster; nullptr unless that plan is
     /// known to make the same events up to here.
-    [[nodiscard]] std::unique_ptr<Runner> withPlan(scenario::parser::PlanPtr) const;
+    [[nodiscard]] std::unique_ptr<ScenarioRunner> withPlan(scenario::parser::PlanPtr) const;
 
     /// Saves time where a run is repeated in which no invariant breaks.
     void dropInvariants() { m_monitor = {}; }
 
     [[nodiscard]] const scenario::parser::Plan& plan() const { return *m_plan; }
     [[nodiscard]] const scenario::parser::PlanPtr& planPtr() const { return m_plan; }
-    [[nodiscard]] const sim::World& world() const { return m_world; }
+    [[nodiscard]] const sim::World& simulation() const { return m_simulation; }
     [[nodiscard]] const analysis::checkers::InvariantMonitor& monitor() const { return m_monitor; }
 
     /// The current nodes, for queries. Valid until the run continues.
     [[nodiscard]] const analysis::query::ClusterView& cluster() const;
 
     /// Whether members have yet to make their first step, at the very beginning of the run.
-    [[nodiscard]] bool booting() const;
+    [[nodiscard]] bool isBooting() const;
 
     /// The newest event; none before the first.
-    [[nodiscard]] EventId last() const { return m_world.last(); }
-    [[nodiscard]] Instant now() const { return m_world.instant(); }
+    [[nodiscard]] EventId last() const { return m_simulation.last(); }
+    [[nodiscard]] Instant now() const { return m_simulation.instant(); }
 
     /// Whether all lines and interventions are done, or a line stopped the run. The world may still
     /// continue.
-    [[nodiscard]] bool over() const;
-    [[nodiscard]] bool isStopped() const { return m_script.isStopped(); }
+    [[nodiscard]] bool isOver() const;
+    [[nodiscard]] bool isStopped() const { return m_interpreter.isStopped(); }
 
     /// When the next event happens; nothing if there will be none.
     [[nodiscard]] std::optional<Instant> nextAt(const RunOutput&) const;
@@ -80,7 +80,7 @@ public:
     bool advance(const RunOutput&);
 
     /// Lets time pass without events; not beyond nextAt().
-    void waitUntil(Instant at) { m_world.waitUntil(at); }
+    void waitUntil(Instant at) { m_simulation.waitUntil(at); }
 
     /// Executes a line that the user entered, and drops later interventions. The error says why it
     /// cannot be done; then nothing has changed.
@@ -102,32 +102,32 @@ public:
     /// One state for each of Plan::lines.
     [[nodiscard]] const std::vector<scenario::interpreter::LineState>& lines() const
     {
-        return m_script.lines();
+        return m_interpreter.lines();
     }
     [[nodiscard]] std::vector<scenario::interpreter::LineReport> report() const
     {
-        return m_script.report(over());
+        return m_interpreter.report(isOver());
     }
 
     /// The line with the newest question, until a later line is executed.
-    [[nodiscard]] std::optional<std::size_t> asked() const { return m_script.openQuestion(); }
-    void answered() { m_script.closeQuestion(); }
+    [[nodiscard]] std::optional<std::size_t> openQuestion() const { return m_interpreter.openQuestion(); }
+    void closeQuestion() { m_interpreter.closeQuestion(); }
 
     /// Skips all lines that are left. Expectations that have begun are still judged, so the run is
     /// that of the scenario without those lines.
-    void leaveScript() { m_script.skipRemainingLines(last()); }
+    void skipRemainingLines() { m_interpreter.skipRemainingLines(last()); }
     [[nodiscard]] const std::optional<scenario::interpreter::ScriptEnd>& scriptEnd() const
     {
-        return m_script.end();
+        return m_interpreter.end();
     }
 
     /// Repeats what another run of the same events did.
-    void leaveScript(const scenario::interpreter::ScriptEnd& end) { m_script.skipRemainingLines(end); }
+    void skipRemainingLines(const scenario::interpreter::ScriptEnd& end) { m_interpreter.skipRemainingLines(end); }
 
     /// The newest text, question or verdict.
     [[nodiscard]] const scenario::interpreter::LessonStop& newestStop() const
     {
-        return m_script.newestStop();
+        return m_interpreter.newestStop();
     }
 
     /// Failed lines, and at the end of the run also invariants that were broken unexpectedly.
@@ -135,29 +135,29 @@ public:
 
     /// The remarks so far, by event. An idle rule has one when it is removed or the scenario is
     /// over. The cost does not depend on the length of the run.
-    [[nodiscard]] std::vector<scenario::interpreter::RunWarning> remarks() const;
+    [[nodiscard]] std::vector<scenario::interpreter::RunWarning> warnings() const;
 
 private:
-    struct Next
+    struct NextStep
     {
-        enum class What : std::uint8_t { Nothing, Wait, Intervention, Line, Step, Deadline };
-        What what = What::Nothing;
+        enum class Kind : std::uint8_t { Nothing, Wait, Intervention, Line, Step, Deadline };
+        Kind kind = Kind::Nothing;
         Instant at{};
-        std::size_t which = 0; ///< for a Deadline: the line
+        std::size_t line = 0; ///< for a Deadline: the line
     };
 
-    class WorldPort;
+    class SimulationPort;
 
-    [[nodiscard]] Next next(const RunOutput&) const;
-    void moved(const RunOutput&);
+    [[nodiscard]] NextStep next(const RunOutput&) const;
+    void onNewEvents(const RunOutput&);
     void performLine(const RunOutput&);
     void performIntervention(const RunOutput&);
 
     scenario::parser::PlanPtr m_plan;
-    sim::World m_world;
+    sim::World m_simulation;
     analysis::checkers::InvariantMonitor m_monitor;
 
-    scenario::interpreter::Interpreter m_script;
+    scenario::interpreter::Interpreter m_interpreter;
     scenario::parser::NamedNodes m_named;
     bool m_awaitsBoots = false; ///< an act needs nodes that have not started yet
 
@@ -166,7 +166,7 @@ private:
     boost::container::small_vector<bool, 16> m_paused;
 
     EventId m_observed{}; ///< the newest step that the invariants were shown
-    EventId m_moved{}; ///< the newest event when the queries were last evaluated
+    EventId m_lastEvaluated{}; ///< the newest event when the queries were last evaluated
 
     mutable std::unique_ptr<analysis::query::RunningCluster> m_cluster;
     mutable bool m_clusterFresh = false;

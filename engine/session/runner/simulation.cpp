@@ -12,7 +12,7 @@
 
 namespace lightcone::session {
 
-EventId SimulationView::momentOf(EventId event) const
+EventId SimulationView::replayTargetOf(EventId event) const
 {
     if (event && (*trace)[event].kind == trace::Kind::Act) {
         return EventId(event.value - 1);
@@ -20,12 +20,12 @@ EventId SimulationView::momentOf(EventId event) const
     return event;
 }
 
-std::unique_ptr<Runner> SimulationView::runAt(EventId event, std::unique_ptr<Runner> from,
+std::unique_ptr<ScenarioRunner> SimulationView::replayTo(EventId event, std::unique_ptr<ScenarioRunner> from,
                                               const std::function<bool()>& stop) const
 {
     const auto frame = keyframes->before(event);
     if (!from || from->last() > event || from->last() < frame->last()) {
-        from = std::make_unique<Runner>(*frame);
+        from = std::make_unique<ScenarioRunner>(*frame);
     }
     from->setInterventions(interventions);
     const RunOutput output{nullptr, trace};
@@ -35,7 +35,7 @@ std::unique_ptr<Runner> SimulationView::runAt(EventId event, std::unique_ptr<Run
             return nullptr;
         }
         if (scriptEnd && from->last() >= scriptEnd->at) {
-            from->leaveScript(*scriptEnd);
+            from->skipRemainingLines(*scriptEnd);
         }
         const bool moved = from->advance(output);
         check(moved, "a run that repeats what its trace holds");
@@ -43,9 +43,9 @@ std::unique_ptr<Runner> SimulationView::runAt(EventId event, std::unique_ptr<Run
     return from;
 }
 
-StatePtr SimulationView::stateAt(EventId event, const Runner& run) const
+StatePtr SimulationView::stateAt(EventId event, const ScenarioRunner& run) const
 {
-    auto state = std::make_shared<trace::ClusterState>(run.world().state());
+    auto state = std::make_shared<trace::ClusterState>(run.simulation().state());
     state->event = event;
     state->now = event ? (*trace)[event].at : Instant{};
     // Messages that the rest of the step sends have not left yet.
@@ -53,31 +53,31 @@ StatePtr SimulationView::stateAt(EventId event, const Runner& run) const
     return state;
 }
 
-Simulation::Simulation(const scenario::parser::PlanPtr& plan)
+TracedSimulation::TracedSimulation(const scenario::parser::PlanPtr& plan)
     : m_trace(std::make_shared<trace::Trace>(plan->about))
     , m_lanes(m_trace->lanes(), plan->protocol->card().state)
-    , m_run(std::make_unique<Runner>(plan))
+    , m_run(std::make_unique<ScenarioRunner>(plan))
 {
     m_keyframes =
-        std::make_shared<Keyframes<Runner>>(m_run->last(), std::make_shared<const Runner>(*m_run));
-    m_trace->annotations().put(readMarks(plan->scenario.text).annotations);
+        std::make_shared<Keyframes<ScenarioRunner>>(m_run->last(), std::make_shared<const ScenarioRunner>(*m_run));
+    m_trace->annotations().put(readMetadata(plan->scenario.text).annotations);
 }
 
-Simulation::Simulation(const trace::Trace& past, std::unique_ptr<Runner> at, std::string origin)
+TracedSimulation::TracedSimulation(const trace::Trace& past, std::unique_ptr<ScenarioRunner> at, std::string origin)
     : m_trace(past.fork(at->last(), std::move(origin)))
     , m_lanes(m_trace->lanes(), at->plan().protocol->card().state)
     , m_keyframes(
-          std::make_shared<Keyframes<Runner>>(at->last(), std::make_shared<const Runner>(*at)))
+          std::make_shared<Keyframes<ScenarioRunner>>(at->last(), std::make_shared<const ScenarioRunner>(*at)))
     , m_run(std::move(at))
     , m_inherited(m_run->last())
 {
 }
 
-Simulation::Simulation(const SimulationView& from, std::unique_ptr<Runner> at, std::string origin)
+TracedSimulation::TracedSimulation(const SimulationView& from, std::unique_ptr<ScenarioRunner> at, std::string origin)
     : m_trace(from.trace->fork(at->last(), std::move(origin)))
     , m_lanes(m_trace->lanes(), at->plan().protocol->card().state)
     , m_keyframes(from.keyframes->fork(at->last()))
-    , m_run(std::make_unique<Runner>(*at)) // without its caches for the other trace
+    , m_run(std::make_unique<ScenarioRunner>(*at)) // without its caches for the other trace
     , m_inherited(from.inherited)
 {
     auto done = *m_run->interventions();
@@ -86,7 +86,7 @@ Simulation::Simulation(const SimulationView& from, std::unique_ptr<Runner> at, s
         std::make_shared<const std::vector<scenario::parser::PlannedLine>>(std::move(done)));
 }
 
-SimulationView Simulation::view() const
+SimulationView TracedSimulation::view() const
 {
     recordLosses();
     return {m_trace,
@@ -99,10 +99,10 @@ SimulationView Simulation::view() const
 }
 
 /// The world does not know what the clients of an inherited past were told, so those losses stay.
-void Simulation::recordLosses() const
+void TracedSimulation::recordLosses() const
 {
     auto losses = m_trace->losses().upTo(m_inherited);
-    auto own = lostWritesOf(m_run->monitor(), m_run->world());
+    auto own = lostWritesOf(m_run->monitor(), m_run->simulation());
     for (auto& loss : own.losses) {
         if (loss.at > m_inherited) {
             losses.push_back(std::move(loss));
@@ -111,13 +111,13 @@ void Simulation::recordLosses() const
     m_trace->losses().assign(std::move(losses));
 }
 
-bool Simulation::advance()
+bool TracedSimulation::advance()
 {
     const auto before = m_run->last();
     const bool moved = m_run->advance(output());
-    watchLanes(before);
+    recordLanes(before);
     // A keyframe at the event where the script was left must still have the script.
-    if (m_run->last() > before && m_run->last() >= m_paidFor && m_keyframes->isDue(m_run->last())) {
+    if (m_run->last() > before && m_run->last() >= m_nextKeyframeAt && m_keyframes->isDue(m_run->last())) {
         addKeyframe();
     }
     return moved;
@@ -126,28 +126,28 @@ bool Simulation::advance()
 /// A copy of the run grows with the nodes' states, the scenario's lines and the queued requests.
 /// Larger copies lie further apart, so that their cost for each event does not grow. The distance
 /// stays a small part of the run, because a search for a state repeats it.
-void Simulation::addKeyframe()
+void TracedSimulation::addKeyframe()
 {
     constexpr std::uint64_t bytesForAnEvent = 64;
     constexpr std::uint64_t minParts = 8;
-    const auto states = encodedSize(m_run->world().sights()) + m_run->world().bytesBesideMembers();
+    const auto states = encodedSize(m_run->simulation().sights()) + m_run->simulation().bytesBesideMembers();
     const auto bytes = states + m_run->lines().size() * sizeof(scenario::interpreter::LineState)
-        + m_run->world().openRequests() * sizeof(node::Client::Operation);
+        + m_run->simulation().openRequests() * sizeof(node::Client::Operation);
     const auto last = m_run->last();
-    m_keyframes->add(last, std::make_shared<const Runner>(*m_run), states);
-    m_paidFor = EventId(last.value + std::min(bytes / bytesForAnEvent, last.value / minParts));
+    m_keyframes->add(last, std::make_shared<const ScenarioRunner>(*m_run), states);
+    m_nextKeyframeAt = EventId(last.value + std::min(bytes / bytesForAnEvent, last.value / minParts));
 }
 
-Result<void> Simulation::intervene(scenario::parser::PlannedLine line)
+Result<void> TracedSimulation::intervene(scenario::parser::PlannedLine line)
 {
     const auto before = m_run->last();
     auto done = m_run->intervene(std::move(line), output());
-    watchLanes(before);
+    recordLanes(before);
     return done;
 }
 
 /// Records how the nodes' lanes look after the newest events.
-void Simulation::watchLanes(EventId before)
+void TracedSimulation::recordLanes(EventId before)
 {
     using trace::Kind;
     for (auto number = before.value + 1; number <= m_run->last().value; ++number) {
@@ -166,7 +166,7 @@ void Simulation::watchLanes(EventId before)
         if (!trace::isStep(event)) {
             continue;
         }
-        for (const auto& sight : m_run->world().sights()) {
+        for (const auto& sight : m_run->simulation().sights()) {
             if (sight.id == event.node && sight.node != nullptr) {
                 m_lanes.stepped(EventId(number), sight.id, sight.node->field(m_lanes.roleField()),
                                 sight.node->field(m_lanes.epochField()));
@@ -175,16 +175,16 @@ void Simulation::watchLanes(EventId before)
     }
 }
 
-std::unique_ptr<Simulation> openedSimulation(const scenario::parser::PlanPtr& plan)
+std::unique_ptr<TracedSimulation> openedSimulation(const scenario::parser::PlanPtr& plan)
 {
-    auto simulation = std::make_unique<Simulation>(plan);
-    const auto opensAt = readMarks(plan->scenario.text).opensAt;
+    auto simulation = std::make_unique<TracedSimulation>(plan);
+    const auto opensAt = readMetadata(plan->scenario.text).opensAt;
     const auto& run = simulation->run();
     const auto ends = [&] {
         return run.last() >= opensAt && run.interventionsDone() == run.interventions()->size();
     };
     while (opensAt && !ends() && run.last() < lastMarkedEvent && simulation->advance()) {
-        simulation->answered();
+        simulation->closeQuestion();
     }
     return simulation;
 }
@@ -201,11 +201,11 @@ std::string scenarioOf(const scenario::parser::Plan& plan, const SimulationView&
         left.when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event};
     }
     // Leaving the script also leaves out the end of each fault that still lasts.
-    std::unique_ptr<Runner> run;
+    std::unique_ptr<ScenarioRunner> run;
     for (std::size_t i = 0; view.scriptEnd && i < view.scriptEnd->line; ++i) {
         if (const auto& line = plan.lines[i].line; line.length) {
             if (!run) {
-                run = view.runAt(end);
+                run = view.replayTo(end);
             }
             if (!run->lines()[i].decidedAt) {
                 script.text = withoutFaultDuration(script.text, line);
@@ -220,9 +220,9 @@ std::string scenarioOf(const scenario::parser::Plan& plan, const SimulationView&
         }
     }
     text += fmt::format("at #{} stop\n", end.value);
-    auto marks = marksOf(*view.trace, interventions, end);
+    auto marks = metadataOf(*view.trace, interventions, end);
     marks.release = node::hasReleases(plan.about.card) ? node::knownReleases().back() : "";
-    return withMarks(text, marks);
+    return withMetadata(text, marks);
 }
 
 } // namespace lightcone::session

@@ -18,7 +18,7 @@ namespace lightcone::session {
 struct SimulationView
 {
     trace::TracePtr trace{};
-    std::shared_ptr<const Keyframes<Runner>> keyframes{};
+    std::shared_ptr<const Keyframes<ScenarioRunner>> keyframes{};
     Interventions interventions{};
     std::uint64_t events = 0; ///< the number of events whose interventions are known
     const scenario::parser::Plan* plan = nullptr; ///< lives as long as the keyframes
@@ -27,31 +27,31 @@ struct SimulationView
 
     /// The run at the end of the step that makes this event. `from`, if given and early enough,
     /// shortens the way. nullptr if stop() returned true.
-    [[nodiscard]] std::unique_ptr<Runner> runAt(
-        EventId, std::unique_ptr<Runner> from = nullptr,
+    [[nodiscard]] std::unique_ptr<ScenarioRunner> replayTo(
+        EventId, std::unique_ptr<ScenarioRunner> from = nullptr,
         const std::function<bool()>& stop = [] { return false; }) const;
 
     /// The state right after this event. The run must come from runAt() for the same event.
-    [[nodiscard]] StatePtr stateAt(EventId, const Runner&) const;
+    [[nodiscard]] StatePtr stateAt(EventId, const ScenarioRunner&) const;
 
     /// The event up to which a run must be repeated. An act is shown before its consequences.
-    [[nodiscard]] EventId momentOf(EventId) const;
+    [[nodiscard]] EventId replayTargetOf(EventId) const;
 };
 
 /// The history of a branch: its run, its trace and its keyframes.
-class Simulation
+class TracedSimulation
 {
 public:
     /// Starts a new run.
-    explicit Simulation(const scenario::parser::PlanPtr&);
+    explicit TracedSimulation(const scenario::parser::PlanPtr&);
 
     /// Continues a run of another kind: the trace up to `at` is kept but cannot be repeated here.
-    Simulation(const trace::Trace& past, std::unique_ptr<Runner> at, std::string origin);
+    TracedSimulation(const trace::Trace& past, std::unique_ptr<ScenarioRunner> at, std::string origin);
 
     /// Shares everything up to that moment with another branch.
-    Simulation(const SimulationView&, std::unique_ptr<Runner> at, std::string origin);
+    TracedSimulation(const SimulationView&, std::unique_ptr<ScenarioRunner> at, std::string origin);
 
-    [[nodiscard]] const Runner& run() const { return *m_run; }
+    [[nodiscard]] const ScenarioRunner& run() const { return *m_run; }
     [[nodiscard]] RunOutput output() const { return {m_trace.get(), m_trace}; }
 
     /// Hands the run so far to its readers. The trace's losses are brought up to date here, so that
@@ -63,8 +63,8 @@ public:
     bool advance();
     void waitUntil(Instant at) { m_run->waitUntil(at); }
     Result<void> intervene(scenario::parser::PlannedLine);
-    void answered() { m_run->answered(); }
-    void leaveScript() { m_run->leaveScript(); }
+    void closeQuestion() { m_run->closeQuestion(); }
+    void skipRemainingLines() { m_run->skipRemainingLines(); }
 
     /// Replaces the interventions; those that are done must stay.
     void setInterventions(std::vector<scenario::parser::PlannedLine> all)
@@ -77,20 +77,20 @@ public:
 private:
     void addKeyframe();
     void recordLosses() const;
-    void watchLanes(EventId before);
+    void recordLanes(EventId before);
 
     std::shared_ptr<trace::Trace> m_trace;
     trace::LaneRecorder m_lanes;
-    std::shared_ptr<Keyframes<Runner>> m_keyframes;
-    std::unique_ptr<Runner> m_run;
+    std::shared_ptr<Keyframes<ScenarioRunner>> m_keyframes;
+    std::unique_ptr<ScenarioRunner> m_run;
     EventId m_inherited{};
-    EventId m_paidFor{}; ///< the event from which another keyframe is worth its cost
+    EventId m_nextKeyframeAt{}; ///< the event from which another keyframe is worth its cost
 };
 
 /// The scenario with all interventions, notes and arrows of the branch; it replays the run.
 std::string scenarioOf(const scenario::parser::Plan&, const SimulationView&);
 
 /// A new run. If the scenario names an event at which it opens, the run is already at its end.
-std::unique_ptr<Simulation> openedSimulation(const scenario::parser::PlanPtr&);
+std::unique_ptr<TracedSimulation> openedSimulation(const scenario::parser::PlanPtr&);
 
 } // namespace lightcone::session

@@ -21,7 +21,7 @@ public:
     {
     }
 
-    void step(const Runner& run, EventId first, EventId last)
+    void step(const ScenarioRunner& run, EventId first, EventId last)
     {
         // An act is shown before its consequences; they appear with the next event.
         const bool act = (*m_trace)[first].kind == Kind::Act;
@@ -30,17 +30,17 @@ public:
         tell(run, shown, last);
     }
 
-    void everything(const Runner& run, EventId at)
+    void everything(const ScenarioRunner& run, EventId at)
     {
-        m_touched = run.world().everyone();
+        m_touched = run.simulation().everyone();
         m_network = true;
         tell(run, at, at);
     }
 
 private:
-    void tell(const Runner& run, EventId shown, EventId last)
+    void tell(const ScenarioRunner& run, EventId shown, EventId last)
     {
-        const auto sights = run.world().sights();
+        const auto sights = run.simulation().sights();
         const bool details = m_recorder->needsDetails();
         for (const auto node : m_touched) {
             if (!details && isClient(node)) {
@@ -48,18 +48,18 @@ private:
             }
             const auto sight = std::ranges::find(sights, node, &node::Sight::id);
             if (sight != sights.end() && sight->node != nullptr) {
-                auto condition = details ? run.world().conditionOf(node) : trace::NodeState{node};
-                condition.life = run.world().lifeOf(node);
+                auto condition = details ? run.simulation().conditionOf(node) : trace::NodeState{node};
+                condition.life = run.simulation().lifeOf(node);
                 m_recorder->machine(shown, condition, run.plan().protocol->card().state,
                                     sight->node->object());
                 continue;
             }
             m_bytes.clear();
-            const auto shape = run.world().encodeState(node, m_bytes);
-            m_recorder->recordNode(shown, run.world().conditionOf(node), shape, m_bytes);
+            const auto shape = run.simulation().encodeState(node, m_bytes);
+            m_recorder->recordNode(shown, run.simulation().conditionOf(node), shape, m_bytes);
         }
         if (m_network) {
-            const auto state = run.world().networkState();
+            const auto state = run.simulation().networkState();
             m_recorder->recordLinks(shown, state.links);
             m_recorder->rules(shown, state.rules);
             tellFlights(state.flights, shown, last);
@@ -115,9 +115,9 @@ public:
     }
 
     /// `run` must continue the run of the previous call, or a copy of that run.
-    void follow(const Runner& run)
+    void follow(const ScenarioRunner& run)
     {
-        const auto sights = run.world().sights();
+        const auto sights = run.simulation().sights();
         const auto last = std::min(run.last(), EventId(m_trace->size()));
         std::set<NodeId> touched;
         if (!m_sights.empty()) { // the first call reports all members, and reads no event
@@ -159,7 +159,7 @@ SimulationStates::SimulationStates(SimulationView view)
 
 trace::ClusterState SimulationStates::at(EventId event) const
 {
-    const auto run = m_view.runAt(m_view.momentOf(event));
+    const auto run = m_view.replayTo(m_view.replayTargetOf(event));
     return *m_view.stateAt(event, *run);
 }
 
@@ -167,10 +167,10 @@ void SimulationStates::visit(
     std::span<const EventId> events,
     const std::function<bool(EventId, const trace::ClusterState&)>& see) const
 {
-    std::unique_ptr<Runner> run;
+    std::unique_ptr<ScenarioRunner> run;
     for (const auto event : events) {
-        if (!run || run->last() < m_view.momentOf(event)) {
-            run = m_view.runAt(m_view.momentOf(event), std::move(run));
+        if (!run || run->last() < m_view.replayTargetOf(event)) {
+            run = m_view.replayTo(m_view.replayTargetOf(event), std::move(run));
         }
         if (!see(event, *m_view.stateAt(event, *run))) {
             return;
@@ -182,11 +182,11 @@ void SimulationStates::visitFields(
     std::span<const EventId> events,
     const std::function<bool(EventId, const trace::MemberFields&)>& see) const
 {
-    std::unique_ptr<Runner> run;
+    std::unique_ptr<ScenarioRunner> run;
     RunFields fields(*m_view.trace);
     for (const auto event : events) {
-        if (!run || run->last() < m_view.momentOf(event)) {
-            run = m_view.runAt(m_view.momentOf(event), std::move(run));
+        if (!run || run->last() < m_view.replayTargetOf(event)) {
+            run = m_view.replayTo(m_view.replayTargetOf(event), std::move(run));
         }
         fields.follow(*run);
         if (!see(event, fields)) {
@@ -198,7 +198,7 @@ void SimulationStates::visitFields(
 void SimulationStates::tell(EventId first, EventId last, trace::StateRecorder& recorder) const
 {
     const EventId before(first.value - 1);
-    auto run = m_view.runAt(before);
+    auto run = m_view.replayTo(before);
     bool violated = false;
     trace::forEach(*m_view.trace, first, std::min(last, EventId(m_view.events)),
                    [&](EventId, const trace::Event& event) {
@@ -213,7 +213,7 @@ void SimulationStates::tell(EventId first, EventId last, trace::StateRecorder& r
     while (run->last() < last) {
         const EventId next(run->last().value + 1);
         if (m_view.scriptEnd && run->last() >= m_view.scriptEnd->at) {
-            run->leaveScript(*m_view.scriptEnd);
+            run->skipRemainingLines(*m_view.scriptEnd);
         }
         if (!run->advance(output)) {
             break;
@@ -221,7 +221,7 @@ void SimulationStates::tell(EventId first, EventId last, trace::StateRecorder& r
         teller.step(*run, next, std::min(run->last(), last));
     }
     // The trace does not contain the arrival of messages that are still under way.
-    for (const auto& flight : run->world().networkState().flights) {
+    for (const auto& flight : run->simulation().networkState().flights) {
         if (flight.message <= last) {
             recorder.recordFlight(last, flight.message, flight.due, flight.held);
         }

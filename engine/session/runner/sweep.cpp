@@ -16,7 +16,7 @@ namespace lightcone::session {
 namespace {
 
 /// A moment of the undisturbed run at which a node could crash.
-struct Moment
+struct CrashPoint
 {
     EventId after{};
     EventId event{}; ///< the event of the last step, for the report
@@ -24,27 +24,27 @@ struct Moment
 };
 
 /// Measures a run while it runs.
-class Gauge
+class SweepMeter
 {
 public:
-    explicit Gauge(const SweepRequest& request)
+    explicit SweepMeter(const SweepRequest& request)
         : m_request(&request)
-        , m_held(request.whiles.size(), false)
-        , m_lasted(request.whiles.size())
+        , m_held(request.durationColumns.size(), false)
+        , m_lasted(request.durationColumns.size())
     {
     }
 
-    void sample(const Runner& run)
+    void sample(const ScenarioRunner& run)
     {
         for (std::size_t i = 0; i < m_held.size(); ++i) {
             m_lasted[i] += m_held[i] ? run.now() - m_since : Duration{};
-            m_held[i] = holds(m_request->whiles[i], run);
+            m_held[i] = holds(m_request->durationColumns[i], run);
         }
         m_since = run.now();
     }
 
     /// Whether a column's question holds now.
-    bool holds(const SweepColumn& column, const Runner& run)
+    bool holds(const SweepColumn& column, const ScenarioRunner& run)
     {
         const auto answer = column.query.evaluateOn(run.cluster());
         if (!answer && !m_problem) {
@@ -72,13 +72,13 @@ void count(const trace::Trace& trace, SweepRow& row)
     const describe::NodeNames names = trace.about().names();
     for (const auto& request : analysis::requests::RequestModel(trace).requests()) {
         if (request.isDone() && trace[request.end].payload) {
-            row.answers.push_back(describe::brief(trace[request.end].payload->describe(), names));
+            row.outcomes.push_back(describe::brief(trace[request.end].payload->describe(), names));
         } else {
-            row.answers.emplace_back(request.isOpen() ? "no answer"
+            row.outcomes.emplace_back(request.isOpen() ? "no answer"
                                                       : describe::nameOf(request.answer));
         }
     }
-    bool counts = row.answers.empty();
+    bool counts = row.outcomes.empty();
     trace::forEach(trace, EventId(1), EventId(trace.size()), [&](EventId, const auto& event) {
         using trace::Kind;
         if (event.kind == Kind::Request) {
@@ -105,14 +105,14 @@ public:
 
     Result<std::vector<SweepRow>> run()
     {
-        const auto crash = readAct(*m_plan, "crash " + m_request->who);
+        const auto crash = readAct(*m_plan, "crash " + m_request->target);
         if (!crash) {
             return fail("no node to crash: " + crash.error().message);
         }
         std::vector<SweepRow> rows;
-        std::vector<Moment> moments;
+        std::vector<CrashPoint> moments;
         {
-            Simulation simulation(m_plan);
+            TracedSimulation simulation(m_plan);
             auto row = undisturbed(simulation,
                                    std::get<scenario::parser::Act>(crash->line.statement), moments);
             if (!row) {
@@ -126,12 +126,12 @@ public:
                 row.victim = moment.victim;
                 row.after = moment.after;
                 row.at = event.at;
-                row.what = formatter.name(event.node) + " " + formatter.sentence(event);
+                row.eventText = formatter.name(event.node) + " " + formatter.sentence(event);
                 rows.push_back(std::move(row));
             }
         }
         if (moments.empty()) {
-            return fail("no crash point was found: " + m_request->who + " takes no step");
+            return fail("no crash point was found: " + m_request->target + " takes no step");
         }
         for (std::size_t i = 1; i < rows.size(); ++i) {
             m_work->describe(
@@ -147,20 +147,20 @@ public:
     }
 
 private:
-    Result<SweepRow> undisturbed(Simulation& simulation, const scenario::parser::Act& crash,
-                                 std::vector<Moment>& moments) const
+    Result<SweepRow> undisturbed(TracedSimulation& simulation, const scenario::parser::Act& crash,
+                                 std::vector<CrashPoint>& moments) const
     {
-        Gauge gauge(*m_request);
+        SweepMeter gauge(*m_request);
         std::optional<std::size_t> firstAsked;
-        std::optional<Moment> early; // a request that came before the nodes had started
-        while (!simulation.run().over()) {
+        std::optional<CrashPoint> early; // a request that came before the nodes had started
+        while (!simulation.run().isOver()) {
             const auto before = simulation.run().last();
             if (!simulation.advance()) {
                 break;
             }
             gauge.sample(simulation.run());
             if (early) {
-                if (!simulation.run().booting()) {
+                if (!simulation.run().isBooting()) {
                     add(moments, simulation.run(), early->event, early->victim);
                     early.reset();
                 }
@@ -178,7 +178,7 @@ private:
             }
             if (!firstAsked && (*simulation.trace())[*reported].kind == trace::Kind::Request) {
                 firstAsked = moments.size();
-                if (simulation.run().booting()) {
+                if (simulation.run().isBooting()) {
                     early = {{}, *reported, victim->node};
                     continue;
                 }
@@ -195,9 +195,9 @@ private:
     }
 
     /// Adds the present moment, if the node can crash now.
-    static void add(std::vector<Moment>& moments, const Runner& run, EventId event, NodeId victim)
+    static void add(std::vector<CrashPoint>& moments, const ScenarioRunner& run, EventId event, NodeId victim)
     {
-        if (!run.world().whyNot(sim::Crash{victim})) {
+        if (!run.simulation().whyNot(sim::Crash{victim})) {
             moments.push_back({run.last(), event, victim});
         }
     }
@@ -220,8 +220,8 @@ private:
 
     Result<void> disturbed(SweepRow& row) const
     {
-        Simulation simulation(m_plan);
-        Gauge gauge(*m_request);
+        TracedSimulation simulation(m_plan);
+        SweepMeter gauge(*m_request);
         while (simulation.run().last() < row.after && simulation.advance()) {
             gauge.sample(simulation.run());
         }
@@ -230,8 +230,8 @@ private:
             return done;
         }
         gauge.sample(simulation.run());
-        if (m_request->down > Duration::zero()) {
-            goOn(simulation, gauge, simulation.run().now() + m_request->down);
+        if (m_request->downtime > Duration::zero()) {
+            advanceUntil(simulation, gauge, simulation.run().now() + m_request->downtime);
             const auto restart = readAct(*m_plan, "restart " + name);
             if (restart && !simulation.run().whyNot(*restart)) {
                 if (auto done = act(simulation, "restart " + name); !done) {
@@ -240,19 +240,19 @@ private:
                 gauge.sample(simulation.run());
             }
         }
-        while (!simulation.run().over() && simulation.advance()) {
+        while (!simulation.run().isOver() && simulation.advance()) {
             gauge.sample(simulation.run());
         }
         return finish(simulation, gauge, row);
     }
 
-    Result<void> act(Simulation& simulation, const std::string& text) const
+    Result<void> act(TracedSimulation& simulation, const std::string& text) const
     {
         auto line = readAct(*m_plan, text);
         return line ? simulation.intervene(std::move(*line)) : line.error();
     }
 
-    static void goOn(Simulation& simulation, Gauge& gauge, Instant until)
+    static void advanceUntil(TracedSimulation& simulation, SweepMeter& gauge, Instant until)
     {
         for (auto next = simulation.nextAt(); next && *next <= until; next = simulation.nextAt()) {
             if (!simulation.advance()) {
@@ -263,13 +263,13 @@ private:
         simulation.waitUntil(until);
     }
 
-    Result<void> finish(Simulation& simulation, Gauge& gauge, SweepRow& row) const
+    Result<void> finish(TracedSimulation& simulation, SweepMeter& gauge, SweepRow& row) const
     {
-        goOn(simulation, gauge, simulation.run().now() + m_request->settle);
+        advanceUntil(simulation, gauge, simulation.run().now() + m_request->settle);
         gauge.sample(simulation.run());
-        row.whiles = gauge.lasted();
-        for (const auto& column : m_request->ends) {
-            row.ends.push_back(gauge.holds(column, simulation.run()));
+        row.durations = gauge.lasted();
+        for (const auto& column : m_request->endColumns) {
+            row.endValues.push_back(gauge.holds(column, simulation.run()));
         }
         row.failures = simulation.run().failures();
         count(*simulation.trace(), row);

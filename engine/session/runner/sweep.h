@@ -25,11 +25,11 @@ Result<SweepColumn> sweepColumn(const scenario::parser::Plan&, std::string_view 
 /// Repeats a scenario, each time with a crash at another moment.
 struct SweepRequest
 {
-    std::string who; ///< as in a scenario: a node's name, a role, or a query in parentheses
-    Duration down = std::chrono::milliseconds(500); ///< the time until it restarts; zero: never
+    std::string target; ///< as in a scenario: a node's name, a role, or a query in parentheses
+    Duration downtime = std::chrono::milliseconds(500); ///< the time until it restarts; zero: never
     Duration settle = std::chrono::seconds(2); ///< how long the run continues after its last line
-    std::vector<SweepColumn> whiles{}; ///< measures how long each one held
-    std::vector<SweepColumn> ends{}; ///< whether each one holds at the end
+    std::vector<SweepColumn> durationColumns{}; ///< measures how long each one held
+    std::vector<SweepColumn> endColumns{}; ///< whether each one holds at the end
 };
 
 /// The result of one run. Messages and writes count from the first request on.
@@ -38,10 +38,10 @@ struct SweepRow
     NodeId victim{}; ///< none: no node crashed
     EventId after{}; ///< the event right before the crash
     Instant at{};
-    std::string what{}; ///< that event in words: "tm1 hears from p1: VoteYes 1"
-    std::vector<std::string> answers{}; ///< how the clients' operations ended, in order
-    std::vector<Duration> whiles{};
-    std::vector<bool> ends{};
+    std::string eventText{}; ///< that event in words: "tm1 hears from p1: VoteYes 1"
+    std::vector<std::string> outcomes{}; ///< how the clients' operations ended, in order
+    std::vector<Duration> durations{};
+    std::vector<bool> endValues{};
     std::uint64_t messages = 0;
     std::uint64_t forcedWrites = 0;
     std::vector<analysis::checkers::Verdict> failures{};

@@ -24,10 +24,10 @@ struct RequestLine
     bool begun = false; ///< a client has started one of its requests
 };
 
-class Unanswered
+class UnservedRequestFinder
 {
 public:
-    Unanswered(const Runner& run, const trace::Trace& trace)
+    UnservedRequestFinder(const ScenarioRunner& run, const trace::Trace& trace)
         : m_run(&run)
         , m_trace(&trace)
     {
@@ -44,7 +44,7 @@ public:
         }
     }
 
-    std::vector<Unserved> find()
+    std::vector<UnservedRequest> find()
     {
         const analysis::requests::RequestModel model(*m_trace);
         for (const auto& request : model.ended()) {
@@ -55,11 +55,11 @@ public:
         }
         for (const auto& [act, asking] : m_requestLines) {
             if (!asking.begun && !asking.isLoad) {
-                count(act, {Unserved::How::Waiting}, act,
+                count(act, {UnservedRequest::Outcome::Queued}, act,
                       "its client was busy with an older request when the run ended");
             }
         }
-        std::ranges::sort(m_found, {}, &Unserved::event);
+        std::ranges::sort(m_found, {}, &UnservedRequest::event);
         return std::move(m_found);
     }
 
@@ -103,16 +103,16 @@ private:
         if (request.isOpen()) {
             if (!asking->second.isLoad
                 || m_run->now() - request.begun > m_run->plan().settings.client().timeout) {
-                count(act, {Unserved::How::Open}, request.begin,
+                count(act, {UnservedRequest::Outcome::Pending}, request.begin,
                       "no node had responded when the run ended");
             }
         } else if (request.outcome != analysis::requests::Outcome::Succeeded) {
-            Unserved unserved;
-            unserved.how = request.isDone()               ? Unserved::How::Failed
-                : request.answer == node::Answer::Refused ? Unserved::How::Refused
-                : request.hasResponse()                    ? Unserved::How::Redirected
-                                                          : Unserved::How::Unknown;
-            unserved.by = request.responder ? m_trace->about().nameOf(request.responder) : std::string();
+            UnservedRequest unserved;
+            unserved.outcome = request.isDone()               ? UnservedRequest::Outcome::Failed
+                : request.answer == node::Answer::Refused ? UnservedRequest::Outcome::Refused
+                : request.hasResponse()                    ? UnservedRequest::Outcome::Redirected
+                                                          : UnservedRequest::Outcome::TimedOut;
+            unserved.responder = request.responder ? m_trace->about().nameOf(request.responder) : std::string();
             auto why = whyOf(request.answer, (*m_trace)[request.end]);
             if (request.isDone()) {
                 unserved.failure = m_trace->about().card.pictures.failures[request.failure].words;
@@ -143,12 +143,12 @@ private:
         return describe::brief(event.payload->describe(), m_trace->about().names());
     }
 
-    void count(EventId act, Unserved unserved, EventId event, std::string why)
+    void count(EventId act, UnservedRequest unserved, EventId event, std::string why)
     {
         // Replies differ in their values, so failures are alike by their word.
         const auto& likeness = unserved.failure.empty() ? why : unserved.failure;
         const auto [known, isNew] =
-            m_groups.try_emplace({act, unserved.how, unserved.by, likeness}, m_found.size());
+            m_groups.try_emplace({act, unserved.outcome, unserved.responder, likeness}, m_found.size());
         if (!isNew) {
             auto& group = m_found[known->second];
             ++group.operations;
@@ -163,18 +163,18 @@ private:
         m_found.push_back(std::move(unserved));
     }
 
-    const Runner* m_run;
+    const ScenarioRunner* m_run;
     const trace::Trace* m_trace;
     std::map<EventId, RequestLine> m_requestLines;
-    std::map<std::tuple<EventId, Unserved::How, std::string, std::string>, std::size_t> m_groups;
-    std::vector<Unserved> m_found;
+    std::map<std::tuple<EventId, UnservedRequest::Outcome, std::string, std::string>, std::size_t> m_groups;
+    std::vector<UnservedRequest> m_found;
 };
 
 } // namespace
 
-std::vector<Unserved> unservedOf(const Runner& run, const trace::Trace& trace)
+std::vector<UnservedRequest> unservedRequestsOf(const ScenarioRunner& run, const trace::Trace& trace)
 {
-    return Unanswered(run, trace).find();
+    return UnservedRequestFinder(run, trace).find();
 }
 
 } // namespace lightcone::session

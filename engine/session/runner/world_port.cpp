@@ -29,12 +29,12 @@ std::optional<Bytes> forgettable(const sim::World& world, const sim::Action& act
 } // namespace
 
 /// A step, or what an act did.
-EventId Runner::WorldPort::newestChange() const
+EventId ScenarioRunner::SimulationPort::newestChange() const
 {
-    if (m_runner.m_observed > m_runner.m_moved) {
+    if (m_runner.m_observed > m_runner.m_lastEvaluated) {
         return m_runner.m_observed;
     }
-    for (auto id = m_runner.m_moved.value + 1; m_output.history && id < last().value; ++id) {
+    for (auto id = m_runner.m_lastEvaluated.value + 1; m_output.history && id < last().value; ++id) {
         if ((*m_output.history)[EventId(id)].kind != trace::Kind::Act) {
             return EventId(id);
         }
@@ -43,7 +43,7 @@ EventId Runner::WorldPort::newestChange() const
 }
 
 std::shared_ptr<const scenario::pacing::Focus>
-Runner::WorldPort::focusOf(const scenario::parser::PlannedLine& line, EventId after)
+ScenarioRunner::SimulationPort::focusOf(const scenario::parser::PlannedLine& line, EventId after)
 {
     const auto* say = scenario::interpreter::statementOf<scenario::parser::Say>(line);
     auto subjects =
@@ -74,31 +74,31 @@ Runner::WorldPort::focusOf(const scenario::parser::PlannedLine& line, EventId af
         }));
 }
 
-EventId Runner::WorldPort::record(trace::Kind kind, std::string text, std::uint8_t detail,
+EventId ScenarioRunner::SimulationPort::record(trace::Kind kind, std::string text, std::uint8_t detail,
                                   EventId cause)
 {
     sim::Annotation annotation{kind, std::move(text)};
     annotation.detail = detail;
     annotation.cause = cause;
-    const bool done = m_runner.m_world.apply(annotation, {}, m_output.sink).has_value();
+    const bool done = m_runner.m_simulation.apply(annotation, {}, m_output.sink).has_value();
     check(done, "an annotation can always be made");
     return last();
 }
 
-Result<void> Runner::WorldPort::nameNode(const scenario::parser::Let& let)
+Result<void> ScenarioRunner::SimulationPort::nameNode(const scenario::parser::Let& let)
 {
     const auto named =
         scenario::parser::resolveLet(let, m_runner.m_named, {&m_runner.plan(), &nodes()});
     if (!named) {
         return named.error();
     }
-    m_runner.m_named[let.name.text] = m_runner.m_world.nameOf(*named);
+    m_runner.m_named[let.name.text] = m_runner.m_simulation.nameOf(*named);
     return {};
 }
 
-Result<void> Runner::WorldPort::perform(const scenario::parser::PlannedLine& line)
+Result<void> ScenarioRunner::SimulationPort::perform(const scenario::parser::PlannedLine& line)
 {
-    auto& world = m_runner.m_world;
+    auto& world = m_runner.m_simulation;
     const auto& written = std::get<scenario::parser::Act>(line.line.statement);
     const auto meant = scenario::parser::withNamesResolved(written, m_runner.m_named, about());
     const auto action =
@@ -114,7 +114,7 @@ Result<void> Runner::WorldPort::perform(const scenario::parser::PlannedLine& lin
         return done;
     }
     const auto remark = [&](std::string text) {
-        m_runner.m_script.addWarning({line.line.position.line, act, std::move(text)});
+        m_runner.m_interpreter.addWarning({line.line.position.line, act, std::move(text)});
     };
     if (disk && disk != forgettable(world, *action)) {
         remark(fmt::format("the disk of {} lost writes that it had acknowledged",
@@ -137,28 +137,28 @@ Result<void> Runner::WorldPort::perform(const scenario::parser::PlannedLine& lin
     return {};
 }
 
-bool Runner::WorldPort::isBroken(const scenario::parser::PlannedLine& line)
+bool ScenarioRunner::SimulationPort::isViolated(const scenario::parser::PlannedLine& line)
 {
     const auto& monitor = m_runner.m_monitor;
     return monitor.anyViolated()
         && (!line.invariant || monitor.checkAt(*line.invariant).verdict.isViolated());
 }
 
-std::optional<analysis::checkers::Verdict> Runner::WorldPort::checkLinearizability(EventId end)
+std::optional<analysis::checkers::Verdict> ScenarioRunner::SimulationPort::checkLinearizability(EventId end)
 {
     check(m_output.history != nullptr, "operations are judged where there is a history");
     return linearizabilityOf(m_output.history, end).verdict;
 }
 
-analysis::checkers::Verdict Runner::WorldPort::checkLostWrites()
+analysis::checkers::Verdict ScenarioRunner::SimulationPort::checkLostWrites()
 {
-    return lostWritesOf(m_runner.m_monitor, m_runner.m_world).verdict;
+    return lostWritesOf(m_runner.m_monitor, m_runner.m_simulation).verdict;
 }
 
-analysis::checkers::Verdict Runner::WorldPort::checkErasedWrites()
+analysis::checkers::Verdict ScenarioRunner::SimulationPort::checkErasedWrites()
 {
     check(m_output.history != nullptr, "operations are judged where there is a history");
-    return verdictOnErasedWrites(m_output.history, m_runner.m_world);
+    return verdictOnErasedWrites(m_output.history, m_runner.m_simulation);
 }
 
 } // namespace lightcone::session

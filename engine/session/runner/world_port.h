@@ -6,10 +6,10 @@
 namespace lightcone::session {
 
 /// The simulated world as a script sees it, during one call.
-class Runner::WorldPort final : public scenario::interpreter::NamingPort
+class ScenarioRunner::SimulationPort final : public scenario::interpreter::NamingPort
 {
 public:
-    WorldPort(Runner& runner, const RunOutput& output)
+    SimulationPort(ScenarioRunner& runner, const RunOutput& output)
         : m_runner(runner)
         , m_output(output)
     {
@@ -22,9 +22,9 @@ public:
     [[nodiscard]] EventId newestChange() const override;
     [[nodiscard]] std::size_t openRequests() const override
     {
-        return m_runner.m_world.openRequests();
+        return m_runner.m_simulation.openRequests();
     }
-    [[nodiscard]] bool canContinue() const override { return m_runner.m_world.nextDue().has_value(); }
+    [[nodiscard]] bool canContinue() const override { return m_runner.m_simulation.nextDue().has_value(); }
     std::shared_ptr<const scenario::pacing::Focus> focusOf(const scenario::parser::PlannedLine&,
                                                            EventId after) override;
     EventId record(trace::Kind, std::string text, std::uint8_t detail, EventId cause) override;
@@ -37,15 +37,15 @@ public:
     [[nodiscard]] const trace::About& about() const override { return m_runner.plan().about; }
     [[nodiscard]] const faults::network::Network* network() const override
     {
-        return &m_runner.m_world.network();
+        return &m_runner.m_simulation.network();
     }
-    bool isBroken(const scenario::parser::PlannedLine&) override;
+    bool isViolated(const scenario::parser::PlannedLine&) override;
     std::optional<analysis::checkers::Verdict> checkLinearizability(EventId) override;
     analysis::checkers::Verdict checkLostWrites() override;
     analysis::checkers::Verdict checkErasedWrites() override;
 
 private:
-    Runner& m_runner;
+    ScenarioRunner& m_runner;
     const RunOutput& m_output;
 };
 

@@ -7,7 +7,7 @@
 
 namespace lightcone::session {
 
-scenario::parser::PlanPtr withStepsOf(const scenario::parser::PlanPtr& plan,
+scenario::parser::PlanPtr withBehaviourOfRelease(const scenario::parser::PlanPtr& plan,
                                       std::string_view release)
 {
     const std::string key(node::releaseParameter);
@@ -22,11 +22,11 @@ scenario::parser::PlanPtr withStepsOf(const scenario::parser::PlanPtr& plan,
     return old ? *old : plan;
 }
 
-std::vector<scenario::parser::PlanPtr> withStepsOfEachRelease(const scenario::parser::PlanPtr& plan)
+std::vector<scenario::parser::PlanPtr> plansForAllReleases(const scenario::parser::PlanPtr& plan)
 {
     std::vector<scenario::parser::PlanPtr> plans{plan};
     for (const auto release : node::releasesWithOtherSteps(plan->about.card)) {
-        if (auto old = withStepsOf(plan, release); old != plan) {
+        if (auto old = withBehaviourOfRelease(plan, release); old != plan) {
             plans.push_back(std::move(old));
         }
     }

@@ -10,11 +10,11 @@
 namespace lightcone::session {
 
 /// The plan with the steps of that release; the plan itself if they are those of this build.
-scenario::parser::PlanPtr withStepsOf(const scenario::parser::PlanPtr&, std::string_view release);
+scenario::parser::PlanPtr withBehaviourOfRelease(const scenario::parser::PlanPtr&, std::string_view release);
 
 /// What to try for a run of an unknown release: the plan, and then the plan with the steps of each
 /// earlier release that has others, newest first.
-std::vector<scenario::parser::PlanPtr> withStepsOfEachRelease(const scenario::parser::PlanPtr&);
+std::vector<scenario::parser::PlanPtr> plansForAllReleases(const scenario::parser::PlanPtr&);
 
 /// The release whose steps a plan takes; empty: those of this build.
 std::string releaseOf(const trace::About&);

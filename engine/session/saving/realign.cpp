@@ -15,16 +15,16 @@ namespace {
 constexpr EventId longestRealigned(5 * lastMarkedEvent.value);
 
 /// How far a plan repeats the saved run.
-struct Agreement
+struct ReplayMatch
 {
     scenario::parser::PlanPtr plan;
     EventId same{}; ///< the last event whose fingerprint is the saved one
     std::string difference{}; ///< the beginning of a sentence; empty if there is none
 };
 
-Agreement agreementOf(const scenario::parser::PlanPtr& plan, const SavedMarks& marks)
+ReplayMatch agreementOf(const scenario::parser::PlanPtr& plan, const SessionMetadata& marks)
 {
-    Simulation simulation(plan);
+    TracedSimulation simulation(plan);
     const auto& trace = *simulation.trace();
     EventId same;
     for (const auto& [event, print] : marks.fingerprints) {
@@ -42,16 +42,16 @@ Agreement agreementOf(const scenario::parser::PlanPtr& plan, const SavedMarks& m
 
 /// With the steps of the session's release. If it names none, with those of the newest release that
 /// repeats most of it.
-Agreement bestAgreement(const scenario::parser::PlanPtr& plan, const SavedMarks& marks)
+ReplayMatch bestAgreement(const scenario::parser::PlanPtr& plan, const SessionMetadata& marks)
 {
     if (!marks.release.empty()) {
-        return agreementOf(withStepsOf(plan, marks.release), marks);
+        return agreementOf(withBehaviourOfRelease(plan, marks.release), marks);
     }
     auto best = agreementOf(plan, marks);
     if (best.difference.empty()) {
         return best;
     }
-    for (const auto& old : withStepsOfEachRelease(plan)) {
+    for (const auto& old : plansForAllReleases(plan)) {
         if (old != plan && !best.difference.empty()) {
             auto next = agreementOf(old, marks);
             best = next.same > best.same ? std::move(next) : best;
@@ -61,10 +61,10 @@ Agreement bestAgreement(const scenario::parser::PlanPtr& plan, const SavedMarks&
 }
 
 /// Runs the scenario, and gives each intervention its new place.
-class Realignment
+class Realigner
 {
 public:
-    Realignment(const scenario::parser::PlanPtr& plan, const SavedMarks& marks)
+    Realigner(const scenario::parser::PlanPtr& plan, const SessionMetadata& marks)
         : m_marks(marks)
         , m_simulation(plan)
     {
@@ -127,7 +127,7 @@ private:
     }
 
     /// The saved time, moved as far as the intervention before it has moved.
-    [[nodiscard]] Instant expected(const Anchor& anchor) const
+    [[nodiscard]] Instant expected(const EventAnchor& anchor) const
     {
         return anchor.at + std::prev(m_shifts.upper_bound(anchor.at))->second;
     }
@@ -139,11 +139,11 @@ private:
 
     /// The end of the step with this signature that is nearest in time; otherwise of the last step
     /// before that time.
-    [[nodiscard]] EventId stepLike(const Anchor& anchor) const
+    [[nodiscard]] EventId stepLike(const EventAnchor& anchor) const
     {
         const auto requested = expected(anchor);
         auto distance = std::max<Duration>(requested - lastInstant(), std::chrono::seconds(1));
-        Simulation ahead(m_simulation.view(), std::make_unique<Runner>(m_simulation.run()), {});
+        TracedSimulation ahead(m_simulation.view(), std::make_unique<ScenarioRunner>(m_simulation.run()), {});
         const auto& trace = *ahead.trace();
         std::optional<EventId> best;
         auto inTime = ahead.run().last();
@@ -171,7 +171,7 @@ private:
             return saved;
         }
         std::vector<EventId> underWay;
-        for (const auto& flight : m_simulation.run().world().networkState().flights) {
+        for (const auto& flight : m_simulation.run().simulation().networkState().flights) {
             underWay.push_back(flight.message);
         }
         return nearest(underWay, anchor->second)
@@ -179,7 +179,7 @@ private:
     }
 
     [[nodiscard]] std::optional<EventId> nearest(const std::vector<EventId>& candidates,
-                                                 const Anchor& anchor) const
+                                                 const EventAnchor& anchor) const
     {
         std::optional<EventId> best;
         auto distance = Duration::max();
@@ -194,8 +194,8 @@ private:
         return best;
     }
 
-    const SavedMarks& m_marks;
-    Simulation m_simulation;
+    const SessionMetadata& m_marks;
+    TracedSimulation m_simulation;
     std::map<Instant, Duration> m_shifts{{Instant{}, Duration{}}}; ///< from a saved time on
 };
 
@@ -206,7 +206,7 @@ Result<scenario::parser::PlanPtr> realigned(Result<scenario::parser::PlanPtr> pr
     if (!prepared) {
         return prepared;
     }
-    const auto marks = readMarks((*prepared)->scenario.text);
+    const auto marks = readMetadata((*prepared)->scenario.text);
     if (marks.fingerprints.empty()) {
         return prepared;
     }
@@ -216,7 +216,7 @@ Result<scenario::parser::PlanPtr> realigned(Result<scenario::parser::PlanPtr> pr
     if (difference.empty()) {
         return plan;
     }
-    Realignment realignment(plan, marks);
+    Realigner realignment(plan, marks);
     auto text = textOf(plan->scenario, false);
     for (const auto& each : plan->interventions) {
         text += toText(realignment.relocate(each)) + "\n";
@@ -227,12 +227,12 @@ Result<scenario::parser::PlanPtr> realigned(Result<scenario::parser::PlanPtr> pr
                          plan->scenario.file};
         }
     }
-    SavedMarks moved{marks.annotations, realignment.eventLike(marks.opensAt)};
+    SessionMetadata moved{marks.annotations, realignment.eventLike(marks.opensAt)};
     for (auto& each : moved.annotations) {
         each.event = realignment.eventLike(each.event);
         each.to = realignment.eventLike(each.to);
     }
-    auto parsed = scenario::parser::parseScenario(withMarks(text, moved), plan->scenario.file);
+    auto parsed = scenario::parser::parseScenario(withMetadata(text, moved), plan->scenario.file);
     const auto again =
         parsed ? preparePlan(std::move(*parsed), {}, std::array{plan->protocol}) : parsed.error();
     if (!again) {

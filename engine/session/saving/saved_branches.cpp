@@ -35,7 +35,7 @@ void forEachLine(std::string_view text, Visit visit)
 std::string baseScenarioOf(const std::string& text)
 {
     const auto parsed = scenario::parser::parseScenario(text);
-    return parsed ? withMarks(textOf(*parsed, false), {}) : std::string();
+    return parsed ? withMetadata(textOf(*parsed, false), {}) : std::string();
 }
 
 /// Reads "2 from 1 #812 acts what if". False if the words do not fit.
@@ -57,14 +57,14 @@ bool readBranchHead(std::string_view words, std::size_t place, SavedBranch& bran
 }
 
 /// The run of the parent at the fork, if the branch has the same past; otherwise nullptr.
-std::unique_ptr<Runner> commonPast(const Simulation& parent, EventId at,
+std::unique_ptr<ScenarioRunner> commonPast(const TracedSimulation& parent, EventId at,
                                    const std::vector<scenario::parser::PlannedLine>& acts)
 {
     const auto view = parent.view();
     if (at.value > view.events) {
         return nullptr;
     }
-    auto run = view.runAt(at);
+    auto run = view.replayTo(at);
     const auto done = run->interventionsDone();
     const auto same = [](const auto& one, const auto& other) { return one.line == other.line; };
     const auto own = std::ranges::count_if(
@@ -84,27 +84,27 @@ Result<void> runToSavedEnd(RestoredBranch& branch, const RestoredBranch* parent,
         && scenario::interpreter::statementOf<scenario::parser::Stop>(acts.back()) != nullptr) {
         end = acts.back().line.when->event;
         acts.pop_back();
-    } else if (const auto marks = readMarks(branch.plan->scenario.text); !marks.steps.empty()) {
+    } else if (const auto marks = readMetadata(branch.plan->scenario.text); !marks.steps.empty()) {
         end = marks.steps.rbegin()->first; // the scenario of a recording may have no such line
     }
     auto past = parent != nullptr && branch.saved.forkedAt <= end
         ? commonPast(*parent->simulation, branch.saved.forkedAt, acts)
         : nullptr;
     branch.simulation = parent != nullptr && past
-        ? std::make_unique<Simulation>(parent->simulation->view(), std::move(past),
+        ? std::make_unique<TracedSimulation>(parent->simulation->view(), std::move(past),
                                        "branch of " + parent->saved.name)
-        : std::make_unique<Simulation>(branch.plan);
+        : std::make_unique<TracedSimulation>(branch.plan);
     auto& simulation = *branch.simulation;
     const auto count = acts.size();
     simulation.setInterventions(std::move(acts));
     const auto& run = simulation.run();
     for (std::uint64_t steps = 1; run.last() < end || run.interventionsDone() < count; ++steps) {
         const auto before = run.last();
-        simulation.answered();
+        simulation.closeQuestion();
         if (!simulation.advance()) {
             break;
         }
-        if (fillsTheMemory(before, run.last())) {
+        if (isMemoryLow(before, run.last())) {
             branch.notice = fmt::format("the branch '{}' ends early, at event {}: out of memory",
                                         branch.saved.name, run.last().value);
             break;
@@ -120,7 +120,7 @@ Result<void> runToSavedEnd(RestoredBranch& branch, const RestoredBranch* parent,
     return {};
 }
 
-bool runsAsSaved(const trace::Trace& trace, const SavedMarks& marks)
+bool runsAsSaved(const trace::Trace& trace, const SessionMetadata& marks)
 {
     EventId same;
     for (const auto& [event, print] : marks.fingerprints) {
@@ -140,10 +140,10 @@ Result<void> restoreBranch(RestoredBranch& branch, const RestoredBranch* parent,
     if (!plan) {
         return plan.error();
     }
-    const auto marks = readMarks(branch.saved.scenario);
+    const auto marks = readMetadata(branch.saved.scenario);
     // A branch of an unknown release is first tried with the steps of its parent.
     const bool inherits = parent != nullptr && marks.release.empty() && !marks.fingerprints.empty();
-    branch.plan = withStepsOf(*plan, inherits ? releaseOf(parent->plan->about) : marks.release);
+    branch.plan = withBehaviourOfRelease(*plan, inherits ? releaseOf(parent->plan->about) : marks.release);
     const auto differsFromParent = [&] {
         return parent != nullptr
             && (baseScenarioOf(parent->saved.scenario) != baseScenarioOf(branch.saved.scenario)
@@ -165,7 +165,7 @@ Result<void> restoreBranch(RestoredBranch& branch, const RestoredBranch* parent,
     for (const auto& each : notes.upTo(EventId(trace::Trace::maxEvents))) {
         notes.remove(each.event, each.to);
     }
-    notes.put(readMarks(branch.plan->scenario.text).annotations);
+    notes.put(readMetadata(branch.plan->scenario.text).annotations);
     return done;
 }
 
@@ -234,7 +234,7 @@ Result<std::vector<SavedBranch>> readBranches(std::string_view text, const std::
     return branches;
 }
 
-std::string workIn(std::string_view text)
+std::string userChangesIn(std::string_view text)
 {
     const auto branches = readBranches(text, {});
     if (!branches) {
@@ -243,7 +243,7 @@ std::string workIn(std::string_view text)
     std::string work;
     for (const auto& branch : *branches) {
         work += fmt::format("{} {}\n", branch.parent, branch.name);
-        forEachLine(withMarks(branch.scenario, {readMarks(branch.scenario).annotations}),
+        forEachLine(withMetadata(branch.scenario, {readMetadata(branch.scenario).annotations}),
                     [&](std::string_view line) {
                         if (!line.starts_with("at #") || !line.ends_with(" stop")) {
                             work.append(line).append("\n");
@@ -279,7 +279,7 @@ Result<std::vector<RestoredBranch>> restoreBranches(std::string_view text, const
     return branches;
 }
 
-bool fillsTheMemory(EventId before, EventId now)
+bool isMemoryLow(EventId before, EventId now)
 {
     constexpr std::uint64_t maxEvents = 40'000'000;
     constexpr std::uint64_t between = 1 << 15;

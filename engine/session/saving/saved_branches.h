@@ -30,14 +30,14 @@ std::string sessionText(const std::vector<SavedBranch>&);
 Result<std::vector<SavedBranch>> readBranches(std::string_view text, const std::string& file);
 
 /// What people did and wrote in a saved session, without how far its branches have run.
-std::string workIn(std::string_view text);
+std::string userChangesIn(std::string_view text);
 
 /// A branch that has run to where it was saved.
 struct RestoredBranch
 {
     SavedBranch saved;
     scenario::parser::PlanPtr plan{};
-    std::unique_ptr<Simulation> simulation{};
+    std::unique_ptr<TracedSimulation> simulation{};
     bool hasOwnScenario = false; ///< it runs another scenario than its parent
     std::string notice{}; ///< why it is not as it was saved; empty if it is
 };
@@ -48,6 +48,6 @@ Result<std::vector<RestoredBranch>> restoreBranches(std::string_view text, const
 
 /// Whether a run must stop so that enough memory stays to look at it and to save it. Asks the
 /// system only every few thousand events.
-bool fillsTheMemory(EventId before, EventId now);
+bool isMemoryLow(EventId before, EventId now);
 
 } // namespace lightcone::session

@@ -38,7 +38,7 @@ EventId takeEvent(std::string_view& words)
         word.starts_with('#') ? numberOfMark<std::uint32_t>(word.substr(1), 10).value_or(0) : 0);
 }
 
-void readMark(std::string_view words, SavedMarks& marks)
+void readMark(std::string_view words, SessionMetadata& marks)
 {
     constexpr auto latest = std::chrono::years(10);
     const auto verb = takeUpTo(words, ' ');
@@ -76,9 +76,9 @@ void readMark(std::string_view words, SavedMarks& marks)
 
 } // namespace
 
-SavedMarks readMarks(std::string_view scenario)
+SessionMetadata readMetadata(std::string_view scenario)
 {
-    SavedMarks marks;
+    SessionMetadata marks;
     while (!scenario.empty()) {
         auto line = takeUpTo(scenario, '\n');
         if (line.starts_with(markPrefix)) {
@@ -89,16 +89,16 @@ SavedMarks readMarks(std::string_view scenario)
     return marks;
 }
 
-std::string withMarks(std::string_view scenario, const SavedMarks& marks)
+std::string withMetadata(std::string_view scenario, const SessionMetadata& marks)
 {
     std::string text;
     while (!scenario.empty()) {
         const auto line = takeUpTo(scenario, '\n');
-        const auto own = readMarks(line);
+        const auto own = readMetadata(line);
         if (own.annotations.empty() && !own.opensAt && own.steps.empty() && own.events.empty()
             && own.fingerprints.empty() && own.answers.empty() && own.release.empty()
             && !line.starts_with("#: branch ") && !line.starts_with("#: |")
-            && !line.starts_with(selectionMark)) {
+            && !line.starts_with(selectionPrefix)) {
             text.append(line).append("\n");
         }
     }
@@ -132,20 +132,20 @@ std::string withMarks(std::string_view scenario, const SavedMarks& marks)
     return prints.empty() ? text : text + "#: trace" + prints + "\n";
 }
 
-std::string openingAt(std::string_view scenario, const trace::Trace& trace, EventId event)
+std::string withOpeningEvent(std::string_view scenario, const trace::Trace& trace, EventId event)
 {
-    auto marks = readMarks(scenario);
+    auto marks = readMetadata(scenario);
     marks.opensAt = event;
     if (event) {
         marks.events[event] = {trace[event].at, signatureOf(trace[event])};
     }
-    return withMarks(scenario, marks);
+    return withMetadata(scenario, marks);
 }
 
-SavedMarks marksOf(const trace::Trace& trace,
+SessionMetadata metadataOf(const trace::Trace& trace,
                    const std::vector<scenario::parser::PlannedLine>& interventions, EventId end)
 {
-    SavedMarks marks{trace.annotations().upTo(end)};
+    SessionMetadata marks{trace.annotations().upTo(end)};
     const auto markStep = [&](EventId id) {
         if (id && id <= end) {
             marks.steps[id] = {trace[id].at, signatureOfStep(trace, id)};

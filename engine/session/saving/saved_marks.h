@@ -12,19 +12,19 @@
 namespace lightcone::session {
 
 /// How to recognize an event in a run that numbers its events differently.
-struct Anchor
+struct EventAnchor
 {
     Instant at{};
     std::uint32_t signature = 0;
 };
 
 /// What the `#:` comments of a saved session say. They do not change a run that repeats exactly.
-struct SavedMarks
+struct SessionMetadata
 {
     std::vector<trace::Annotation> annotations{};
     EventId opensAt{};
-    std::map<EventId, Anchor> steps{}; ///< by their last event
-    std::map<EventId, Anchor> events{};
+    std::map<EventId, EventAnchor> steps{}; ///< by their last event
+    std::map<EventId, EventAnchor> events{};
     std::map<EventId, std::uint32_t> fingerprints{}; ///< see fingerprintOf()
     std::map<std::size_t, std::string> answers{}; ///< by the question's index in Plan::lines
     std::string release{}; ///< that saved the session; empty before 0.6
@@ -34,16 +34,16 @@ struct SavedMarks
 constexpr EventId lastMarkedEvent(2'000'000);
 
 /// Lines that it cannot read count as plain comments.
-SavedMarks readMarks(std::string_view scenario);
+SessionMetadata readMetadata(std::string_view scenario);
 
 /// The scenario with these marks in the place of its own, and without other branches.
-std::string withMarks(std::string_view scenario, const SavedMarks&);
+std::string withMetadata(std::string_view scenario, const SessionMetadata&);
 
 /// The scenario, marked to open at this event of its run.
-std::string openingAt(std::string_view scenario, const trace::Trace&, EventId);
+std::string withOpeningEvent(std::string_view scenario, const trace::Trace&, EventId);
 
 /// The marks for a run up to `end`.
-SavedMarks marksOf(const trace::Trace&,
+SessionMetadata metadataOf(const trace::Trace&,
                    const std::vector<scenario::parser::PlannedLine>& interventions, EventId end);
 
 /// Covers the events after `after` up to `last`; of a long range, only its end.

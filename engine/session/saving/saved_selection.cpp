@@ -44,8 +44,8 @@ SavedSelection readSelection(std::string_view scenario)
     SavedSelection selection;
     while (!scenario.empty()) {
         auto [line, rest] = splitAtFirst(scenario, '\n');
-        if (line.starts_with(selectionMark)) {
-            line.remove_prefix(selectionMark.size());
+        if (line.starts_with(selectionPrefix)) {
+            line.remove_prefix(selectionPrefix.size());
             readSelectedLevel(line.substr(0, line.find_last_not_of(" \r") + 1), selection);
         }
         scenario = rest;
@@ -57,7 +57,7 @@ std::string withSelection(std::string scenario, const SavedSelection& selection)
 {
     const auto time = [](Instant at) { return toScenarioText(at.time_since_epoch()); };
     const auto add = [&scenario](const std::string& level) {
-        scenario.append(selectionMark).append(splitAtFirst(level, '\n').first).append("\n");
+        scenario.append(selectionPrefix).append(splitAtFirst(level, '\n').first).append("\n");
     };
     if (selection.range) {
         add("range " + time(selection.range->first) + " " + time(selection.range->second));

@@ -9,7 +9,7 @@
 
 namespace lightcone::session {
 
-constexpr std::string_view selectionMark = "#: select ";
+constexpr std::string_view selectionPrefix = "#: select ";
 
 /// The window's selection in a saved session. It uses times and names, because an edit of the
 /// scenario shifts event numbers.

@@ -9,7 +9,7 @@ StatePtr SourceView::stateAt(EventId event, const IsStale&) const
     return states ? std::make_shared<const trace::ClusterState>(states->at(event)) : nullptr;
 }
 
-Result<std::string> SourceView::read(std::string_view line) const
+Result<std::string> SourceView::normalizeAct(std::string_view line) const
 {
     const auto planned = readAct(*plan, line);
     return planned ? Result<std::string>(boost::system::in_place_value, planned->text)
@@ -21,7 +21,7 @@ Result<void> SourceView::save(const std::string& path, const Progress& progress)
     return write(path, progress, std::nullopt);
 }
 
-SourcePtr SourceView::sibling(const std::string&) const
+SourcePtr SourceView::createSibling(const std::string&) const
 {
     return nullptr;
 }

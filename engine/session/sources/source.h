@@ -61,7 +61,7 @@ struct SourceView
     [[nodiscard]] virtual StatePtr stateAt(EventId, const IsStale&) const;
 
     /// The line in its usual spelling. The error says why it is no act for this source.
-    [[nodiscard]] virtual Result<std::string> read(std::string_view line) const;
+    [[nodiscard]] virtual Result<std::string> normalizeAct(std::string_view line) const;
 
     /// See Session. Only the view of the current branch is asked.
     [[nodiscard]] virtual std::optional<std::string> whyNot(std::string_view line) const = 0;
@@ -70,7 +70,7 @@ struct SourceView
     [[nodiscard]] virtual Result<void> save(const std::string& path, const Progress&) const;
 
     /// A source that runs another scenario beside this one; nullptr if there can be none.
-    [[nodiscard]] virtual SourcePtr sibling(const std::string& /*scenario*/) const;
+    [[nodiscard]] virtual SourcePtr createSibling(const std::string& /*scenario*/) const;
 
 protected:
     /// scenario: the one that replays the run, if it is not the trace's.
@@ -86,7 +86,7 @@ class Source
 {
 public:
     /// Why the playback stops from outside.
-    enum class Halt : std::uint8_t { Pause, ByHand, OtherBranch };
+    enum class HaltReason : std::uint8_t { Pause, Manual, OtherBranch };
 
     struct Fork
     {
@@ -101,21 +101,21 @@ public:
         bool acted = false; ///< an act was done
     };
 
-    struct BackgroundWork
+    struct BackgroundResult
     {
-        Duration rest = untilWoken; ///< how long nothing more is due
+        Duration idleTime = untilWoken; ///< how long nothing more is due
         bool renumbered = false; ///< older events were dropped, and the others have new numbers
     };
 
     explicit Source(Abilities can)
-        : m_can(can)
+        : m_abilities(can)
     {
     }
     Source(const Source&) = delete;
     Source& operator=(const Source&) = delete;
     virtual ~Source() = default;
 
-    [[nodiscard]] const Abilities& can() const { return m_can; }
+    [[nodiscard]] const Abilities& abilities() const { return m_abilities; }
 
     /// The end of the branch, as it is shown.
     [[nodiscard]] virtual EventId last() const = 0;
@@ -136,10 +136,10 @@ public:
     virtual Duration advance(Playback&) { return untilWoken; }
 
     /// Does what cannot wait, whichever branch is current.
-    virtual BackgroundWork doBackgroundWork(bool /*hasForks*/) { return {}; }
+    virtual BackgroundResult doBackgroundWork(bool /*hasForks*/) { return {}; }
 
     /// The playback is about to be stopped.
-    virtual void halt(const Playback&, Halt) { }
+    virtual void halt(const Playback&, HaltReason) { }
 
     /// The session's thread is about to end.
     virtual void close() { }
@@ -160,7 +160,7 @@ public:
                                             const std::string& parent) const;
 
     /// How many acts can be undone.
-    [[nodiscard]] virtual std::size_t acts() const { return 0; }
+    [[nodiscard]] virtual std::size_t undoableActCount() const { return 0; }
 
     /// A source that ends before the last of them.
     [[nodiscard]] virtual SourcePtr beforeLastAct() const { return nullptr; }
@@ -169,17 +169,17 @@ public:
 
     /// Whether a scenario has no lines left.
     [[nodiscard]] virtual bool isOver() const { return false; }
-    [[nodiscard]] virtual bool asks() const { return false; }
+    [[nodiscard]] virtual bool hasOpenQuestion() const { return false; }
 
     /// Closes the open question.
     virtual void answer(const std::string& /*choice*/) { }
 
     /// Leaves the rest of the scenario out, with its open question.
-    virtual void leaveScript() { }
+    virtual void skipRemainingLines() { }
 
     /// Runs the scenario to its last line, past its questions. The error says why it has stopped
     /// earlier.
-    virtual Result<void> runAhead(const Progress&) { return {}; }
+    virtual Result<void> runToEnd(const Progress&) { return {}; }
 
     // Showing
 
@@ -203,7 +203,7 @@ protected:
     }
 
 private:
-    Abilities m_can;
+    Abilities m_abilities;
     Update m_update;
     bool m_outdated = true;
 };

@@ -11,13 +11,13 @@
 namespace lightcone::session {
 
 /// A file in the folder of flight recordings.
-struct FlightEntry
+struct FlightRecordingFile
 {
     enum class Kind : std::uint8_t {
         Part,
         Growing, ///< the part that a window is writing
         Interrupted, ///< the last part of a window that crashed
-        Kept, ///< a stretch around a trigger; only the user removes it
+        Captured, ///< a stretch around a trigger; only the user removes it
     };
     std::filesystem::path path{};
     Kind kind = Kind::Part;
@@ -27,11 +27,11 @@ struct FlightEntry
 };
 
 /// The newest first.
-std::vector<FlightEntry> flightEntries(const std::filesystem::path& folder);
+std::vector<FlightRecordingFile> listFlightRecordings(const std::filesystem::path& folder);
 
 /// The user has been told of this interrupted recording. It is an ordinary part from now on.
-void acknowledge(const FlightEntry&);
+void acknowledgeInterrupted(const FlightRecordingFile&);
 
-Result<void> removeFlightEntry(const FlightEntry&);
+Result<void> removeFlightRecording(const FlightRecordingFile&);
 
 } // namespace lightcone::session

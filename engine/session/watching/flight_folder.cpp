@@ -90,9 +90,9 @@ Result<void> makeOwnFolder(const std::filesystem::path& path)
                                                 : Result<void>();
 }
 
-void addFlightEntries(const std::filesystem::path& folder, std::vector<FlightEntry>& entries)
+void addFlightEntries(const std::filesystem::path& folder, std::vector<FlightRecordingFile>& entries)
 {
-    using Kind = FlightEntry::Kind;
+    using Kind = FlightRecordingFile::Kind;
     const auto title = folder.filename().string();
     std::optional<std::size_t> lastPart;
     std::error_code error;
@@ -105,7 +105,7 @@ void addFlightEntries(const std::filesystem::path& folder, std::vector<FlightEnt
             continue;
         }
         lastPart = isPart ? entries.size() : lastPart;
-        entries.push_back({path, isPart ? Kind::Part : Kind::Kept, title.substr(0, title.find('_')),
+        entries.push_back({path, isPart ? Kind::Part : Kind::Captured, title.substr(0, title.find('_')),
                            std::chrono::time_point_cast<std::chrono::system_clock::duration>(
                                std::chrono::file_clock::to_sys(written)),
                            bytes});
@@ -121,30 +121,30 @@ void addFlightEntries(const std::filesystem::path& folder, std::vector<FlightEnt
 
 } // namespace
 
-std::vector<FlightEntry> flightEntries(const std::filesystem::path& folder)
+std::vector<FlightRecordingFile> listFlightRecordings(const std::filesystem::path& folder)
 {
-    std::vector<FlightEntry> entries;
+    std::vector<FlightRecordingFile> entries;
     for (const auto& name : namesIn(folder)) {
         addFlightEntries(folder / name, entries);
     }
     std::ranges::sort(entries, std::greater(),
-                      [](const FlightEntry& each) { return std::tie(each.written, each.path); });
+                      [](const FlightRecordingFile& each) { return std::tie(each.written, each.path); });
     return entries;
 }
 
-void acknowledge(const FlightEntry& entry)
+void acknowledgeInterrupted(const FlightRecordingFile& entry)
 {
-    if (entry.kind == FlightEntry::Kind::Interrupted) {
+    if (entry.kind == FlightRecordingFile::Kind::Interrupted) {
         ::unlink((entry.path.parent_path() / unfinishedName).c_str());
     }
 }
 
-Result<void> removeFlightEntry(const FlightEntry& entry)
+Result<void> removeFlightRecording(const FlightRecordingFile& entry)
 {
-    if (entry.kind == FlightEntry::Kind::Growing) {
+    if (entry.kind == FlightRecordingFile::Kind::Growing) {
         return Error{"a window is still recording into this file", entry.path.string()};
     }
-    acknowledge(entry);
+    acknowledgeInterrupted(entry);
     auto removed = ::unlink(entry.path.c_str()) == -1 ? flightRefusal("remove", entry.path, errno)
                                                       : Result<void>();
     const auto folder = entry.path.parent_path();
@@ -161,7 +161,7 @@ std::string flightPartName(std::uint64_t number)
     return fmt::format("{:06}.flight", number);
 }
 
-FlightFolder::FlightFolder(WatchSettings settings, const std::string& cluster)
+FlightRecordingFolder::FlightRecordingFolder(WatchSettings settings, const std::string& cluster)
     : m_settings(std::move(settings))
 {
     if (!m_settings.folder.empty()) {
@@ -170,7 +170,7 @@ FlightFolder::FlightFolder(WatchSettings settings, const std::string& cluster)
     }
 }
 
-FlightFolder::~FlightFolder()
+FlightRecordingFolder::~FlightRecordingFolder()
 {
     if (m_lock != -1) {
         ::unlink((m_path / unfinishedName).c_str());
@@ -178,14 +178,14 @@ FlightFolder::~FlightFolder()
     unlock();
 }
 
-void FlightFolder::unlock()
+void FlightRecordingFolder::unlock()
 {
     if (m_lock != -1) {
         ::close(std::exchange(m_lock, -1));
     }
 }
 
-Result<void> FlightFolder::claim()
+Result<void> FlightRecordingFolder::createAndLock()
 {
     unlock();
     if (auto made = makeOwnFolder(m_path); !made) {
@@ -204,15 +204,15 @@ Result<void> FlightFolder::claim()
     return {};
 }
 
-void FlightFolder::removeOldest() const
+void FlightRecordingFolder::removeOldest() const
 {
     const auto now = std::chrono::system_clock::now();
     std::uint64_t bytes = 0;
-    for (const auto& entry : flightEntries(m_settings.folder)) {
-        bytes += entry.kind == FlightEntry::Kind::Kept ? 0 : entry.bytes;
-        if (entry.kind == FlightEntry::Kind::Part
-            && (bytes > m_settings.maxBytes || entry.written < now - m_settings.oldest)) {
-            (void)removeFlightEntry(entry);
+    for (const auto& entry : listFlightRecordings(m_settings.folder)) {
+        bytes += entry.kind == FlightRecordingFile::Kind::Captured ? 0 : entry.bytes;
+        if (entry.kind == FlightRecordingFile::Kind::Part
+            && (bytes > m_settings.maxBytes || entry.written < now - m_settings.maxAge)) {
+            (void)removeFlightRecording(entry);
         }
     }
 }

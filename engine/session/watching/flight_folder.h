@@ -13,24 +13,24 @@ namespace lightcone::session {
 std::string flightPartName(std::uint64_t number);
 
 /// After an error, a recorder begins a new part so much later.
-constexpr Duration betweenRecorderTries = std::chrono::seconds(10);
+constexpr Duration recorderRetryDelay = std::chrono::seconds(10);
 
 /// The folder in which one connection is recorded. Only its owner can read it. It is locked and
 /// marked as unfinished while this object lives.
-class FlightFolder
+class FlightRecordingFolder
 {
 public:
-    FlightFolder(WatchSettings, const std::string& cluster);
-    FlightFolder(const FlightFolder&) = delete;
-    FlightFolder& operator=(const FlightFolder&) = delete;
-    ~FlightFolder();
+    FlightRecordingFolder(WatchSettings, const std::string& cluster);
+    FlightRecordingFolder(const FlightRecordingFolder&) = delete;
+    FlightRecordingFolder& operator=(const FlightRecordingFolder&) = delete;
+    ~FlightRecordingFolder();
 
     /// Empty if nothing is recorded.
     [[nodiscard]] const std::filesystem::path& path() const { return m_path; }
     [[nodiscard]] const WatchSettings& settings() const { return m_settings; }
 
     /// Makes the folder and locks it; also again, because somebody may have removed it.
-    Result<void> claim();
+    Result<void> createAndLock();
 
     /// Removes the parts of all connections that are beyond the limits.
     void removeOldest() const;

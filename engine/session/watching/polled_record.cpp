@@ -38,10 +38,10 @@ CaptureManager::Writer captureWriterFor(const PolledRun& run, const CaptureInter
 } // namespace
 
 /// One file of the flight recording. It is a .lightcone file that grows, of a run of its own.
-class PolledRecord::Part
+class PollRecorder::PartFile
 {
 public:
-    Part(PolledRun run, std::filesystem::path path)
+    PartFile(PolledRun run, std::filesystem::path path)
         : m_run(std::move(run))
         , m_path(std::move(path))
         , m_out(m_path, std::ios::binary)
@@ -50,7 +50,7 @@ public:
     }
 
     [[nodiscard]] const PolledRun& run() const { return m_run; }
-    void take(const Poll& poll) { m_run.take(poll); }
+    void take(const PollSample& poll) { m_run.addPoll(poll); }
 
     Result<void> flush()
     {
@@ -77,18 +77,18 @@ private:
     EventId m_written{};
 };
 
-PolledRecord::PolledRecord(trace::About about, trace::TimeOfDay began, Instant origin,
+PollRecorder::PollRecorder(trace::About about, trace::TimeOfDay began, Instant origin,
                            const WatchSettings& settings)
     : m_run(std::move(about), began, origin)
     , m_folder(settings, m_run.trace()->about().card.id)
     , m_captures(m_folder.path(),
                   [this](const CaptureInterval& interval) { return captureWriterFor(m_run, interval); })
 {
-    m_captures.follow(m_run.trace());
+    m_captures.setTrace(m_run.trace());
     beginPart(origin);
 }
 
-PolledRecord::~PolledRecord()
+PollRecorder::~PollRecorder()
 {
     m_captures.write();
     if (m_part) {
@@ -96,26 +96,26 @@ PolledRecord::~PolledRecord()
     }
 }
 
-void PolledRecord::take(const Poll& poll)
+void PollRecorder::addPoll(const PollSample& poll)
 {
     const auto before = m_run.trace();
     if (poll.member.id) {
-        m_run.admit(poll.member);
+        m_run.addMember(poll.member);
     }
     const bool grown = m_run.trace() != before;
     if (grown) {
-        m_captures.follow(m_run.trace());
+        m_captures.setTrace(m_run.trace());
     }
-    if (m_part ? grown || weightOf(m_part->run()) >= m_folder.settings().partEvents
+    if (m_part ? grown || weightOf(m_part->run()) >= m_folder.settings().eventsPerPart
                : poll.at >= m_nextTry) {
         beginPart(poll.at);
     }
-    m_run.take(poll);
+    m_run.addPoll(poll);
     if (m_part) {
         m_part->take(poll);
     }
     const auto state =
-        m_captures.asksStates() ? m_run.states()->at(m_run.last()) : trace::ClusterState();
+        m_captures.needsStates() ? m_run.states()->at(m_run.last()) : trace::ClusterState();
     // Until each member has been asked, nobody knows whether there is a leader.
     if (std::ranges::none_of(state.nodes, [this](const trace::NodeState& each) {
             return each.life == trace::Life::NotStarted
@@ -126,7 +126,7 @@ void PolledRecord::take(const Poll& poll)
     }
 }
 
-void PolledRecord::beginPart(Instant ofWatch)
+void PollRecorder::beginPart(Instant ofWatch)
 {
     if (m_folder.path().empty()) {
         return;
@@ -136,30 +136,30 @@ void PolledRecord::beginPart(Instant ofWatch)
         m_part.reset();
     }
     m_folder.removeOldest();
-    if (const auto claimed = m_folder.claim(); !claimed) {
+    if (const auto claimed = m_folder.createAndLock(); !claimed) {
         handleWriteResult(claimed, ofWatch);
         return;
     }
     m_problem.clear();
-    m_part = std::make_unique<Part>(PolledRun::partOf(*m_run.states(), m_run.last(), m_run.last()),
+    m_part = std::make_unique<PartFile>(PolledRun::partOf(*m_run.states(), m_run.last(), m_run.last()),
                                     m_folder.path() / flightPartName(++m_parts));
     handleWriteResult(m_part->flush(), ofWatch);
 }
 
-void PolledRecord::handleWriteResult(const Result<void>& written, Instant ofWatch)
+void PollRecorder::handleWriteResult(const Result<void>& written, Instant ofWatch)
 {
     if (!written) {
         m_part.reset();
-        m_nextTry = ofWatch + betweenRecorderTries;
+        m_nextTry = ofWatch + recorderRetryDelay;
         m_problem = "The flight recorder cannot write: " + written.error().text();
     }
 }
 
-bool PolledRecord::shorten(bool needed)
+bool PollRecorder::dropOldEvents(bool needed)
 {
     const auto maximum = m_folder.settings().maxEvents;
     const auto weight = weightOf(m_run);
-    if (weight < (needed || m_captures.waits() ? 4 * maximum : maximum)) {
+    if (weight < (needed || m_captures.hasPendingCapture() ? 4 * maximum : maximum)) {
         return false;
     }
     m_captures.write();
@@ -172,12 +172,12 @@ bool PolledRecord::shorten(bool needed)
     }
     const auto kept = last.value * (maximum / 4) / weight;
     m_run = PolledRun::partOf(*m_run.states(), EventId(last.value - kept), last);
-    m_captures.follow(m_run.trace());
-    ++m_shortenings;
+    m_captures.setTrace(m_run.trace());
+    ++m_truncations;
     return true;
 }
 
-void PolledRecord::flush(Instant ofWatch)
+void PollRecorder::flush(Instant ofWatch)
 {
     if (m_part) {
         handleWriteResult(m_part->flush(), ofWatch);
@@ -185,10 +185,10 @@ void PolledRecord::flush(Instant ofWatch)
     m_captures.flush(m_run.timeOf(ofWatch), ofWatch.time_since_epoch());
 }
 
-RecorderStatus PolledRecord::status() const
+RecorderStatus PollRecorder::status() const
 {
     auto status = m_captures.status();
-    status.shortenings = m_shortenings;
+    status.truncations = m_truncations;
     if (!m_problem.empty()) {
         status.problem = m_problem;
     }

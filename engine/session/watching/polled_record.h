@@ -11,22 +11,22 @@ namespace lightcone::session {
 
 /// Everything that remains of a polled run: its newest events for the window, the flight recording,
 /// and the stretches around triggers. It reads no clock. For one thread.
-class PolledRecord
+class PollRecorder
 {
 public:
-    PolledRecord(trace::About, trace::TimeOfDay began, Instant origin, const WatchSettings&);
-    PolledRecord(const PolledRecord&) = delete;
-    PolledRecord& operator=(const PolledRecord&) = delete;
+    PollRecorder(trace::About, trace::TimeOfDay began, Instant origin, const WatchSettings&);
+    PollRecorder(const PollRecorder&) = delete;
+    PollRecorder& operator=(const PollRecorder&) = delete;
 
     /// Completes the flight recording, and writes the stretch that is being kept.
-    ~PolledRecord();
+    ~PollRecorder();
 
-    void take(const Poll&);
+    void addPoll(const PollSample&);
     [[nodiscard]] const PolledRun& run() const { return m_run; }
 
     /// Replaces a run that is too long by one with its newest events, and returns whether it did.
     /// needed: the user needs the older events, so they stay as long as they may.
-    bool shorten(bool needed);
+    bool dropOldEvents(bool needed);
 
     /// Writes what is due. From then on it survives the end of this process.
     void flush(Instant ofWatch);
@@ -35,18 +35,18 @@ public:
     [[nodiscard]] RecorderStatus status() const;
 
 private:
-    class Part;
+    class PartFile;
 
     void beginPart(Instant ofWatch);
     void handleWriteResult(const Result<void>& written, Instant ofWatch);
 
     PolledRun m_run;
-    FlightFolder m_folder;
-    std::unique_ptr<Part> m_part;
+    FlightRecordingFolder m_folder;
+    std::unique_ptr<PartFile> m_part;
     std::uint64_t m_parts = 0;
     Instant m_nextTry{};
     std::string m_problem;
-    std::uint64_t m_shortenings = 0;
+    std::uint64_t m_truncations = 0;
     CaptureManager m_captures;
 };
 

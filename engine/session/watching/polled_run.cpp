@@ -61,7 +61,7 @@ PolledRun PolledRun::partOf(const PolledStates& whole, EventId after, EventId la
     PolledRun part(about, whole.m_began, watchTime(after));
     const auto pollAt = [&](const node::Member& member, EventId id) {
         const auto [state, since] = whole.log()->stateAt(id, member.id);
-        return Poll{watchTime(id),
+        return PollSample{watchTime(id),
                     member,
                     polledValue(about, state),
                     since && state.empty() ? trace::textOf(trace[since]) : std::string(),
@@ -69,8 +69,8 @@ PolledRun PolledRun::partOf(const PolledStates& whole, EventId after, EventId la
                     whole.linksAt(id)};
     };
     for (const auto& member : about.members) {
-        part.take(trace::isRemoved(trace, member.id, after)
-                      ? Poll{.at = watchTime(after),
+        part.addPoll(trace::isRemoved(trace, member.id, after)
+                      ? PollSample{.at = watchTime(after),
                              .member = member,
                              .notes = {std::string(trace::removalNote)}}
                       : pollAt(member, after));
@@ -85,32 +85,32 @@ PolledRun PolledRun::partOf(const PolledStates& whole, EventId after, EventId la
         }
     });
     for (const auto& symptom : symptoms) {
-        part.take({.at = watchTime(after), .notes = {trace::SymptomNote{symptom}.text()}});
+        part.addPoll({.at = watchTime(after), .notes = {trace::SymptomNote{symptom}.text()}});
     }
     for (const auto& [address, why] : addresses) {
         if (!why.empty()) {
-            part.take({.at = watchTime(after), .notes = {trace::addressNoteText({address, why})}});
+            part.addPoll({.at = watchTime(after), .notes = {trace::addressNoteText({address, why})}});
         }
     }
     for (auto end = after; end < last;) {
         const EventId first(end.value + 1);
         end = endOfPoll(trace, first, last);
         const auto member = std::ranges::find(about.members, trace[first].node, &node::Member::id);
-        auto poll = hasSample(trace[first]) ? pollAt(*member, first) : Poll{watchTime(first)};
+        auto poll = hasSample(trace[first]) ? pollAt(*member, first) : PollSample{watchTime(first)};
         poll.member = member != about.members.end() ? *member : node::Member{};
         trace::forEach(trace, first, end, [&](EventId, const trace::Event& event) {
             if (event.kind == trace::Kind::Note) {
                 poll.notes.push_back(trace::textOf(event));
             }
         });
-        part.take(poll);
+        part.addPoll(poll);
         if (noted && noted <= end) {
-            part.take({.at = poll.at, .notes = {note}});
+            part.addPoll({.at = poll.at, .notes = {note}});
             noted = {};
         }
     }
     if (noted) {
-        part.take({.at = watchTime(last), .notes = {note}});
+        part.addPoll({.at = watchTime(last), .notes = {note}});
     }
     return part;
 }
@@ -120,17 +120,17 @@ Instant PolledRun::timeOf(Instant ofWatch) const
     return std::max(Instant(ofWatch - m_states->m_origin), (*trace())[last()].at);
 }
 
-void PolledRun::take(const Poll& poll)
+void PolledRun::addPoll(const PollSample& poll)
 {
     const auto node = poll.member.id;
     trace::Event event{{}, timeOf(poll.at), node};
-    if (poll.state.exists() || !poll.silence.empty()) {
+    if (poll.state.exists() || !poll.whyNoResponse.empty()) {
         event.kind = poll.state.exists() ? trace::Kind::Timer : trace::Kind::Gap;
-        keep(EventId(last().value + 1), node, poll.state);
+        storeState(EventId(last().value + 1), node, poll.state);
         if (std::exchange(m_hasLinks, !poll.links.empty()) || m_hasLinks) {
             m_log->network(EventId(last().value + 1), poll.links, {});
         }
-        event.cause = record(event, poll.silence);
+        event.cause = record(event, poll.whyNoResponse);
     }
     event.kind = trace::Kind::Note;
     for (const auto& note : poll.notes) {
@@ -143,7 +143,7 @@ void PolledRun::take(const Poll& poll)
     }
 }
 
-void PolledRun::admit(const node::Member& member)
+void PolledRun::addMember(const node::Member& member)
 {
     const auto& members = m_trace->about().members;
     if (std::ranges::find(members, member.id, &node::Member::id) != members.end()) {
@@ -157,7 +157,7 @@ void PolledRun::admit(const node::Member& member)
 }
 
 /// Comes before the event is published, so that readers find its state.
-void PolledRun::keep(EventId event, NodeId node, const describe::Value& state)
+void PolledRun::storeState(EventId event, NodeId node, const describe::Value& state)
 {
     const auto life = state.exists() ? trace::Life::Up : trace::Life::Crashed;
     const auto before = std::exchange(m_lives[node], life);

@@ -12,12 +12,12 @@
 namespace lightcone::session {
 
 /// One step of a run that is only polled.
-struct Poll
+struct PollSample
 {
     Instant at{}; ///< since the watch began
     node::Member member{};
     describe::Value state{}; ///< of the card's shape; nothing if the member is silent
-    std::string silence{}; ///< why; empty if this step has only notes
+    std::string whyNoResponse{}; ///< why; empty if this step has only notes
     std::vector<std::string> notes{};
     std::vector<trace::LinkState> links{}; ///< all that are known to be cut
 };
@@ -49,10 +49,10 @@ public:
                             const std::string& note = {});
 
     /// A member that is new makes a new trace with the same events.
-    void admit(const node::Member&);
+    void addMember(const node::Member&);
 
     /// Its member must be known, or none.
-    void take(const Poll&);
+    void addPoll(const PollSample&);
 
     [[nodiscard]] const std::shared_ptr<const PolledStates>& states() const { return m_states; }
     [[nodiscard]] trace::TracePtr trace() const { return m_trace; }
@@ -69,7 +69,7 @@ public:
 
 private:
     EventId record(trace::Event, std::string text = {});
-    void keep(EventId, NodeId, const describe::Value& state);
+    void storeState(EventId, NodeId, const describe::Value& state);
 
     void renewStates(trace::TimeOfDay began, Instant origin);
 

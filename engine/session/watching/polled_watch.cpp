@@ -9,13 +9,13 @@ struct PolledView final : SourceView
     /// A paused run has more events than it shows.
     [[nodiscard]] bool hasEvent(EventId event) const override { return event.value <= trace->size(); }
 
-    [[nodiscard]] Result<std::string> read(std::string_view) const override
+    [[nodiscard]] Result<std::string> normalizeAct(std::string_view) const override
     {
-        return fail(onlyReads);
+        return fail(readOnlyReason);
     }
     [[nodiscard]] std::optional<std::string> whyNot(std::string_view) const override
     {
-        return onlyReads;
+        return readOnlyReason;
     }
     [[nodiscard]] Result<std::string> scenario() const override
     {
@@ -25,9 +25,9 @@ struct PolledView final : SourceView
 
 } // namespace
 
-bool PolledWatch::tend(Attention attention)
+bool PolledPlayback::doBackgroundWork(UserActivity attention)
 {
-    const bool shortened = shorten(attention == Attention::InThePast || !m_follows);
+    const bool shortened = dropOldEvents(attention == UserActivity::InThePast || !m_follows);
     m_wasShortened = m_wasShortened || shortened;
     if (shortened || m_follows) {
         m_head = run().last();
@@ -35,27 +35,27 @@ bool PolledWatch::tend(Attention attention)
     return shortened;
 }
 
-void PolledWatch::start(Playback& playback)
+void PolledPlayback::start(Playback& playback)
 {
-    m_follows = playback.goal().kind == Goal::Kind::Play;
+    m_follows = playback.goal().kind == PlaybackGoal::Kind::Play;
     m_wasShortened = false;
     const auto trace = run().trace();
-    auto* breakpoint = m_follows ? nullptr : playback.needsPastStates(trace);
+    auto* breakpoint = m_follows ? nullptr : playback.breakpointNeedingHistory(trace);
     for (EventId event; breakpoint != nullptr && event < m_head;) {
         event = endOfPoll(*trace, EventId(event.value + 1), m_head);
         const auto state = run().states()->at(event);
         const analysis::query::RecordedCluster cluster(state);
-        breakpoint->pass(event, &cluster);
+        breakpoint->skipTo(event, &cluster);
     }
 }
 
-Duration PolledWatch::advance(Playback& playback)
+Duration PolledPlayback::advance(Playback& playback)
 {
     if (m_follows || !playback.running()) {
         return untilWoken;
     }
     if (!m_wasShortened) {
-        return walk(playback) ? Duration{} : untilWoken;
+        return advanceOnePoll(playback) ? Duration{} : untilWoken;
     }
     // Only a breakpoint outlasts the numbers of the events.
     if (playback.goal().query) {
@@ -68,7 +68,7 @@ Duration PolledWatch::advance(Playback& playback)
 }
 
 /// Moves the head by one poll; false if there is none yet.
-bool PolledWatch::walk(Playback& playback)
+bool PolledPlayback::advanceOnePoll(Playback& playback)
 {
     const auto trace = run().trace();
     if (m_head == run().last()) {
@@ -89,7 +89,7 @@ bool PolledWatch::walk(Playback& playback)
     return true;
 }
 
-std::shared_ptr<SourceView> PolledWatch::view(Instant ofWatch)
+std::shared_ptr<SourceView> PolledPlayback::view(Instant ofWatch)
 {
     flush(ofWatch); // nothing is shown that a crash of this process could lose
     auto view = std::make_shared<PolledView>();
@@ -100,14 +100,14 @@ std::shared_ptr<SourceView> PolledWatch::view(Instant ofWatch)
     return view;
 }
 
-void PolledWatch::describe(Snapshot& snapshot) const
+void PolledPlayback::fillSnapshot(Snapshot& snapshot) const
 {
-    using Is = Status::Kind;
+    using StatusKind = Status::Kind;
     snapshot.running = snapshot.running || m_follows;
     if (snapshot.running) {
-        snapshot.status = {m_follows ? Is::Following : Is::RunningOnNodes};
-    } else if (snapshot.status.kind != Is::Stopped) {
-        snapshot.status = {Is::PausedWhileRecording};
+        snapshot.status = {m_follows ? StatusKind::Following : StatusKind::RunningOnNodes};
+    } else if (snapshot.status.kind != StatusKind::Stopped) {
+        snapshot.status = {StatusKind::PausedWhileRecording};
     }
 }
 

@@ -14,7 +14,7 @@ CaptureManager::CaptureManager(std::filesystem::path folder, std::function<Write
 {
 }
 
-void CaptureManager::follow(trace::TracePtr trace)
+void CaptureManager::setTrace(trace::TracePtr trace)
 {
     m_trace = std::move(trace);
     arm();
@@ -28,7 +28,7 @@ void CaptureManager::rewind(trace::TracePtr trace)
     } else if (m_capture) {
         m_capture->trigger = std::min(m_capture->trigger, EventId(trace->size()));
     }
-    follow(std::move(trace));
+    setTrace(std::move(trace));
     m_held = m_query && !m_query->usesEvents(); // a state that lasts does not begin here
 }
 
@@ -71,7 +71,7 @@ bool CaptureManager::isNew(EventId event, const std::string& why)
     return true;
 }
 
-void CaptureManager::setTrigger(Trigger trigger, std::optional<analysis::query::Query> query)
+void CaptureManager::setTrigger(CaptureTrigger trigger, std::optional<analysis::query::Query> query)
 {
     m_status.trigger = std::move(trigger);
     m_status.problem.clear();
@@ -88,7 +88,7 @@ void CaptureManager::arm()
 {
     m_trigger.reset();
     if (m_query) {
-        m_trigger.emplace(*m_query, m_trace).pass(last(), nullptr);
+        m_trigger.emplace(*m_query, m_trace).skipTo(last(), nullptr);
     }
 }
 
@@ -104,10 +104,10 @@ void CaptureManager::checkTrigger(const analysis::query::ClusterView* states)
     if (std::exchange(m_held, why.has_value()) || !why || !isNew(last(), *why) || m_capture) {
         return;
     }
-    fire(holds ? Result<EventId>(last()) : holds.error());
+    onTriggered(holds ? Result<EventId>(last()) : holds.error());
 }
 
-void CaptureManager::fire(const Result<EventId>& event)
+void CaptureManager::onTriggered(const Result<EventId>& event)
 {
     if (!m_query || m_capture) {
         return;
@@ -115,7 +115,7 @@ void CaptureManager::fire(const Result<EventId>& event)
     if (!event) {
         m_status.problem = "The trigger is off: " + event.error().message;
     } else {
-        cover(*event, m_query->text());
+        extendCapture(*event, m_query->text());
         if (++m_triggered < maxCaptures) {
             return;
         }
@@ -126,15 +126,15 @@ void CaptureManager::fire(const Result<EventId>& event)
     arm();
 }
 
-void CaptureManager::keep(EventId event, std::string why)
+void CaptureManager::captureAround(EventId event, std::string why)
 {
     event = std::min(event, last());
     if (isNew(event, why)) {
-        cover(event, std::move(why));
+        extendCapture(event, std::move(why));
     }
 }
 
-void CaptureManager::cover(EventId event, std::string why)
+void CaptureManager::extendCapture(EventId event, std::string why)
 {
     if (m_folder.empty() || !event) {
         return;
@@ -165,7 +165,7 @@ void CaptureManager::flush(Instant ofRun, Duration now)
     if (m_writing.valid() && m_writing.wait_for(Duration{}) != std::future_status::ready) {
         return;
     }
-    collect();
+    waitForWriter();
     if (!m_capture) {
         return;
     }
@@ -190,32 +190,32 @@ void CaptureManager::writeLater(const std::string& why, Writer writer)
     if (m_folder.empty()) {
         return;
     }
-    collect();
-    m_status.keeping = why;
-    m_file = m_folder / fmt::format("kept-{}.lightcone", m_status.kept.size() + 1);
+    waitForWriter();
+    m_status.captureReason = why;
+    m_file = m_folder / fmt::format("kept-{}.lightcone", m_status.capturedFiles.size() + 1);
     m_writing = std::async(std::launch::async, std::move(writer), m_file);
 }
 
 /// Waits for the file that is being written.
-void CaptureManager::collect()
+void CaptureManager::waitForWriter()
 {
     if (!m_writing.valid()) {
         return;
     }
     if (const auto written = m_writing.get()) {
-        m_status.kept.push_back(m_file);
+        m_status.capturedFiles.push_back(m_file);
     } else {
         m_status.problem =
             "The events around the trigger cannot be saved: " + written.error().text();
     }
-    m_status.keeping.clear();
+    m_status.captureReason.clear();
 }
 
 RecorderStatus CaptureManager::status() const
 {
     auto status = m_status;
     if (const auto& interval = m_waited ? m_waited : m_capture) {
-        status.keeping = interval->why;
+        status.captureReason = interval->why;
     }
     return status;
 }

@@ -36,7 +36,7 @@ public:
 
     /// The run has this trace from now on, whose events so far do not trigger. Call write() first
     /// if its events have other numbers.
-    void follow(trace::TracePtr);
+    void setTrace(trace::TracePtr);
 
     /// The end of the run is made again in this trace. Its new events are judged, but until
     /// finishRebuild(), what has triggered before does not trigger again.
@@ -44,21 +44,21 @@ public:
     void finishRebuild();
 
     /// query: the trigger's, parsed.
-    void setTrigger(Trigger, std::optional<analysis::query::Query> query);
+    void setTrigger(CaptureTrigger, std::optional<analysis::query::Query> query);
 
     /// Call this after each step. `states` may be nullptr unless asksStates().
     void checkTrigger(const analysis::query::ClusterView* states);
-    [[nodiscard]] bool asksStates() const { return m_trigger && m_trigger->asksStates(); }
+    [[nodiscard]] bool needsStates() const { return m_trigger && m_trigger->needsStates(); }
 
-    void keep(EventId, std::string why);
+    void captureAround(EventId, std::string why);
 
     // For a run that judges the trigger by itself, in place of follow() and judge().
     [[nodiscard]] std::string armedQuery() const { return m_query ? m_query->text() : ""; }
-    void fire(const Result<EventId>&); ///< the error says why the query cannot be judged
+    void onTriggered(const Result<EventId>&); ///< the error says why the query cannot be judged
     void moveTo(trace::TracePtr, const std::function<EventId(EventId)>& sameEvent);
 
     /// Whether a stretch waits for its end.
-    [[nodiscard]] bool waits() const { return m_capture.has_value(); }
+    [[nodiscard]] bool hasPendingCapture() const { return m_capture.has_value(); }
 
     /// Writes a stretch that has ended. now: any clock that goes on when the nodes do nothing.
     void flush(Instant ofRun, Duration now);
@@ -84,10 +84,10 @@ private:
     };
 
     bool isNew(EventId, const std::string& why);
-    void cover(EventId, std::string why);
+    void extendCapture(EventId, std::string why);
     [[nodiscard]] trace::TimeOfDay timeOf(EventId) const;
     void arm();
-    void collect();
+    void waitForWriter();
     [[nodiscard]] EventId last() const { return EventId(m_trace->size()); }
 
     std::filesystem::path m_folder;

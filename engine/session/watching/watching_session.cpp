@@ -13,7 +13,7 @@ namespace {
 class SessionWithRecorder final : public BranchingSession, public LiveWatch
 {
 public:
-    SessionWithRecorder(Opening opening, WatchingSource& live)
+    SessionWithRecorder(InitialSessionState opening, WatchingSource& live)
         : BranchingSession(std::move(opening))
         , m_live(&live)
     {
@@ -21,12 +21,12 @@ public:
 
     LiveWatch* liveWatch() override { return this; }
 
-    void setAttention(Attention attention) override
+    void setUserActivity(UserActivity attention) override
     {
-        change([attention](WatchingSource& live) { live.setAttention(attention); });
+        change([attention](WatchingSource& live) { live.setUserActivity(attention); });
     }
 
-    Result<void> setTrigger(const Trigger& trigger) override
+    Result<void> setTrigger(const CaptureTrigger& trigger) override
     {
         std::optional<analysis::query::Query> query;
         if (!trigger.query.empty()) {
@@ -49,14 +49,14 @@ public:
         return {};
     }
 
-    void keep(EventId event, std::string why) override
+    void captureAround(EventId event, std::string why) override
     {
         change([event, why = std::move(why)](WatchingSource& live) {
-            live.captures().keep(event, why);
+            live.captures().captureAround(event, why);
         });
     }
 
-    [[nodiscard]] RecorderStatus recorder() const override { return m_live->recorder(); }
+    [[nodiscard]] RecorderStatus recorderStatus() const override { return m_live->recorderStatus(); }
     [[nodiscard]] bool ownsNodes() const override { return m_live->ownsNodes(); }
 
     Result<void> endFaults(const std::vector<std::string>& lines) override
@@ -90,7 +90,7 @@ std::unique_ptr<Session> watchingSession(std::unique_ptr<WatchingSource> source,
                                          std::shared_ptr<EventLoop> loop)
 {
     auto& live = *source;
-    auto opening = Opening::of("live", std::move(source));
+    auto opening = InitialSessionState::withBranch("live", std::move(source));
     opening.loop = std::move(loop);
     return std::make_unique<SessionWithRecorder>(std::move(opening), live);
 }

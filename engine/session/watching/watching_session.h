@@ -17,7 +17,7 @@ public:
     using Source::Source;
 
     virtual CaptureManager& captures() = 0;
-    void setAttention(Attention attention) { m_attention = attention; }
+    void setUserActivity(UserActivity attention) { m_userActivity = attention; }
 
     // See LiveWatch. Safe on any thread.
     virtual Result<void> endFaults(const std::vector<std::string>& /*lines*/) { return {}; }
@@ -29,7 +29,7 @@ public:
         const std::lock_guard lock(m_mutex);
         return m_trace;
     }
-    [[nodiscard]] RecorderStatus recorder() const
+    [[nodiscard]] RecorderStatus recorderStatus() const
     {
         const std::lock_guard lock(m_mutex);
         return m_recorder;
@@ -41,7 +41,7 @@ public:
     }
 
 protected:
-    [[nodiscard]] Attention attention() const { return m_attention; }
+    [[nodiscard]] UserActivity userActivity() const { return m_userActivity; }
 
     /// Call this with each view, at least.
     void report(RecorderStatus status, trace::TracePtr trace)
@@ -60,7 +60,7 @@ protected:
     }
 
 private:
-    Attention m_attention = Attention::Present;
+    UserActivity m_userActivity = UserActivity::Present;
     mutable std::mutex m_mutex;
     RecorderStatus m_recorder;
     trace::TracePtr m_trace;

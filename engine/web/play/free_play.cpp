@@ -73,7 +73,7 @@ private:
     {
         const auto view = m_session.view().current();
         return m_session.cursor().event.value < m_session.branch().events
-            ? view->read(line).has_value()
+            ? view->normalizeAct(line).has_value()
             : !view->whyNot(line);
     }
 
@@ -384,9 +384,9 @@ void PageState::chooseTable(const session::Branch& shown, bool isWanted)
     } else if (!costs || measured.first != shown.trace
                || !shareCostTable(measured.second, *incident)) {
         measured = {shown.trace, *incident};
-        const auto source = session::Resumable::behind(shown.states.get());
-        costs.emplace(session::RunSoFar::of(shown),
-                      source ? Result<session::Resumable>(*source) : fail("it is not a simulation"),
+        const auto source = session::ResumableRun::fromStates(shown.states.get());
+        costs.emplace(session::RunPrefix::from(shown),
+                      source ? Result<session::ResumableRun>(*source) : fail("it is not a simulation"),
                       *incident);
     }
 }

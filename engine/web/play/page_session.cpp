@@ -47,7 +47,7 @@ Result<void> checkBranchOfPage(const session::SavedBranch& branch, std::string_v
         return fail(fmt::format("expected a run of {}, found one of {}", protocol,
                                 parsed->cluster.protocol));
     }
-    const auto marks = session::readMarks(branch.scenario);
+    const auto marks = session::readMetadata(branch.scenario);
     auto last =
         std::max(marks.steps.empty() ? EventId{} : marks.steps.rbegin()->first,
                  marks.fingerprints.empty() ? EventId{} : marks.fingerprints.rbegin()->first);
@@ -407,7 +407,7 @@ void PageSession::runFor(Duration time)
     const auto until = cursor().instant + time;
     seek(until);
     if (until > end().instant && !isFull()) {
-        m_core.start({.kind = session::Goal::Kind::Until, .time = until - end().instant});
+        m_core.start({.kind = session::PlaybackGoal::Kind::Until, .time = until - end().instant});
         finishCommand();
         report();
         settle();
@@ -434,7 +434,7 @@ void PageSession::redo()
 
 void PageSession::act(std::string_view line)
 {
-    const auto name = m_view->current()->read(line);
+    const auto name = m_view->current()->normalizeAct(line);
     const auto here = cursor();
     if (!name) {
         m_problem = name.error().message;

@@ -134,7 +134,7 @@ Result<void> Player::Page::open(const boost::json::object& opening)
     auto words = readTranslations(opening);
     const auto parsed = words ? scenario::parser::parseScenario(text) : words.error();
     auto own = parsed
-        ? scenario::parser::parseScenario(session::withMarks(textOf(*parsed, false), {}))
+        ? scenario::parser::parseScenario(session::withMetadata(textOf(*parsed, false), {}))
         : parsed.error();
     if (!own) {
         return own.error();
@@ -143,7 +143,7 @@ Result<void> Player::Page::open(const boost::json::object& opening)
     lesson = std::move(*own);
     hasNext = !textAt(opening, "next").empty();
     m_name = textAt(opening, "name");
-    const bool isSaved = !session::readMarks(text).steps.empty();
+    const bool isSaved = !session::readMetadata(text).steps.empty();
     if (const auto begun = begin(text); !begun || isSaved) {
         m_isOwn = false;
         choices.showsEverything = true;
@@ -179,7 +179,7 @@ void Player::Page::restart()
     choices.tab.reset();
     if (isLesson()) {
         session->pause();
-        resume(m_isOwn ? session->view().asSession({}).value() : m_work);
+        resume(m_isOwn ? session->view().toSessionText({}).value() : m_work);
     } else if (begin(lesson.text) && m_moves) {
         session->play();
     }
@@ -213,7 +213,7 @@ void Player::Page::keepWork()
     const auto attempt = attemptLineOf(machine().attempt());
     const auto achieved = achievementOf(machine()) + attempt;
     if (m_isOwn && machine().isNarrating() && std::exchange(m_kept, achieved) != achieved) {
-        m_work = session->view().asSession({}).value();
+        m_work = session->view().toSessionText({}).value();
         m_once += R"(,"work":)" + boost::json::serialize(boost::json::string(attempt + m_work));
     }
 }
@@ -291,7 +291,7 @@ void Player::Page::switchTraffic()
     readRun();
     const auto lines = scenario::parser::trafficSwitchLines(hasTraffic);
     const auto line = std::ranges::find_if(lines, [this](const auto& each) {
-        return session->view().current()->read(each).has_value();
+        return session->view().current()->normalizeAct(each).has_value();
     });
     act(line != lines.end() ? *line : lines.back());
 }
@@ -392,7 +392,7 @@ void Player::Page::openRun(std::string_view text, bool isLink)
     const Arguments shown{head.substr(std::min(linkHead.size(), head.size()))};
     text.remove_prefix(head.size());
     const bool isWhole = !isLink || text.size() > session::maxScenarioBytes
-        || !session::readMarks(text).fingerprints.empty();
+        || !session::readMetadata(text).fingerprints.empty();
     const auto begun =
         isWhole ? begin(std::string(text)) : fail(own("it is damaged or incomplete"));
     if (!begun) {
@@ -442,14 +442,14 @@ void Player::Page::share()
     const auto link = fmt::format(
         "{}{} {}\n{}", linkHead, later / std::chrono::microseconds(1),
         stage.vocabulary().staging ? 1 : 0,
-        scenario::parser::withoutSolutions(session::openingAt(text, trace, cursor.event)));
+        scenario::parser::withoutSolutions(session::withOpeningEvent(text, trace, cursor.event)));
     m_once += R"(,"link":)" + boost::json::serialize(boost::json::string(link));
 }
 
 void Player::Page::save()
 {
     session->pause();
-    const auto text = session->view().asSession(session->cursor().event).value();
+    const auto text = session->view().toSessionText(session->cursor().event).value();
     if (text.size() > session::maxScenarioBytes) {
         notice = own("This session exceeds the file size limit of 1 MiB.");
         return;

@@ -13,9 +13,9 @@ class LessonPath : public testing::TestWithParam<std::string>
 protected:
     LessonPath()
     {
-        for (const auto& entry : library(scenarioFolder())) {
+        for (const auto& entry : loadLibrary(scenarioFolder())) {
             if (entry.folder == GetParam() && isLesson(entry)) {
-                lessons.emplace_back(entry, planOf(entry.file.string()).value()->scenario);
+                lessons.emplace_back(entry, loadPlan(entry.file.string()).value()->scenario);
             }
         }
     }

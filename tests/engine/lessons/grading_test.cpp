@@ -53,9 +53,9 @@ scenario::parser::PlanPtr planOfHomework(const std::string& text)
 std::string savedAfter(const std::string& text, std::string_view acts)
 {
     const auto plan = planOfHomework(text);
-    Simulation simulation(plan);
+    TracedSimulation simulation(plan);
     const auto& run = simulation.run();
-    while (!run.over() && simulation.advance()) { }
+    while (!run.isOver() && simulation.advance()) { }
     for (auto act : scenario::parser::splitOutsideQuotes(acts, ';')) {
         if (act.starts_with("run ")) {
             const auto until = run.now() + parseDuration(act.substr(4)).value();
@@ -67,7 +67,7 @@ std::string savedAfter(const std::string& text, std::string_view acts)
         if (act == "drop next") {
             while ((*simulation.trace())[run.last()].kind != trace::Kind::Send
                    && simulation.advance()) { }
-            act = fmt::format("drop #{}", run.world().networkState().flights.at(0).message.value);
+            act = fmt::format("drop #{}", run.simulation().networkState().flights.at(0).message.value);
         }
         simulation.intervene(readAct(*plan, act).value()).value();
     }
@@ -177,9 +177,9 @@ TEST(Grading, KeepsAnActBetweenTheEventsOfOneInstant)
                              "cluster two_phase_commit participants=2 latency=5ms "
                              "data=\"p1: a=100; p2: b=100\"\nrun 10ms\nsay \"Go.\"\n";
     const auto plan = planOfHomework(text);
-    Simulation simulation(plan);
+    TracedSimulation simulation(plan);
     const auto& run = simulation.run();
-    while (!run.over() && simulation.advance()) { }
+    while (!run.isOver() && simulation.advance()) { }
     simulation.intervene(readAct(*plan, "request transfer a b 1").value()).value();
     const auto query = analysis::query::Query::parse(
         "p1.inDoubt", analysis::query::QueryContext::forRun(plan->about, analysis::query::Scope::Cluster));

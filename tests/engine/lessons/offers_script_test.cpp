@@ -35,7 +35,7 @@ class LessonOffers : public testing::TestWithParam<std::string>
 
 TEST_P(LessonOffers, DoWhatTheySay)
 {
-    const auto plan = planOf((scenarioFolder() / (GetParam() + ".scenario")).string()).value();
+    const auto plan = loadPlan((scenarioFolder() / (GetParam() + ".scenario")).string()).value();
     EXPECT_THAT(diagnosticsIn(plan), IsEmpty());
 }
 

@@ -166,8 +166,8 @@ std::map<std::string, std::vector<std::string>> firstLessonsOfPaths()
     std::map<std::string, std::vector<std::string>> paths;
     std::ifstream file(session::scenarioFolder() / "courses.txt");
     for (const auto& lesson : session::courseLessons(file)) {
-        if (auto& names = paths[lesson.protocol]; names.size() < firstLessons) {
-            names.push_back((lesson.folder.empty() ? lesson.protocol : lesson.folder) + "/"
+        if (auto& names = paths[lesson.pathId]; names.size() < firstLessons) {
+            names.push_back((lesson.folder.empty() ? lesson.pathId : lesson.folder) + "/"
                             + lesson.name);
         }
     }

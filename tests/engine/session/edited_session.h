@@ -28,7 +28,7 @@ struct EditedSession : Watched
 
     Branch branch() { return rest().branch(); }
     std::uint64_t hash() { return trace::traceHash(*branch().trace); }
-    RunEditor editor() { return RunEditor::of(RunSoFar::of(branch())).value(); }
+    RunEditor editor() { return RunEditor::create(RunPrefix::from(branch())).value(); }
     EventId fault(std::size_t index) { return editor().faults().at(index).event; }
 
     void runTo(std::int64_t milliseconds)
@@ -52,9 +52,9 @@ struct EditedSession : Watched
         auto preview = base.preview(edit);
         if (preview) {
             EXPECT_TRUE(
-                keepEdit(*session, branch().trace, base.apply(edit).value(), "edit", amends));
+                addEditAsBranch(*session, branch().trace, base.apply(edit).value(), "edit", amends));
             const auto kept = hash();
-            const auto saved = session->asSession({}).value();
+            const auto saved = session->toSessionText({}).value();
             EXPECT_EQ(trace::traceHash(preview->run.trace()), kept) << preview->text;
             EXPECT_EQ(trace::traceHash(*commandLineRun(saved).trace), kept) << saved;
             const auto last = preview->run.last();

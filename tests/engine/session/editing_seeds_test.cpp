@@ -117,7 +117,7 @@ TEST_P(RandomEdits, GiveTheSameHashOnTheCommandLine)
             }
             EXPECT_EQ(comments, 3) << edited->text;
         }
-        EXPECT_EQ(EditedSession(run.session->asSession({}).value()).hash(), run.hash());
+        EXPECT_EQ(EditedSession(run.session->toSessionText({}).value()).hash(), run.hash());
         ASSERT_FALSE(HasFailure());
     }
 }

@@ -165,7 +165,7 @@ TEST(Editing, EachEditIsOneUndoAndLeavesTheNotesBehind)
     ASSERT_TRUE(run.edit(ChangeFault{run.fault(0), instantAtMs(700)}));
     ASSERT_TRUE(run.edit(ChangeFault{run.fault(0), instantAtMs(800)}, true));
     const auto third = run.hash();
-    EditedSession reopened(run.session->asSession({}).value());
+    EditedSession reopened(run.session->toSessionText({}).value());
     for (auto* each : {&run, &reopened}) {
         const auto notes = [&] {
             return each->branch().trace->annotations().upTo(EventId(9)).size();
@@ -187,7 +187,7 @@ TEST(Editing, EachEditIsOneUndoAndLeavesTheNotesBehind)
 
 TEST(Editing, ATypedTextOnlySimulates)
 {
-    const auto old = RunSoFar::of(commandLineRun(editedCluster + "run 1s"));
+    const auto old = RunPrefix::from(commandLineRun(editedCluster + "run 1s"));
     EXPECT_EQ(runEditedText(old, "cluster paxos\ncrash n1").value().run.end, instantAtMs(1000));
     EXPECT_EQ(runEditedText(old, "cluster raft\nrun 300ms").value().run.end, instantAtMs(300));
     for (const auto* text : {"cluster program command=true", "cluster etcd"}) {

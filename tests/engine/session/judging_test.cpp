@@ -101,12 +101,12 @@ TEST(Judging, ASweepDoesNotFillInWhatCannotBeJudged)
 {
     const auto plan = storePlan("", "");
     SweepRequest request;
-    request.who = "n2";
-    request.ends.push_back(sweepColumn(*plan, "small: all(store.word < 9)").value());
+    request.target = "n2";
+    request.endColumns.push_back(sweepColumn(*plan, "small: all(store.word < 9)").value());
     const auto ends = sweep(plan, request);
     ASSERT_FALSE(ends);
     EXPECT_THAT(ends.error().message, HasSubstr("'all(store.word < 9)' cannot be evaluated at "));
-    std::swap(request.ends, request.whiles);
+    std::swap(request.endColumns, request.durationColumns);
     EXPECT_FALSE(sweep(plan, request));
 }
 
@@ -126,9 +126,9 @@ TEST(Judging, WhatTheStatesWereIsKnownToCopiesAndToLaterLines)
         ASSERT_EQ(whole.run->failures().size(), 1U) << when;
 
         auto again = std::make_shared<trace::Trace>(plan->about);
-        auto run = std::make_unique<Runner>(plan);
-        while (!run->over() && run->advance({again.get(), again})) {
-            run = std::make_unique<Runner>(*run);
+        auto run = std::make_unique<ScenarioRunner>(plan);
+        while (!run->isOver() && run->advance({again.get(), again})) {
+            run = std::make_unique<ScenarioRunner>(*run);
         }
         ASSERT_EQ(run->failures().size(), 1U) << when;
         EXPECT_EQ(run->failures()[0].text, whole.run->failures()[0].text);

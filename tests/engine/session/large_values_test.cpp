@@ -21,8 +21,8 @@ void expectSmallMessages(const std::string& text)
 {
     const auto plan = preparePlan(scenario::parser::parseScenario(text).value()).value();
     const auto trace = std::make_shared<trace::Trace>(plan->about);
-    Runner run(plan);
-    while (!run.over() && run.advance({trace.get(), trace})) { }
+    ScenarioRunner run(plan);
+    while (!run.isOver() && run.advance({trace.get(), trace})) { }
     for (const auto& failure : run.failures()) {
         ADD_FAILURE() << failure.text;
     }

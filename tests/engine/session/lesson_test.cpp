@@ -180,13 +180,13 @@ say "That was it."
 
 const LineResult& resultOf(const Snapshot& snapshot, std::size_t line)
 {
-    return *std::ranges::find(snapshot.lessons, line, &LineResult::line);
+    return *std::ranges::find(snapshot.lineResults, line, &LineResult::line);
 }
 
 /// Continues the lesson and waits for the next stop.
 Snapshot narrationOn(Watched& watched)
 {
-    watched.session->tellOn();
+    watched.session->runToNextText();
     return watched.rest();
 }
 
@@ -196,18 +196,18 @@ TEST(LessonSchedule, StopsAtEachTextQuestionAndVerdict)
     auto snapshot = narrationOn(watched);
     EXPECT_EQ(resultOf(snapshot, 3).at, EventId(snapshot.branch().events));
     EXPECT_EQ(resultOf(snapshot, 3).about.nodes, std::vector{n1});
-    EXPECT_EQ(resultOf(snapshot, 5).state, LineResult::State::Ahead);
+    EXPECT_EQ(resultOf(snapshot, 5).state, LineResult::State::NotReached);
 
     snapshot = narrationOn(watched);
     ASSERT_TRUE(snapshot.question);
     auto asked = resultOf(snapshot, 5);
     EXPECT_EQ(asked.state, LineResult::State::Waiting);
     EXPECT_EQ(asked.choices, (Texts{"n1", "n3"}));
-    EXPECT_EQ(asked.answer, "n3");
+    EXPECT_EQ(asked.correctAnswer, "n3");
     EXPECT_EQ(asked.because, "The ring has one direction.");
     EXPECT_TRUE(asked.isDecidedByEvent);
     EXPECT_EQ(asked.about.nodes, std::vector{n2});
-    EXPECT_EQ(asked.covered, Texts{"round"});
+    EXPECT_EQ(asked.hiddenFields, Texts{"round"});
     EXPECT_EQ(asked.userAnswer, std::nullopt);
     EXPECT_EQ(narrationOn(watched).problem, "Answer the question first");
 
@@ -246,7 +246,7 @@ TEST(LessonSchedule, AnswersBelongToTheirBranch)
     const auto atQuestion = watched.session->snapshot().branch().events;
     watched.session->answer("n3");
     narrationOn(watched);
-    EXPECT_EQ(resultOf(narrationOn(watched), 5).state, LineResult::State::Held);
+    EXPECT_EQ(resultOf(narrationOn(watched), 5).state, LineResult::State::Passed);
 
     watched.session->fork(EventId(first), "before");
     EXPECT_EQ(resultOf(watched.rest(), 5).userAnswer, std::nullopt);

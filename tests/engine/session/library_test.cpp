@@ -42,7 +42,7 @@ TEST_F(LibraryTest, TakesTitleAndSummaryFromTheOpeningComment)
     put("raft/a.scenario", "cluster raft\n");
     put("paxos/c.scenario", "# Only a title\r\n\n# not this\ncluster paxos\n");
     put("raft/notes.txt", "# no scenario");
-    const auto entries = library(folder);
+    const auto entries = loadLibrary(folder);
     ASSERT_EQ(entries.size(), 3);
     EXPECT_EQ(entries[0].protocol, "paxos");
     EXPECT_EQ(entries[0].title, "Only a title");
@@ -59,10 +59,10 @@ TEST_F(LibraryTest, ListsMistakesFromTheText)
         "say \"With mistake=forgetsVote or\n  mistake=countsUnwritten it fails. (mistake=) Not "
         "with mistake=none.\"\n");
     put("raft/b.scenario", "cluster raft mistake=inThisRun\nrun 1s\n");
-    const auto entries = library(folder);
+    const auto entries = loadLibrary(folder);
     ASSERT_EQ(entries.size(), 2);
-    EXPECT_EQ(entries[0].mistakes, (std::vector<std::string>{"forgetsVote", "countsUnwritten"}));
-    EXPECT_TRUE(entries[1].mistakes.empty());
+    EXPECT_EQ(entries[0].injectedBugs, (std::vector<std::string>{"forgetsVote", "countsUnwritten"}));
+    EXPECT_TRUE(entries[1].injectedBugs.empty());
 }
 
 TEST_F(LibraryTest, FollowsTheOrderOfTheCourses)
@@ -77,15 +77,15 @@ TEST_F(LibraryTest, FollowsTheOrderOfTheCourses)
     }
     std::vector<std::string> names;
     std::vector<int> minutes;
-    for (const auto& entry : library(folder)) {
+    for (const auto& entry : loadLibrary(folder)) {
         names.push_back(entry.protocol + "/" + entry.file.stem().string());
         minutes.push_back(entry.minutes);
     }
     EXPECT_EQ(names,
               (std::vector<std::string>{"raft/votes", "raft/crash", "raft/mine", "raft/typo",
                                         "paxos/votes", "paxos/crash", "beacon/light"}));
-    EXPECT_EQ(library(folder).front().path, "One log.");
-    EXPECT_EQ(library(folder).back().path, "");
+    EXPECT_EQ(loadLibrary(folder).front().pathSummary, "One log.");
+    EXPECT_EQ(loadLibrary(folder).back().pathSummary, "");
     EXPECT_EQ(minutes, (std::vector<int>{3, 12, 0, 0, 2, 0, 0}));
 }
 
@@ -112,7 +112,7 @@ TEST_F(LibraryTest, APathListsLessonsOfOtherFolders)
                   "raft||One log raft:votes3",
                   "tales|True tales|What went wrong raft:votes5! paxos:outage2! tales:extra0",
                   "best||Only borrowed paxos:outage1"}));
-    const auto entries = library(folder);
+    const auto entries = loadLibrary(folder);
     ASSERT_EQ(entries.size(), 3) << "each file once";
     EXPECT_EQ(entries[0].minutes, 3) << "as in its own path";
     EXPECT_EQ(entries[1].folder, "tales");
@@ -120,7 +120,7 @@ TEST_F(LibraryTest, APathListsLessonsOfOtherFolders)
 
 TEST_F(LibraryTest, MissingFolderIsEmpty)
 {
-    EXPECT_TRUE(library(folder / "nowhere").empty());
+    EXPECT_TRUE(loadLibrary(folder / "nowhere").empty());
 }
 
 } // namespace

@@ -54,14 +54,14 @@ LinearizabilityPtr checkedBy(LinearizabilityChecker& desk, const trace::TracePtr
                             std::uint64_t events)
 {
     desk.setTrace(trace, events);
-    EXPECT_TRUE(test::comesTrue([&] { return desk.settled(); }));
-    return desk.newest();
+    EXPECT_TRUE(test::comesTrue([&] { return desk.isUpToDate(); }));
+    return desk.latestResult();
 }
 
 TEST(Linearizability, FindsTheStaleReadOfADeposedLeader)
 {
     const auto trace = staleRead("mistake=readsFromDeposedLeader");
-    LinearizabilityChecker desk({.longest = 2s, .rest = 1ms});
+    LinearizabilityChecker desk({.timeout = 2s, .minPause = 1ms});
     const auto found = checkedBy(desk, trace, trace->size());
     ASSERT_EQ(found->verdict.status(), VerdictStatus::Violated);
     EXPECT_EQ(found->verdict.text, "get x gave 1, where x could only have held 2");
@@ -82,8 +82,8 @@ TEST(Linearizability, FindsTheStaleReadOfADeposedLeader)
 TEST(Linearizability, FollowsAGrowingRun)
 {
     const auto trace = staleRead("mistake=readsFromDeposedLeader");
-    LinearizabilityChecker desk({.longest = 2s, .rest = 1ms});
-    EXPECT_FALSE(desk.newest()->applies);
+    LinearizabilityChecker desk({.timeout = 2s, .minPause = 1ms});
+    EXPECT_FALSE(desk.latestResult()->applies);
     const auto broken = checkedBy(desk, trace, trace->size());
     const auto before = checkedBy(desk, trace, broken->verdict.event.value - 1);
     EXPECT_EQ(before->verdict.text, analysis::checkers::nothingWasRead)
@@ -148,7 +148,7 @@ trace::TracePtr hardRun()
 TEST(Linearizability, GivesUpAtItsLimit)
 {
     const auto trace = hardRun();
-    LinearizabilityChecker desk({.longest = 50ms, .rest = 1ms});
+    LinearizabilityChecker desk({.timeout = 50ms, .minPause = 1ms});
     const auto found = checkedBy(desk, trace, trace->size());
     EXPECT_EQ(found->verdict.status(), VerdictStatus::NotChecked);
     EXPECT_THAT(found->verdict.text, testing::HasSubstr("takes too long"));
@@ -157,7 +157,7 @@ TEST(Linearizability, GivesUpAtItsLimit)
 // A destructor that waits for the judgement makes this test hang.
 TEST(Linearizability, CanBeDestroyedDuringAJudgement)
 {
-    LinearizabilityChecker desk({.longest = 24h, .rest = 1ms});
+    LinearizabilityChecker desk({.timeout = 24h, .minPause = 1ms});
     const auto trace = hardRun();
     desk.setTrace(trace, trace->size());
     const auto healthy = healthyRun();

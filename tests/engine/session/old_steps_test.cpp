@@ -62,13 +62,13 @@ run 100ms
 std::string sessionOfRelease(const std::string& release, const std::string& mark)
 {
     const auto plan = planInRelease(anAbortAndACommit, release).value();
-    Simulation simulation(plan);
-    while (!simulation.run().over() && simulation.advance()) { }
+    TracedSimulation simulation(plan);
+    while (!simulation.run().isOver() && simulation.advance()) { }
     auto text = scenarioOf(*plan, simulation.view());
     boost::replace_all(text, " release=" + release, "");
-    auto marks = readMarks(text);
+    auto marks = readMetadata(text);
     marks.release = mark;
-    return withMarks(text, marks);
+    return withMetadata(text, marks);
 }
 
 TEST(ReleaseSetting, GivesTheRunsThatTheReleasesGave)
@@ -141,9 +141,9 @@ TEST(ReleaseSetting, CoversEachOldSettingOfEachProtocol)
 TEST(OldSession, IsSavedWithItsRelease)
 {
     const auto plan = planInRelease(anAbortAndACommit).value();
-    Simulation simulation(plan);
+    TracedSimulation simulation(plan);
     simulation.advance();
-    EXPECT_EQ(readMarks(scenarioOf(*plan, simulation.view())).release,
+    EXPECT_EQ(readMetadata(scenarioOf(*plan, simulation.view())).release,
               node::knownReleases().back());
 }
 
@@ -210,7 +210,7 @@ TEST(OldRecording, IsRepeatedWithTheStepsOfItsRelease)
     recording.trace = stored;
     const auto replayed = replay(recording).value();
     EXPECT_FALSE(replayed.firstDifference);
-    EXPECT_EQ(releaseOf(replayed.again->about()), "0.5");
+    EXPECT_EQ(releaseOf(replayed.replayedTrace->about()), "0.5");
     EXPECT_EQ(trace::traceHash(*repeatRecording(*stored, {}).value()->trace()),
               trace::traceHash(*stored));
 }

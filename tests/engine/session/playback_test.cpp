@@ -12,7 +12,7 @@ TEST(RareFrames, SleepLongerAndKeepThePace)
     using std::chrono::milliseconds;
     Playback playback;
     playback.setPace({Pace::Kind::Scaled, 1});
-    playback.start({Goal::Kind::Play}, {}, {});
+    playback.start({PlaybackGoal::Kind::Play}, {}, {});
     EXPECT_EQ(playback.sleepBefore({}), milliseconds(1));
     playback.setMinSleep(milliseconds(300));
     EXPECT_EQ(playback.sleepBefore({}), milliseconds(300));

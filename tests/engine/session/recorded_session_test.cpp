@@ -64,13 +64,13 @@ TEST(RecordedSession, ShowsTheSavedRun)
     const auto before = saveSession(file.path());
     Watched watched(reopen(file.path()));
     const auto snapshot = watched.session->snapshot();
-    EXPECT_FALSE(snapshot.branch().can.grow);
+    EXPECT_FALSE(snapshot.branch().abilities.grow);
     EXPECT_TRUE(snapshot.finished);
     EXPECT_EQ(snapshot.branch().events, before.branch().events);
     EXPECT_EQ(trace::traceHash(*snapshot.branch().trace), trace::traceHash(*before.branch().trace));
-    ASSERT_EQ(snapshot.lessons.size(), 2U);
-    EXPECT_EQ(snapshot.lessons[0].text, "Go.");
-    EXPECT_EQ(snapshot.lessons[1].state, LineResult::State::Held);
+    ASSERT_EQ(snapshot.lineResults.size(), 2U);
+    EXPECT_EQ(snapshot.lineResults[0].text, "Go.");
+    EXPECT_EQ(snapshot.lineResults[1].state, LineResult::State::Passed);
     EXPECT_EQ(snapshot.checks.size(), 1U);
     EXPECT_GT(snapshot.branch().trace->lanes().size(), 0U);
     const auto state = watched.state(EventId(snapshot.branch().events));
@@ -119,8 +119,8 @@ TEST(RecordedSession, ContinuesOnANewBranch)
     const auto after =
         watched.until([](const Snapshot& each) { return each.branches.size() == 2; });
     EXPECT_EQ(after.problem, "");
-    EXPECT_TRUE(after.branch().can.grow);
-    EXPECT_FALSE(after.branches.front().can.grow);
+    EXPECT_TRUE(after.branch().abilities.grow);
+    EXPECT_FALSE(after.branches.front().abilities.grow);
     EXPECT_EQ(after.branches.front().events, end);
     EXPECT_EQ(trace::traceHash(*after.branches.front().trace),
               trace::traceHash(*before.branch().trace));
@@ -191,13 +191,13 @@ TEST(OpenFile, TellsScenariosFromRecordedRuns)
     saveSession(run.path());
     const auto recorded = openFile(run.path());
     ASSERT_TRUE(recorded) << recorded.error().text();
-    EXPECT_FALSE((*recorded)->snapshot().branch().can.grow);
+    EXPECT_FALSE((*recorded)->snapshot().branch().abilities.grow);
 
     const TemporaryFile scenario("tells.scenario");
     std::ofstream(scenario.path()) << "cluster raft nodes=3\nrun 1s\n";
     const auto simulated = openFile(scenario.path());
     ASSERT_TRUE(simulated) << simulated.error().text();
-    EXPECT_TRUE((*simulated)->snapshot().branch().can.grow);
+    EXPECT_TRUE((*simulated)->snapshot().branch().abilities.grow);
 
     std::ofstream(scenario.path()) << "cluster raft nodes=3\ncrahs n1\n";
     EXPECT_EQ(openFile(scenario.path()).error().text(),

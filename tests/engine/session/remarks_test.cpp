@@ -37,10 +37,10 @@ Recording draftedRun(const std::string& text)
     return recordScenario(*plan).value();
 }
 
-std::vector<std::string> remarkTexts(const Runner& run)
+std::vector<std::string> remarkTexts(const ScenarioRunner& run)
 {
     std::vector<std::string> all;
-    for (const auto& remark : run.remarks()) {
+    for (const auto& remark : run.warnings()) {
         all.push_back(fmt::format("{}: {}", remark.line, remark.text));
     }
     return all;
@@ -72,7 +72,7 @@ TEST(Remarks, AreNoEvents)
     const auto late = draftedRun("cluster raft\nrun 30ms\nat 10ms crash n2\nrun 1s");
     const auto plain = draftedRun("cluster raft\nrun 30ms\ncrash n2\nrun 1s");
     EXPECT_EQ(trace::traceHash(*late.trace), trace::traceHash(*plain.trace));
-    EXPECT_EQ((*late.trace)[late.run->remarks().at(0).at].kind, trace::Kind::Act);
+    EXPECT_EQ((*late.trace)[late.run->warnings().at(0).at].kind, trace::Kind::Act);
 }
 
 TEST(Remarks, NameRulesThatMetNoMessage)
@@ -89,12 +89,12 @@ TEST(Remarks, NameRulesThatMetNoMessage)
 
 TEST(Remarks, WaitWithAnIdleRuleUntilItIsRemovedOrTheScenarioIsOver)
 {
-    Simulation simulation(
+    TracedSimulation simulation(
         draftedPlan(elected + "rule drop Vote\nrule drop RequestVote\nrun 1s\nunrule 1\nrun 1s")
             .value());
     std::vector<std::size_t> counts{0};
-    while (!simulation.run().over() && simulation.advance()) {
-        const auto count = Runner(simulation.run()).remarks().size();
+    while (!simulation.run().isOver() && simulation.advance()) {
+        const auto count = ScenarioRunner(simulation.run()).warnings().size();
         if (count != counts.back()) {
             counts.push_back(count);
             EXPECT_GT(simulation.run().now(), Instant(std::chrono::seconds(count)));
@@ -206,26 +206,26 @@ TEST(Remarks, OfLostWritesStandBesideTheEventsAndInTheFile)
 
 TEST(Remarks, OfLostWritesBelongToTheirBranch)
 {
-    const auto finish = [](Simulation& simulation) {
-        while (!simulation.run().over() && simulation.advance()) { }
+    const auto finish = [](TracedSimulation& simulation) {
+        while (!simulation.run().isOver() && simulation.advance()) { }
         return lossesIn(*simulation.view().trace);
     };
     const auto plan = draftedPlan(replacedPrimary).value();
-    Simulation parent(plan);
+    TracedSimulation parent(plan);
     const auto losses = finish(parent);
     ASSERT_EQ(losses.size(), 1U);
     const auto view = parent.view();
 
-    Simulation after(view, view.runAt(losses[0].at), "after");
+    TracedSimulation after(view, view.replayTo(losses[0].at), "after");
     EXPECT_TRUE(lossesIn(*after.view().trace) == losses);
 
     const auto justCut = trace::eventAt(*view.trace, Instant(std::chrono::milliseconds(1020)));
-    Simulation same(view, view.runAt(justCut), "same");
+    TracedSimulation same(view, view.replayTo(justCut), "same");
     EXPECT_EQ(lossesIn(*same.view().trace).size(), 0U);
     EXPECT_TRUE(finish(same) == losses);
 
-    Simulation idle(
-        view, view.runAt(trace::eventAt(*view.trace, Instant(std::chrono::milliseconds(500)))),
+    TracedSimulation idle(
+        view, view.replayTo(trace::eventAt(*view.trace, Instant(std::chrono::milliseconds(500)))),
         "idle");
     ASSERT_TRUE(idle.intervene(readAct(*plan, "load stop").value()));
     EXPECT_EQ(finish(idle).size(), 0U);
@@ -301,10 +301,10 @@ TEST(FirstLine, ASweepCrashesAtTheSameStepsWithAndWithoutAPause)
         const auto plan = draftedPlan(
             "cluster saga latency=2ms script=\"service a n=1 saga s step t on a: add n 1 pivot\"\n"
             + first + "request start s\nuntil replied within 5s");
-        const auto rows = sweep(plan.value(), {.who = "orchestrator"}).value();
+        const auto rows = sweep(plan.value(), {.target = "orchestrator"}).value();
         std::vector<std::string> all;
         for (const auto& row : rows) {
-            all.push_back(row.what);
+            all.push_back(row.eventText);
         }
         return all;
     };
@@ -351,7 +351,7 @@ TEST(Keyframes, OfALongScenarioLieFurtherApart)
         for (int i = 0; i < unreached; ++i) {
             text += "stop\n";
         }
-        Simulation simulation(draftedPlan(text).value());
+        TracedSimulation simulation(draftedPlan(text).value());
         while (simulation.run().last() < EventId(40'000) && simulation.advance()) { }
         return simulation.view().keyframes->count();
     };

@@ -308,27 +308,27 @@ run 1s
                          .value()
                          .run;
     EXPECT_TRUE(run->failures().empty());
-    ASSERT_EQ(run->remarks().size(), 1U);
-    EXPECT_THAT(run->remarks().front().text, HasSubstr("lb1 had the only copy of what 'weigh'"));
+    ASSERT_EQ(run->warnings().size(), 1U);
+    EXPECT_THAT(run->warnings().front().text, HasSubstr("lb1 had the only copy of what 'weigh'"));
 }
 
 TEST(ReplacedDisk, ACopyOfTheRunFromAnyMomentEndsInTheSameWay)
 {
     const auto plan = replacingPlan(slowRejoin);
     const auto whole = recordScenario(plan).value();
-    ASSERT_FALSE(whole.run->world().isRejoining(NodeId(2)));
+    ASSERT_FALSE(whole.run->simulation().isRejoining(NodeId(2)));
     const RunOutput output{nullptr, whole.trace};
-    std::vector<std::unique_ptr<Runner>> copies;
-    for (auto run = std::make_unique<Runner>(plan); !run->over() && run->advance(output);) {
-        if (run->world().isRejoining(NodeId(2))) {
-            copies.push_back(std::make_unique<Runner>(*run));
+    std::vector<std::unique_ptr<ScenarioRunner>> copies;
+    for (auto run = std::make_unique<ScenarioRunner>(plan); !run->isOver() && run->advance(output);) {
+        if (run->simulation().isRejoining(NodeId(2))) {
+            copies.push_back(std::make_unique<ScenarioRunner>(*run));
         }
     }
     ASSERT_GT(copies.size(), 20U);
     for (const auto& copy : copies) {
-        while (!copy->over() && copy->advance(output)) { }
+        while (!copy->isOver() && copy->advance(output)) { }
         ASSERT_EQ(copy->last(), whole.run->last());
-        ASSERT_FALSE(copy->world().isRejoining(NodeId(2)));
+        ASSERT_FALSE(copy->simulation().isRejoining(NodeId(2)));
     }
 }
 
@@ -351,7 +351,7 @@ TEST(ReplacedDisk, ARecordedFileHasTheStatesAndReplays)
 TEST(ReplacedDisk, ByHandItIsSavedWithTheSession)
 {
     const auto plan = replacingPlan("cluster raft nodes=3\nload rate=100/s\n");
-    Simulation simulation(plan);
+    TracedSimulation simulation(plan);
     const auto advance = [&] {
         for (int steps = 0; steps < 500; ++steps) {
             simulation.advance();

@@ -38,14 +38,14 @@ ringPlan(const std::string& text, const std::vector<scenario::parser::Setting>& 
 struct Performed
 {
     std::shared_ptr<trace::Trace> trace;
-    std::unique_ptr<Runner> run;
+    std::unique_ptr<ScenarioRunner> run;
 };
 
 inline Performed performed(const scenario::parser::PlanPtr& plan, std::uint64_t maximum = 1'000'000)
 {
-    Performed result{std::make_shared<trace::Trace>(plan->about), std::make_unique<Runner>(plan)};
+    Performed result{std::make_shared<trace::Trace>(plan->about), std::make_unique<ScenarioRunner>(plan)};
     const RunOutput pen{result.trace.get(), result.trace};
-    while (!result.run->over() && result.trace->size() < maximum && result.run->advance(pen)) { }
+    while (!result.run->isOver() && result.trace->size() < maximum && result.run->advance(pen)) { }
     return result;
 }
 

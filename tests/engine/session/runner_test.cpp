@@ -231,10 +231,10 @@ TEST(Runner, SamePlanGivesTheSameTrace)
     // Copied at every hundredth event, and continued from the copy.
     auto again = std::make_shared<trace::Trace>(plan->about);
     const RunOutput pen{again.get(), again};
-    auto run = std::make_unique<Runner>(plan);
-    while (!run->over() && run->advance(pen)) {
+    auto run = std::make_unique<ScenarioRunner>(plan);
+    while (!run->isOver() && run->advance(pen)) {
         if (run->last().value % 100 < 10) {
-            run = std::make_unique<Runner>(*run);
+            run = std::make_unique<ScenarioRunner>(*run);
         }
     }
     EXPECT_EQ(trace::traceHash(*again), trace::traceHash(*first.trace));

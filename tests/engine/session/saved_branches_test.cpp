@@ -76,12 +76,12 @@ TEST(SavedBranches, RandomSessionsOpenAsTheyWereLeft)
             clickAtRandom(watched, dice);
         }
         const auto left = watched.rest();
-        const auto text = watched.session->asSession({}).value();
+        const auto text = watched.session->toSessionText({}).value();
         const auto again = openedText(text);
         const auto opened = again.session->snapshot();
         EXPECT_EQ(branchesOf(opened), branchesOf(left)) << text;
         EXPECT_EQ(opened.problem, "");
-        EXPECT_EQ(workIn(again.session->asSession({}).value()), workIn(text));
+        EXPECT_EQ(userChangesIn(again.session->toSessionText({}).value()), userChangesIn(text));
     }
 }
 
@@ -95,14 +95,14 @@ TEST(SavedBranches, ShareTheirPastAndGoOnWithTheScenario)
     watched.rest();
     ASSERT_TRUE(watched.act("crash n1"));
     watched.rest();
-    auto again = openedText(watched.session->asSession(EventId(7)).value());
+    auto again = openedText(watched.session->toSessionText(EventId(7)).value());
     const auto opened = again.session->snapshot();
     EXPECT_EQ(opened.opensAt, EventId(7));
     EXPECT_EQ(&(*opened.branches[0].trace)[EventId(1)], &(*opened.branches[1].trace)[EventId(1)]);
     again.session->undo();
     EXPECT_EQ(again.rest().branch().events, events);
     again.session->runFor(6s);
-    EXPECT_EQ(again.rest().lessons.at(0).state, LineResult::State::Narrated);
+    EXPECT_EQ(again.rest().lineResults.at(0).state, LineResult::State::Narrated);
 }
 
 TEST(SavedBranches, KeepAnswersAndRunsOfOtherScenarios)
@@ -110,17 +110,17 @@ TEST(SavedBranches, KeepAnswersAndRunsOfOtherScenarios)
     auto watched = openedText("cluster raft\nask \"Who?\" choices \"n1\" | \"n 2\"\nrun 1s\n");
     watched.session->runFor(1s);
     ASSERT_TRUE(watched.rest().question);
-    EXPECT_TRUE(openedText(watched.session->asSession({}).value()).session->snapshot().question);
+    EXPECT_TRUE(openedText(watched.session->toSessionText({}).value()).session->snapshot().question);
     watched.session->answer("n 2");
     ASSERT_TRUE(watched.session->addBranch("# Found\n\ncluster raft nodes=1\nrun 1s\n", "found"));
     watched.session->runFor(1s);
     const auto left = watched.rest();
-    auto again = openedText(watched.session->asSession({}).value());
+    auto again = openedText(watched.session->toSessionText({}).value());
     EXPECT_EQ(branchesOf(again.rest()), branchesOf(left));
     EXPECT_NE(again.rest().branches[0].scenarioRoot, again.rest().branches[1].scenarioRoot);
     again.session->switchTo(BranchId(1));
     EXPECT_FALSE(again.rest().question);
-    EXPECT_EQ(again.rest().lessons.at(0).userAnswer, "n 2");
+    EXPECT_EQ(again.rest().lineResults.at(0).userAnswer, "n 2");
 }
 
 TEST(SavedBranches, AnEditMovesTheActsOfEachBranch)
@@ -132,7 +132,7 @@ TEST(SavedBranches, AnEditMovesTheActsOfEachBranch)
     watched.rest();
     watched.session->switchTo(BranchId(1));
     watched.rest();
-    auto text = watched.session->asSession({}).value();
+    auto text = watched.session->toSessionText({}).value();
     text.replace(text.find("seed=1"), 6, "seed=2");
     const auto opened = openedText(text).session->snapshot();
     EXPECT_THAT(opened.problem, HasSubstr("diverges from the saved run"));

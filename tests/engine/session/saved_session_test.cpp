@@ -79,7 +79,7 @@ protected:
     const std::string appends = "msg is AppendEntries and to == n2";
     scenario::parser::PlanPtr plan =
         realignedPlan("cluster raft nodes=3 seed=4 preVote=false\nrun 10ms\nfire n1 election\n");
-    Simulation simulation{plan};
+    TracedSimulation simulation{plan};
     std::string text;
 };
 
@@ -94,7 +94,7 @@ TEST_F(SavedSession, ReplaysExactlyWithItsNotes)
     EXPECT_EQ(again.trace->annotations().upTo(last), notes);
     const auto opened = trace::formats::readLightcone(fileOf(*again.trace, nullptr), "run").value();
     EXPECT_EQ(opened.trace->annotations().upTo(last), notes);
-    EXPECT_EQ(withMarks(text, readMarks(text)), text);
+    EXPECT_EQ(withMetadata(text, readMetadata(text)), text);
     EXPECT_TRUE(again.trace->fork(EventId(3), "early")->annotations().upTo(last).empty());
 }
 
@@ -121,16 +121,16 @@ TEST(SavedMarks, ThatCannotBeReadStayComments)
 {
     const std::string text = "#: my own remark\n#: open 3\n#: step #1 -5s ff\n#: trace "
                              "#99999999999 0\n#: note to myself\n";
-    EXPECT_EQ(withMarks(text, readMarks(text)), text);
+    EXPECT_EQ(withMetadata(text, readMetadata(text)), text);
 }
 
 TEST(ARunThatHasLeftItsScript, IsRepeatedWithoutTheLaterLines)
 {
-    Simulation simulation(realignedPlan("cluster raft nodes=3\nrun 500ms\ncrash leader\nrun 2s\n"));
+    TracedSimulation simulation(realignedPlan("cluster raft nodes=3\nrun 500ms\ncrash leader\nrun 2s\n"));
     while (simulation.run().last().value < 20) {
         ASSERT_TRUE(simulation.advance());
     }
-    simulation.leaveScript();
+    simulation.skipRemainingLines();
     while (simulation.run().now() < Instant(std::chrono::seconds(2))) {
         ASSERT_TRUE(simulation.advance());
     }

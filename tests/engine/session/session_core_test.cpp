@@ -16,8 +16,8 @@ protected:
         BranchTree branches;
         branches.add("main",
                      std::make_unique<SimulatedSource>(
-                         std::make_unique<Simulation>(ringPlan("cluster ring\nrun 1s")),
-                         SimulatedSource::Inherited{}));
+                         std::make_unique<TracedSimulation>(ringPlan("cluster ring\nrun 1s")),
+                         SimulatedSource::InheritedState{}));
         return branches;
     }
 
@@ -61,7 +61,7 @@ TEST_F(CoreInSlices, StepsBranchesAndUndoes)
     core.act({"crash n1", "crash n1"}, EventId(20));
     settle();
     EXPECT_EQ(view->snapshot.branches.size(), 2U);
-    EXPECT_NE(view->asSession({}).value().find("crash n1"), std::string::npos);
+    EXPECT_NE(view->toSessionText({}).value().find("crash n1"), std::string::npos);
 }
 
 TEST_F(CoreInSlices, RunsAVariantInManySlices)

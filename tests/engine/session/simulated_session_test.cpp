@@ -27,10 +27,10 @@ TEST(SimulatedSession, PlaysToTheScenariosEndAndBeyond)
         [](const Snapshot& each) { return !each.running && each.branch().events > 10; });
     EXPECT_EQ(snapshot.status.kind, Status::Kind::Over);
     EXPECT_GE(snapshot.branch().now, Instant(milliseconds(200)));
-    ASSERT_EQ(snapshot.lessons.size(), 2U);
-    EXPECT_EQ(snapshot.lessons[0].state, LineResult::State::Narrated);
-    EXPECT_EQ(snapshot.lessons[0].text, "Hello.");
-    EXPECT_EQ(snapshot.lessons[1].state, LineResult::State::Held);
+    ASSERT_EQ(snapshot.lineResults.size(), 2U);
+    EXPECT_EQ(snapshot.lineResults[0].state, LineResult::State::Narrated);
+    EXPECT_EQ(snapshot.lineResults[0].text, "Hello.");
+    EXPECT_EQ(snapshot.lineResults[1].state, LineResult::State::Passed);
     const auto events = snapshot.branch().events;
     watched.session->runFor(seconds(1));
     snapshot = watched.until(
@@ -183,8 +183,8 @@ TEST(SimulatedSession, QuestionPausesTheRun)
     EXPECT_EQ(watched.rest().problem, "Answer the question first");
     watched.session->answer("n1");
     snapshot = watched.until([](const Snapshot& each) { return !each.question && !each.running; });
-    ASSERT_EQ(snapshot.lessons.size(), 1U);
-    EXPECT_EQ(snapshot.lessons[0].state, LineResult::State::Failed);
+    ASSERT_EQ(snapshot.lineResults.size(), 1U);
+    EXPECT_EQ(snapshot.lineResults[0].state, LineResult::State::Failed);
 }
 
 TEST(SimulatedSession, UndoKeepsAnOpenQuestion)
@@ -220,15 +220,15 @@ TEST(SimulatedSession, ShowsEveryEarlierState)
     const auto plan =
         ringPlan("cluster ring seed=11 loss=0.05\nrun 1s\ncrash n2\nrun 1s\nrestart n2\nrun 6s\n");
     auto trace = std::make_shared<trace::Trace>(plan->about);
-    Runner run(plan);
+    ScenarioRunner run(plan);
     Dice dice(3);
     std::size_t looked = 0;
-    while (!run.over() && run.advance({trace.get(), trace})) {
+    while (!run.isOver() && run.advance({trace.get(), trace})) {
         if (!dice.chance(0.02)) {
             continue;
         }
         ++looked;
-        const auto expected = run.world().state();
+        const auto expected = run.simulation().state();
         const auto found = watched.state(run.last());
         ASSERT_NE(found, nullptr);
         EXPECT_EQ(found->event, run.last());

@@ -20,7 +20,7 @@ using std::chrono::milliseconds;
 const std::string askedToTell = "request add " + std::to_string(KeepsSteps::reportingAmount);
 
 /// Compares the steps that the invariant has seen with the existing ones.
-void expectEachOnce(Simulation& simulation, const std::string& about)
+void expectEachOnce(TracedSimulation& simulation, const std::string& about)
 {
     const auto verdict = [&] { return simulation.run().monitor().checkAt(0); };
     ASSERT_FALSE(verdict().verdict.isViolated()) << about << ": " << verdict().verdict.text;
@@ -31,10 +31,10 @@ void expectEachOnce(Simulation& simulation, const std::string& about)
         << about;
 }
 
-std::unique_ptr<Simulation> played(const std::string& text)
+std::unique_ptr<TracedSimulation> played(const std::string& text)
 {
-    auto simulation = std::make_unique<Simulation>(keepingPlan(text));
-    while (!simulation->run().over() && simulation->advance()) { }
+    auto simulation = std::make_unique<TracedSimulation>(keepingPlan(text));
+    while (!simulation->run().isOver() && simulation->advance()) { }
     return simulation;
 }
 
@@ -89,7 +89,7 @@ TEST(Steps, AreShownOnceOnBranchesAndWhereTheRunIsRepeated)
     ASSERT_GT(view.events, 500U);
     for (std::uint64_t event = 0; event <= view.events; event += 23) {
         const auto about = "from " + std::to_string(event);
-        Simulation branch(view, view.runAt(EventId(event)), about);
+        TracedSimulation branch(view, view.replayTo(EventId(event)), about);
         for (const auto* vain : {"restart n1", "resume n4"}) {
             EXPECT_FALSE(branch.intervene(readAct(branch.run().plan(), vain).value()));
         }
@@ -103,14 +103,14 @@ TEST(Steps, AreShownOnceOnBranchesAndWhereTheRunIsRepeated)
 TEST(Steps, AreShownOnceInASweep)
 {
     SweepRequest request;
-    request.who = "n2";
+    request.target = "n2";
     request.settle = milliseconds(50);
     const auto rows = sweep(
         keepingPlan("cluster ring nodes=3 seed=2\nrun 40ms\nexpect always true\nstop\n"), request);
     ASSERT_TRUE(rows);
     ASSERT_GT(rows->size(), 5U);
     for (const auto& row : *rows) {
-        EXPECT_TRUE(row.failures.empty()) << row.what << ": " << row.failures.front().text;
+        EXPECT_TRUE(row.failures.empty()) << row.eventText << ": " << row.failures.front().text;
     }
 }
 

@@ -26,7 +26,7 @@ const std::string oneLeader = "# A\ncluster raft nodes=3 seed=7 latency=5ms clie
 std::string errorOf(const scenario::parser::PlanPtr& plan, const std::string& who)
 {
     SweepRequest request;
-    request.who = who;
+    request.target = who;
     const auto rows = sweep(plan, request);
     return rows ? std::string() : rows.error().message;
 }
@@ -35,22 +35,22 @@ TEST(Sweep, CrashesTheRoleAfterEachOfItsSteps)
 {
     const auto plan = planOfText(oneLeader);
     SweepRequest request;
-    request.who = "leader";
-    request.whiles.push_back(
+    request.target = "leader";
+    request.durationColumns.push_back(
         sweepColumn(*plan, "no leader: not any(role == leader and up)").value());
-    request.ends.push_back(sweepColumn(*plan, "all(store.x == 1)").value());
+    request.endColumns.push_back(sweepColumn(*plan, "all(store.x == 1)").value());
     const auto rows = sweep(plan, request).value();
     ASSERT_GT(rows.size(), 10U);
     EXPECT_FALSE(rows[0].victim) << "first the run without a crash";
-    EXPECT_THAT(rows[0].answers, ElementsAre("done"));
-    EXPECT_EQ(rows[0].ends, std::vector<bool>{true});
-    EXPECT_THAT(rows[1].what, HasSubstr("c1 asks"));
+    EXPECT_THAT(rows[0].outcomes, ElementsAre("done"));
+    EXPECT_EQ(rows[0].endValues, std::vector<bool>{true});
+    EXPECT_THAT(rows[1].eventText, HasSubstr("c1 asks"));
     std::vector<EventId> moments;
     for (std::size_t i = 1; i < rows.size(); ++i) {
-        EXPECT_TRUE(rows[i].failures.empty()) << rows[i].what;
+        EXPECT_TRUE(rows[i].failures.empty()) << rows[i].eventText;
         EXPECT_EQ(rows[i].victim, rows[1].victim);
-        EXPECT_THAT(rows[i].answers, ElementsAre("done")) << rows[i].what;
-        EXPECT_GT(rows[i].whiles[0], rows[0].whiles[0]) << "somebody else had to be elected";
+        EXPECT_THAT(rows[i].outcomes, ElementsAre("done")) << rows[i].eventText;
+        EXPECT_GT(rows[i].durations[0], rows[0].durations[0]) << "somebody else had to be elected";
         EXPECT_GT(rows[i].messages, 0U);
         EXPECT_GT(rows[i].forcedWrites, 0U);
         moments.push_back(rows[i].after);
@@ -63,13 +63,13 @@ TEST(Sweep, SupportsNodesThatStayDown)
 {
     const auto plan = planOfText(oneLeader);
     SweepRequest request;
-    request.who = "n1";
-    request.down = Duration::zero();
-    request.ends.push_back(sweepColumn(*plan, "n1.crashed").value());
+    request.target = "n1";
+    request.downtime = Duration::zero();
+    request.endColumns.push_back(sweepColumn(*plan, "n1.crashed").value());
     const auto rows = sweep(plan, request).value();
-    EXPECT_EQ(rows[0].ends, std::vector<bool>{false});
+    EXPECT_EQ(rows[0].endValues, std::vector<bool>{false});
     for (std::size_t i = 1; i < rows.size(); ++i) {
-        EXPECT_EQ(rows[i].ends, std::vector<bool>{true}) << rows[i].what;
+        EXPECT_EQ(rows[i].endValues, std::vector<bool>{true}) << rows[i].eventText;
     }
 }
 
@@ -77,11 +77,11 @@ TEST(Sweep, WithoutARequestEveryStepCounts)
 {
     const auto plan = planOfText("# A\ncluster raft nodes=3 seed=7\nrun 500ms\n");
     SweepRequest request;
-    request.who = "n2";
+    request.target = "n2";
     const auto rows = sweep(plan, request).value();
     ASSERT_GT(rows.size(), 3U);
-    EXPECT_THAT(rows[1].what, HasSubstr("n2 starts"));
-    EXPECT_TRUE(rows[1].answers.empty());
+    EXPECT_THAT(rows[1].eventText, HasSubstr("n2 starts"));
+    EXPECT_TRUE(rows[1].outcomes.empty());
     EXPECT_GT(rows[0].messages, 10U) << "all of them count";
 }
 
@@ -89,12 +89,12 @@ TEST(Sweep, IsTheSameEachTime)
 {
     const auto plan = planOfText(oneLeader);
     SweepRequest request;
-    request.who = "leader";
+    request.target = "leader";
     const auto once = sweep(plan, request).value();
     const auto again = sweep(plan, request).value();
     ASSERT_EQ(once.size(), again.size());
     for (std::size_t i = 0; i < once.size(); ++i) {
-        EXPECT_EQ(once[i].what, again[i].what);
+        EXPECT_EQ(once[i].eventText, again[i].eventText);
         EXPECT_EQ(once[i].messages, again[i].messages);
     }
 }
@@ -104,7 +104,7 @@ TEST(Sweep, ReportsFailures)
     const auto plan =
         planOfText(oneLeader, {{"mistake", "acknowledgesBeforeDurable", {0, 0}, {0, 0}}});
     SweepRequest request;
-    request.who = "leader";
+    request.target = "leader";
     const auto rows = sweep(plan, request).value();
     EXPECT_TRUE(std::any_of(rows.begin(), rows.end(), [](const SweepRow& row) {
         return std::any_of(row.failures.begin(), row.failures.end(),
@@ -129,7 +129,7 @@ TEST(Sweep, RejectsImpossibleRequests)
     work.describe = [&](const std::string&) { ++reports; };
     work.cancelled = [&] { return reports == 3; };
     SweepRequest request;
-    request.who = "leader";
+    request.target = "leader";
     EXPECT_EQ(sweep(plan, request, work).error().message, "cancelled");
 }
 

@@ -13,14 +13,14 @@ std::vector<std::string> unserved(const std::string& lines)
 {
     const auto done = performed(ringPlan("cluster ring clients=2 seed=3 latency=1ms " + lines));
     std::vector<std::string> all;
-    for (const auto& each : unservedOf(*done.run, *done.trace)) {
+    for (const auto& each : unservedRequestsOf(*done.run, *done.trace)) {
         const auto& event = (*done.trace)[each.event];
         EXPECT_EQ(event.kind,
-                  each.how == Unserved::How::Waiting    ? trace::Kind::Act
-                      : each.how == Unserved::How::Open ? trace::Kind::Request
+                  each.outcome == UnservedRequest::Outcome::Queued    ? trace::Kind::Act
+                      : each.outcome == UnservedRequest::Outcome::Pending ? trace::Kind::Request
                                                         : trace::Kind::Reply);
         all.push_back(std::to_string(each.line) + ": " + each.text + ": "
-                      + (each.by.empty() ? "" : each.by + ": ") + each.why
+                      + (each.responder.empty() ? "" : each.responder + ": ") + each.why
                       + (each.operations == 1 ? "" : " ×" + std::to_string(each.operations)));
     }
     return all;
@@ -80,7 +80,7 @@ TEST(Unserved, KnowsWhatWasAskedByHand)
     const auto number = std::to_string(at);
     const auto done = performed(ringPlan("cluster ring seed=5\nrun 200ms\nat #" + number
                                          + " restart n1\nat #" + number + " request add -1\n"));
-    const auto all = unservedOf(*done.run, *done.trace);
+    const auto all = unservedRequestsOf(*done.run, *done.trace);
     ASSERT_EQ(all.size(), 1U);
     EXPECT_EQ(all[0].line, 4U);
     EXPECT_EQ(all[0].why, "the total only grows");

@@ -25,7 +25,7 @@ bool hasCrash(const Snapshot& snapshot)
 /// Leaves the script at its question, and runs on. Returns the question's event.
 EventId leaveAtTheQuestion(Watched& watched)
 {
-    watched.session->tellOn();
+    watched.session->runToNextText();
     const auto asked = watched.rest();
     EXPECT_TRUE(asked.question);
     watched.session->followScript(false);
@@ -74,7 +74,7 @@ TEST(LeftScript, ComesBackInAForkFromBefore)
     watched.session->fork(asked, "lesson");
     ASSERT_TRUE(watched.rest().question);
     watched.session->answer("a");
-    watched.session->tellOn();
+    watched.session->runToNextText();
     EXPECT_TRUE(hasCrash(watched.rest()));
 }
 

@@ -24,18 +24,18 @@ using testing::IsEmpty;
 const std::string servingRaft = "cluster raft nodes=5 seed=1 clients=4\nrun 10ms\n"
                                 "fire n1 election\nat 100ms load loop=open rate=50/s\n";
 
-RunSoFar ranToItsEnd(const std::string& text)
+RunPrefix ranToItsEnd(const std::string& text)
 {
-    return RunSoFar::of(
+    return RunPrefix::from(
         recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value()).value());
 }
 
 /// As a file has it: without a simulation behind it. Without its scenario it cannot go on.
-RunSoFar asFile(const RunSoFar& run, bool withScenario)
+RunPrefix asFile(const RunPrefix& run, bool withScenario)
 {
     auto about = run.trace().about();
     about.scenario = withScenario ? about.scenario : "";
-    return RunSoFar::of(Recording{run.trace().fork(run.last(), about), nullptr});
+    return RunPrefix::from(Recording{run.trace().fork(run.last(), about), nullptr});
 }
 
 EventId actNamed(const trace::Trace& trace, const std::string& text)
@@ -48,13 +48,13 @@ EventId actNamed(const trace::Trace& trace, const std::string& text)
     throw std::runtime_error("no act '" + text + "'");
 }
 
-WhatIf without(const RunSoFar& run, const std::string& act)
+WhatIfRun without(const RunPrefix& run, const std::string& act)
 {
     return runWithout(run, actNamed(run.trace(), act)).value();
 }
 
 /// "2 s crash n3", for each act after the fork.
-std::vector<std::string> laterActsOf(const WhatIf& whatIf)
+std::vector<std::string> laterActsOf(const WhatIfRun& whatIf)
 {
     std::vector<std::string> acts;
     trace::forEach(whatIf.run.trace(), EventId(whatIf.fork.value + 1), whatIf.run.last(),
@@ -66,7 +66,7 @@ std::vector<std::string> laterActsOf(const WhatIf& whatIf)
     return acts;
 }
 
-std::vector<std::string> skippedOf(const WhatIf& whatIf)
+std::vector<std::string> skippedOf(const WhatIfRun& whatIf)
 {
     std::vector<std::string> lines;
     for (const auto& each : whatIf.skipped) {
@@ -76,7 +76,7 @@ std::vector<std::string> skippedOf(const WhatIf& whatIf)
 }
 
 /// What the nodes and clients did, without numbers of events.
-std::vector<std::tuple<Instant, trace::Kind, NodeId>> happeningsOf(const RunSoFar& run)
+std::vector<std::tuple<Instant, trace::Kind, NodeId>> happeningsOf(const RunPrefix& run)
 {
     std::vector<std::tuple<Instant, trace::Kind, NodeId>> all;
     trace::forEach(run.trace(), EventId(1), run.last(), [&](EventId, const trace::Event& event) {
@@ -87,7 +87,7 @@ std::vector<std::tuple<Instant, trace::Kind, NodeId>> happeningsOf(const RunSoFa
     return all;
 }
 
-explain::compare::RunComparison comparisonOf(const RunSoFar& left, const RunSoFar& right)
+explain::compare::RunComparison comparisonOf(const RunPrefix& left, const RunPrefix& right)
 {
     return explain::compare::compareRuns(explain::compare::alignRuns(left, right).value()).value();
 }
@@ -180,7 +180,7 @@ TEST(WhatIf, WorksOnARecordingOfASimulationButOnNoOther)
     const auto run = ranToItsEnd(servingRaft + "at 1s crash n1\nat 2s pause n2\nrun 1s\n");
     const auto act = actNamed(run.trace(), "crash n1");
     const auto file = asFile(run, true);
-    const auto branchOf = [](const RunSoFar& each) {
+    const auto branchOf = [](const RunPrefix& each) {
         return recordedSession(each.recording)->snapshot().branch();
     };
     EXPECT_FALSE(whyNoWhatIf(branchOf(file), act));
@@ -188,10 +188,10 @@ TEST(WhatIf, WorksOnARecordingOfASimulationButOnNoOther)
     EXPECT_EQ(ofFile.end, file.end);
     EXPECT_EQ(trace::traceHash(ofFile.trace()),
               trace::traceHash(without(run, "crash n1").run.trace(), ofFile.last()));
-    EXPECT_EQ(whyNoWhatIf(branchOf(asFile(run, false)), act), NoWhatIf::NotSimulated);
+    EXPECT_EQ(whyNoWhatIf(branchOf(asFile(run, false)), act), WhatIfError::NotSimulated);
     EXPECT_FALSE(runWithout(asFile(run, false), act));
     for (const auto other : {EventId(), EventId(1), EventId(run.last().value + 1)}) {
-        EXPECT_EQ(whyNoWhatIf(branchOf(file), other), NoWhatIf::NoAct);
+        EXPECT_EQ(whyNoWhatIf(branchOf(file), other), WhatIfError::NoAct);
         EXPECT_FALSE(runWithout(run, other));
     }
     EXPECT_FALSE(runWithout(run, act, {.cancelled = [] { return true; }}));
@@ -209,7 +209,7 @@ TEST(WhatIf, LeavesOutOnlyWhatWasSimulatedAfterRealNodes)
                         .trace = run.recording.trace,
                         .events = run.last().value,
                         .states = states};
-    EXPECT_EQ(whyNoWhatIf(branch, real), NoWhatIf::NotSimulated);
+    EXPECT_EQ(whyNoWhatIf(branch, real), WhatIfError::NotSimulated);
     EXPECT_FALSE(runWithout(run, real));
     EXPECT_FALSE(whyNoWhatIf(branch, simulated));
     const auto whatIf = without(run, "pause n2").run;
@@ -229,10 +229,10 @@ TEST(WhatIf, IsKeptAsABranchThatIsSavedAndUndone)
     ASSERT_TRUE(watched.act("crash leader"));
     runOn(1s);
     const auto main = watched.rest().branch();
-    const auto whatIf = without(RunSoFar::of(main), "crash n2");
+    const auto whatIf = without(RunPrefix::from(main), "crash n2");
     EXPECT_THAT(laterActsOf(whatIf), ElementsAre("1.5 s pause n4", "2 s crash n1"));
-    EXPECT_FALSE(keepWhatIf(*watched.session, whatIf.run.recording.trace, whatIf, "stray"));
-    ASSERT_TRUE(keepWhatIf(*watched.session, main.trace, whatIf, "without"));
+    EXPECT_FALSE(addWhatIfAsBranch(*watched.session, whatIf.run.recording.trace, whatIf, "stray"));
+    ASSERT_TRUE(addWhatIfAsBranch(*watched.session, main.trace, whatIf, "without"));
     const auto kept = watched.rest().branch();
     EXPECT_EQ(kept.name, "without");
     EXPECT_EQ(kept.parent, main.id);
@@ -240,7 +240,7 @@ TEST(WhatIf, IsKeptAsABranchThatIsSavedAndUndone)
     EXPECT_EQ(kept.now, main.now);
     EXPECT_EQ(watched.state(EventId(kept.events))->nodes.at(1).life, trace::Life::Up);
 
-    const auto saved = watched.session->asSession(EventId(kept.events)).value();
+    const auto saved = watched.session->toSessionText(EventId(kept.events)).value();
     const auto again = openScenario(saved).value()->snapshot();
     ASSERT_EQ(again.branches.size(), 2U) << saved;
     EXPECT_EQ(again.problem, "");
@@ -272,7 +272,7 @@ TEST(AlignedRuns, ABranchGoesOnWithItsScenario)
     Watched watched(openScenario(text).value());
     watched.session->runFor(500ms);
     const auto branch = watched.rest().branch();
-    const auto comparison = comparisonOf(ranToItsEnd(text), RunSoFar::of(branch));
+    const auto comparison = comparisonOf(ranToItsEnd(text), RunPrefix::from(branch));
     EXPECT_FALSE(comparison.firstDifference);
     EXPECT_EQ(watched.rest().branch().events, branch.events) << "a copy has gone on";
 }
@@ -295,7 +295,7 @@ TEST(AlignedRuns, ALateRunIsComparedFromItsStartOrAsAWhole)
         auto trace = std::make_shared<trace::Trace>(trace::About{});
         trace->record(EventId(1), {{}, Instant(from)});
         trace->record(EventId(2), {{}, Instant(to)});
-        return RunSoFar::of(Recording{trace, nullptr});
+        return RunPrefix::from(Recording{trace, nullptr});
     };
     const auto partly = explain::compare::alignRuns(between(0s, 60s), between(40s, 90s)).value();
     EXPECT_EQ(std::pair(partly.from, partly.to), std::pair(Instant(40s), Instant(60s)));

@@ -11,7 +11,7 @@ namespace {
 
 std::vector<session::LibraryEntry> simulatedLessons()
 {
-    auto lessons = session::library(LIGHTCONE_SOURCE_DIR "/resources/scenarios");
+    auto lessons = session::loadLibrary(LIGHTCONE_SOURCE_DIR "/resources/scenarios");
     std::erase_if(lessons, [](const auto& each) {
         return session::realLessonAt(each.file.string()).has_value();
     });

@@ -237,10 +237,10 @@ FakeSession::FakeSession()
     for (const auto& invariant : card().invariants) {
         m_snapshot.checks.push_back({invariant, analysis::checkers::Verdict::holds(1)});
     }
-    m_snapshot.lessons.push_back(
+    m_snapshot.lineResults.push_back(
         {2, "Three nodes wait.", session::LineResult::State::Narrated, EventId(4)});
-    m_snapshot.lessons.push_back(
-        {4, "count(role == leader) == 1", session::LineResult::State::Held, EventId(11)});
+    m_snapshot.lineResults.push_back(
+        {4, "count(role == leader) == 1", session::LineResult::State::Passed, EventId(11)});
     keepTrace(firstTrace(), "main", {}, {});
 }
 
@@ -355,7 +355,7 @@ void FakeSession::runFor(Duration duration)
     log.push_back("for " + toScenarioText(duration));
 }
 
-void FakeSession::tellOn()
+void FakeSession::runToNextText()
 {
     log.emplace_back("tell on");
     ++m_commands;

@@ -30,7 +30,7 @@ public:
     void step(std::uint64_t steps) override;
     Result<void> runUntil(std::string_view query) override;
     void runFor(Duration duration) override;
-    void tellOn() override;
+    void runToNextText() override;
     Result<void> act(std::string_view line, EventId at) override;
     void fork(EventId at, std::string name) override;
     void switchTo(session::BranchId branch) override;

@@ -83,8 +83,8 @@ protected:
               pages::compare::CompareView view = pages::compare::CompareView::Overview)
     {
         pages::compare::Compared both{.names = {"one", "other"}};
-        ASSERT_TRUE(both.read(session::RunSoFar::of(std::move(left)),
-                              session::RunSoFar::of(std::move(right))));
+        ASSERT_TRUE(both.read(session::RunPrefix::from(std::move(left)),
+                              session::RunPrefix::from(std::move(right))));
         compared = std::make_unique<pages::compare::ComparePage>(palette, std::move(both));
         compared->setAttribute(Qt::WA_DeleteOnClose, false);
         compared->resize(1280, 766);

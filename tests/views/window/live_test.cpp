@@ -146,7 +146,7 @@ TEST_F(RealNodes, TheWindowSaysWhenItOnlyPollsOrIsBehind)
                });
     }));
     auto late = run.snapshot();
-    late.following = {.behind = std::chrono::seconds(23)};
+    late.following = {.lag = std::chrono::seconds(23)};
     EXPECT_TRUE(common::run::EventFormatter::status(late).startsWith("23 s behind"));
 }
 
@@ -210,7 +210,7 @@ TEST_F(RealNodes, TheWindowFollowsARunThatIsShortened)
 {
     connectWindow({.watch = {.maxEvents = 120}});
     EXPECT_TRUE(testing_support::waitUntil([&] {
-        return dialogs::connect::watchOf(run)->recorder().shortenings >= 3 && run.state()
+        return dialogs::connect::watchOf(run)->recorderStatus().truncations >= 3 && run.state()
             && run.state()->event.value == run.events();
     }));
     EXPECT_TRUE(cursor.followsEnd());
@@ -268,10 +268,10 @@ TEST_F(RealNodes, TheWindowRestsUntilAKeyIsPressed)
     connectWindow();
     LongWatch watch(run, cursor, nullptr, std::chrono::milliseconds(1));
     EXPECT_TRUE(
-        testing_support::waitUntil([&] { return watch.attention() == session::Attention::Away; }));
+        testing_support::waitUntil([&] { return watch.attention() == session::UserActivity::Away; }));
     QKeyEvent key(QEvent::KeyPress, Qt::Key_Shift, {});
     QCoreApplication::sendEvent(&window, &key);
-    EXPECT_EQ(watch.attention(), session::Attention::Present);
+    EXPECT_EQ(watch.attention(), session::UserActivity::Present);
 }
 
 TEST_F(RealNodes, ATriggerKeepsAFileAndACrashIsOfferedAgain)
@@ -294,9 +294,9 @@ TEST_F(RealNodes, ATriggerKeepsAFileAndACrashIsOfferedAgain)
     EXPECT_TRUE(dialog->findChild<QLabel*>("status")->text().contains("trem"));
     set("n1.term > 0");
     const auto* watch = dialogs::connect::watchOf(run);
-    ASSERT_TRUE(testing_support::waitUntil([&] { return !watch->recorder().kept.empty(); }));
+    ASSERT_TRUE(testing_support::waitUntil([&] { return !watch->recorderStatus().capturedFiles.empty(); }));
 
-    const auto recording = watch->recorder().kept[0].parent_path();
+    const auto recording = watch->recorderStatus().capturedFiles[0].parent_path();
     std::filesystem::copy(recording, recording.parent_path() / "crashed");
     run.open(nullptr);
     QTimer::singleShot(

@@ -54,7 +54,7 @@ protected:
     PathWalk()
     {
         common::run::Glossary::setFolder(QString::fromStdString(shipped));
-        std::ranges::copy_if(session::library(shipped), std::back_inserter(entries),
+        std::ranges::copy_if(session::loadLibrary(shipped), std::back_inserter(entries),
                              [&](const auto& entry) { return entry.folder == protocol; });
         Services services;
         services.open = [](const std::string& path, const Progress& progress) {
@@ -265,7 +265,7 @@ TEST_P(PathWalk, LeadsThroughItsCoreLessonsAndWhatTheyOffer)
         SCOPED_TRACE(name);
         ASSERT_NO_FATAL_FAILURE(take(entry));
         EXPECT_TRUE(waitUntil([&] { return showsAllOffers(); }));
-        const auto offers = session::planOf(entry.file.string()).value()->scenario.exercises;
+        const auto offers = session::loadPlan(entry.file.string()).value()->scenario.exercises;
         for (std::size_t which = 0; which < offers.tries.size(); ++which) {
             ASSERT_NO_FATAL_FAILURE(tryOne(name, offers, which));
             ASSERT_NO_FATAL_FAILURE(comeBack());

@@ -35,7 +35,7 @@ TEST_F(Recovery, AWindowThatIsKilledWhileItPlaysComesBackWithThreeBranches)
         run().trace()->annotations().put({EventId(30), {}, "look here"});
         fork(EventId(20), "third");
         act("isolate n3");
-        write("expected", session::workIn(run().session().asSession({}).value()));
+        write("expected", session::userChangesIn(run().session().toSessionText({}).value()));
         window().actions()["play"]->trigger();
         QTest::qWait(120'000);
         FAIL() << "nobody has killed this process";
@@ -68,8 +68,8 @@ TEST_F(Recovery, AWindowThatIsKilledWhileItPlaysComesBackWithThreeBranches)
     ASSERT_EQ(run().snapshot().branches.size(), 3U);
     EXPECT_EQ(run().snapshot().branch().name, "third");
     EXPECT_EQ(run().snapshot().problem, "");
-    const auto now = run().session().asSession(run().cursor().event()).value();
-    EXPECT_EQ(session::workIn(now), textOf(at("expected")));
+    const auto now = run().session().toSessionText(run().cursor().event()).value();
+    EXPECT_EQ(session::userChangesIn(now), textOf(at("expected")));
     EXPECT_THAT(left, testing::StartsWith(now)) << "with the same ends and fingerprints";
     EXPECT_FALSE(window().startPage().isShown());
     EXPECT_EQ(window().windowTitle(), "own.scenario — Lightcone");
@@ -353,7 +353,7 @@ TEST_F(Recovery, NothingOfNodesThatWereConnectedToIsWritten)
     for (const auto can : {session::realNodeAbilities, session::whatIfAbilities}) {
         services.open = [can](const std::string&, const Progress&) {
             auto made = std::make_unique<testing_support::FakeSession>();
-            made->change([can](auto& snapshot) { snapshot.branches.front().can = can; });
+            made->change([can](auto& snapshot) { snapshot.branches.front().abilities = can; });
             return Result<std::unique_ptr<session::Session>>(std::move(made));
         };
         start(write("live.scenario", ""));
@@ -405,7 +405,7 @@ TEST_F(Recovery, TheWindowsThreadDoesNotMakeTheText)
     services.open = [view](const std::string&, const Progress&) {
         return Result<std::unique_ptr<session::Session>>(
             std::make_unique<session::BranchingSession>(
-                session::Opening::of("main", std::make_unique<SpyingSource>(view))));
+                session::InitialSessionState::withBranch("main", std::make_unique<SpyingSource>(view))));
     };
     start(write("long.scenario", ""));
     view->askedByWindow = false;

@@ -131,7 +131,7 @@ TEST_F(ScenarioText, AFileThatIsSavedElsewhereReloadsAndLosesNoWork)
 
 TEST_F(ScenarioText, ASavedSessionReloadsWhole)
 {
-    const auto saved = run().session().asSession(EventId(3)).value();
+    const auto saved = run().session().toSessionText(EventId(3)).value();
     window().open(write("saved.scenario", saved));
     write("saved.scenario", "# Changed\n" + saved);
     EXPECT_TRUE(shows("# Changed\n" + m_start));

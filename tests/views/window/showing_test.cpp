@@ -182,8 +182,8 @@ TEST_F(Showing, AComparisonLeadsToTheFirstDifferentLeader)
         session::recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value())
             .value();
     pages::compare::Compared compared;
-    ASSERT_TRUE(compared.read(session::RunSoFar::of(run.snapshot().branch()),
-                              session::RunSoFar::of(other)));
+    ASSERT_TRUE(compared.read(session::RunPrefix::from(run.snapshot().branch()),
+                              session::RunPrefix::from(other)));
     pages::compare::ComparePage both(theme, std::move(compared));
     EXPECT_EQ(both.findChild<QPushButton*>("divergence")->focusPolicy(), Qt::TabFocus);
     for (int round = 0; round < 2; ++round) {

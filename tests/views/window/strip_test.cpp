@@ -279,7 +279,7 @@ TEST_F(Strip, ADragDoesNotDropATextWithErrors)
 TEST_F(Strip, ALongSessionThatWasSavedAtItsEndOpensOnItsLanes)
 {
     open("", "raft nodes=7");
-    const auto saved = run().session().asSession(EventId(run().events())).value();
+    const auto saved = run().session().toSessionText(EventId(run().events())).value();
     canvas().showMessages();
     window().open(write("saved.scenario", saved));
     settle();
@@ -420,7 +420,7 @@ TEST_P(StripOfProtocol, TwoFaultsAreMadeDraggedApartSavedAndReopened)
     EXPECT_THAT(
         made, ElementsAre(testing::EndsWith("down 500-1500"), testing::EndsWith("down 2500-3500")));
     const auto trace = run().trace();
-    run().open(session::openScenario(run().session().asSession({}).value()).value());
+    run().open(session::openScenario(run().session().toSessionText({}).value()).value());
     ASSERT_TRUE(waitUntil([&] { return run().events() == trace->size(); }));
     settle();
     EXPECT_EQ(bars(), made);

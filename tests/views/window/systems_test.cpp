@@ -309,7 +309,7 @@ TEST_F(SystemsInTheWindow, AWatchedRedisOffersNoFaultAndLeavesNoSecret)
         const auto* text = std::get_if<render::TextItem>(&item.shape);
         return text != nullptr && text->text == "no response";
     })) << "nobody knows that it has crashed";
-    EXPECT_EQ(session::flightEntries(services.flights.toStdString()).size(), 1U);
+    EXPECT_EQ(session::listFlightRecordings(services.flights.toStdString()).size(), 1U);
     QSettings(folder.filePath("settings.ini"), QSettings::IniFormat).sync();
     auto all = window.windowTitle().toStdString() + labelsOf(window);
     for (QDirIterator files(folder.path(), QDir::Files, QDirIterator::Subdirectories);

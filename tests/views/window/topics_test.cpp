@@ -41,7 +41,7 @@ protected:
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
     }
 
-    std::vector<session::LibraryEntry> entries = session::library(shippedLessons.toStdString());
+    std::vector<session::LibraryEntry> entries = session::loadLibrary(shippedLessons.toStdString());
 };
 
 TEST_F(Topics, EachTermOfTheTextbooksFindsItsLessonFirst)
@@ -191,7 +191,7 @@ TEST_F(Topics, AFoundRunIsToldInChinese)
 {
     QLocale::setDefault(QLocale("zh_CN"));
     const auto failing =
-        session::planOf(shippedLessons.toStdString() + "/raft/a_vote_is_kept.scenario",
+        session::loadPlan(shippedLessons.toStdString() + "/raft/a_vote_is_kept.scenario",
                         {{"mistake", "forgetsVote"}})
             .value();
     const auto found = modules::loaded<search::find::Module>().shrink(failing, {});

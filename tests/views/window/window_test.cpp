@@ -149,7 +149,7 @@ TEST_F(Opened, LiveRunHasNoSpeed)
     transport.toEnd();
     EXPECT_FALSE(transport.followsRealNodes());
     session->change(
-        [](auto& snapshot) { snapshot.branches.back().can = session::realNodeAbilities; });
+        [](auto& snapshot) { snapshot.branches.back().abilities = session::realNodeAbilities; });
     settle();
     EXPECT_TRUE(transport.followsRealNodes());
     transport.stepBack();
@@ -157,7 +157,7 @@ TEST_F(Opened, LiveRunHasNoSpeed)
     transport.toEnd();
     session->change([](session::Snapshot& snapshot) {
         for (auto& branch : snapshot.branches) {
-            branch.can = session::whatIfAbilities;
+            branch.abilities = session::whatIfAbilities;
         }
     });
     settle();
@@ -279,10 +279,10 @@ TEST_F(Opened, ObserversSeeWhyActionsAreDisabled)
     EXPECT_FALSE(window.actions()["send"]->isEnabled());
     EXPECT_TRUE(window.actions()["fork"]->isEnabled());
     session->change(
-        [](auto& snapshot) { snapshot.branches.back().can = session::recordingAbilities(true); });
+        [](auto& snapshot) { snapshot.branches.back().abilities = session::recordingAbilities(true); });
     settle();
     EXPECT_FALSE(window.actions()["fork"]->isEnabled());
-    session->change([](auto& snapshot) { snapshot.branches.back().can = {}; });
+    session->change([](auto& snapshot) { snapshot.branches.back().abilities = {}; });
     session->refused.clear();
     session->grow(1);
     settle();
@@ -295,7 +295,7 @@ TEST_F(Opened, ActionsContinueARecording)
 {
     const MainWindow window({theme, cursor, run, transport, settings, services});
     session->change(
-        [](auto& snapshot) { snapshot.branches.back().can = session::recordingAbilities(true); });
+        [](auto& snapshot) { snapshot.branches.back().abilities = session::recordingAbilities(true); });
     cursor.setNode(NodeId(1));
     transport.toEnd();
     settle();
@@ -303,7 +303,7 @@ TEST_F(Opened, ActionsContinueARecording)
     for (const auto* id : {"crash", "partition", "send", "fork", "saveScenario"}) {
         EXPECT_TRUE(window.actions()[id]->isEnabled()) << id;
     }
-    session->change([](auto& snapshot) { snapshot.branches.back().can = {}; });
+    session->change([](auto& snapshot) { snapshot.branches.back().abilities = {}; });
     settle();
     EXPECT_TRUE(transport.whyNotPlay().isEmpty()) << "what it became is no recording any more";
 }
@@ -409,7 +409,7 @@ TEST_F(Opened, OnlyRealNodesAreCalledLive)
 {
     const MainWindow window({theme, cursor, run, transport, settings, services});
     const auto saysLive = [&](const session::Abilities& can) {
-        session->change([&](auto& snapshot) { snapshot.branches.back().can = can; });
+        session->change([&](auto& snapshot) { snapshot.branches.back().abilities = can; });
         settle();
         return std::ranges::any_of(window.findChildren<QLabel*>(), [](const QLabel* label) {
             return label->text().endsWith("· live") || label->text().startsWith("Live");

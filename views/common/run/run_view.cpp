@@ -29,7 +29,7 @@ void freeElsewhere(QObject& owner, session::Snapshot snapshot, Parts... parts)
 {
     constexpr std::uint64_t longRun = 100'000;
     const auto& branches = snapshot.branches;
-    if (std::ranges::any_of(branches, [](const auto& each) { return !each.can.repeat; })
+    if (std::ranges::any_of(branches, [](const auto& each) { return !each.abilities.repeat; })
         || std::ranges::all_of(branches, [](const auto& each) { return each.events < longRun; })) {
         return;
     }
@@ -64,7 +64,7 @@ RunView::~RunView()
 
 session::Abilities RunView::can() const
 {
-    return m_snapshot.branches.empty() ? session::Abilities{} : m_snapshot.branch().can;
+    return m_snapshot.branches.empty() ? session::Abilities{} : m_snapshot.branch().abilities;
 }
 
 bool RunView::takesActs() const
@@ -105,7 +105,7 @@ void RunView::show(Shown next, bool anotherRun)
 {
     if (m_desk) {
         m_desk->setTrace(next.trace, next.events);
-        next.linearizability = m_desk->newest();
+        next.linearizability = m_desk->latestResult();
     }
     m_shown = std::move(next);
     m_selection->forget();
@@ -251,7 +251,7 @@ void RunView::take()
         auto looksAt = m_cursor.followsEnd() ? EventId() : m_cursor.event();
         // Late inputs give the events of a live run other numbers.
         const bool isRebuilt = sameStory && trace() && branch.trace && branch.trace != trace()
-            && !branch.can.fork
+            && !branch.abilities.fork
             && trace::capabilitiesOf(branch.trace->about()).seesStart
                 == trace::capabilitiesOf(trace()->about()).seesStart;
         if (isRebuilt) {
@@ -294,7 +294,7 @@ void RunView::updateLinearizability()
         return;
     }
     m_desk->setTrace(m_shown.trace, m_shown.events);
-    auto newest = m_desk->newest();
+    auto newest = m_desk->latestResult();
     if (newest != m_shown.linearizability) {
         m_shown.linearizability = std::move(newest);
         emit linearizabilityChanged();
@@ -323,7 +323,7 @@ bool RunView::isFullyChecked() const
     const bool isReported = !m_shown.trace
         || (m_episodeWorker->settled() && m_shown.happened
             && m_shown.happened == m_episodeWorker->newest().episodeLog);
-    return isReported && m_desk->settled() && m_shown.linearizability == m_desk->newest();
+    return isReported && m_desk->isUpToDate() && m_shown.linearizability == m_desk->latestResult();
 }
 
 void RunView::requestState(EventId event)

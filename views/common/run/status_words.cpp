@@ -20,7 +20,7 @@ QString EventFormatter::status(const session::Snapshot& snapshot)
         return tr("Paused");
     case Is::PausedWhileRecording:
         return tr("Paused: events are still recorded");
-    case Is::ByHand:
+    case Is::Manual:
         return tr("Manual stepping: pick the next event");
     case Is::Running:
         return tr("Running");
@@ -34,14 +34,14 @@ QString EventFormatter::status(const session::Snapshot& snapshot)
         return tr("Running: %1 of %n nodes connected", nullptr, nodes).arg(connected);
     case Is::Following:
         if (const auto& following = snapshot.following;
-            following.kind == session::Following::Kind::Steps
-            && following.behind > Duration::zero()) {
+            following.kind == session::FollowStatus::Kind::Steps
+            && following.lag > Duration::zero()) {
             return tr("%2 s behind: %1 of %n nodes connected", nullptr, nodes)
                 .arg(connected)
-                .arg(following.behind / std::chrono::seconds(1));
+                .arg(following.lag / std::chrono::seconds(1));
         }
         return tr("Live: %1 of %n nodes connected", nullptr, nodes).arg(connected);
-    case Is::Repeating:
+    case Is::Replaying:
         return tr("Replaying the run: %1 %").arg(status.percent);
     case Is::Stopped:
         return tr("Stopped: %1").arg(q(status.detail));

@@ -116,7 +116,7 @@ Instant Transport::replayed(int place, const std::vector<trace::TracePtr>& trace
 
 Pace Transport::requestedPace() const
 {
-    return m_byHand ? Pace{Pace::Kind::ByHand, 1.0} : paceAt(m_pace);
+    return m_byHand ? Pace{Pace::Kind::Manual, 1.0} : paceAt(m_pace);
 }
 
 void Transport::setPace(int place)

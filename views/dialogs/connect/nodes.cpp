@@ -103,7 +103,7 @@ QStringList Nodes::notes() const
     const auto& about = trace->about();
     if (trace::capabilitiesOf(about).proxiesLinks) {
         QStringList lines{common::run::SystemFormatter::cut(about)};
-        for (const auto& remark : m_run.snapshot().remarks) { // it counts the other bytes
+        for (const auto& remark : m_run.snapshot().warnings) { // it counts the other bytes
             lines << common::run::EventFormatter::protocolText(about, remark.text);
         }
         return lines.size() > 1 ? lines : lines << tr("All traffic on the links was decoded.");

@@ -16,14 +16,14 @@
 
 namespace lightcone::dialogs::connect {
 
-using session::FlightEntry;
+using session::FlightRecordingFile;
 
 session::LiveWatch* watchOf(const common::run::RunView& run)
 {
     return run.isOpen() ? run.session().liveWatch() : nullptr;
 }
 
-QString writtenAt(const FlightEntry& entry)
+QString writtenAt(const FlightRecordingFile& entry)
 {
     return QDateTime::fromSecsSinceEpoch(std::chrono::system_clock::to_time_t(entry.written))
         .toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
@@ -79,7 +79,7 @@ RecorderDialog::RecorderDialog(common::run::RunView& run, std::filesystem::path 
 QWidget* RecorderDialog::makeTrigger()
 {
     const auto* open = watchOf(m_run);
-    const auto trigger = open != nullptr ? open->recorder().trigger : session::Trigger{};
+    const auto trigger = open != nullptr ? open->recorderStatus().trigger : session::CaptureTrigger{};
     m_query->setObjectName("query");
     m_query->setText(q(trigger.query));
     m_query->setPlaceholderText(QStringLiteral("count(role == leader) == 0"));
@@ -102,7 +102,7 @@ QWidget* RecorderDialog::makeTrigger()
     connect(now, &QPushButton::clicked, this, [this] {
         setTrigger();
         if (auto* watch = watchOf(m_run)) {
-            watch->keep(trace::newestEvent, "the user asked for it");
+            watch->captureAround(trace::newestEvent, "the user asked for it");
         }
     });
     auto* row = new QHBoxLayout;
@@ -127,26 +127,26 @@ void RecorderDialog::setTrigger()
 void RecorderDialog::refresh()
 {
     const auto* watch = watchOf(m_run);
-    const auto status = watch != nullptr ? watch->recorder() : session::RecorderStatus{};
+    const auto status = watch != nullptr ? watch->recorderStatus() : session::RecorderStatus{};
     m_trigger->setEnabled(watch != nullptr);
     m_status->setText(!m_error.isEmpty()            ? m_error
                           : watch == nullptr        ? tr("Connect to real nodes to set a trigger.")
                           : !status.problem.empty() ? q(status.problem)
-                          : !status.keeping.empty()
-                          ? tr("Keeping the events around: %1").arg(q(status.keeping))
+                          : !status.captureReason.empty()
+                          ? tr("Keeping the events around: %1").arg(q(status.captureReason))
                           : status.trigger.query.empty()
                           ? tr("Events are kept when a check fails.")
                           : tr("Events are kept when a check fails, or when this query holds: %1")
                                 .arg(q(status.trigger.query)));
     const auto* entry = chosen();
     m_open->setEnabled(entry != nullptr);
-    m_remove->setEnabled(entry != nullptr && entry->kind != FlightEntry::Kind::Growing);
+    m_remove->setEnabled(entry != nullptr && entry->kind != FlightRecordingFile::Kind::Growing);
 }
 
 void RecorderDialog::showFiles()
 {
     const auto before = chosen() != nullptr ? chosen()->path : std::filesystem::path();
-    m_entries = session::flightEntries(m_folder);
+    m_entries = session::listFlightRecordings(m_folder);
     const std::array kinds{tr("Segment of a run"), tr("Being recorded"),
                            tr("Last segment before a crash"), tr("Kept around a trigger")};
     int row = 0;
@@ -169,7 +169,7 @@ void RecorderDialog::showFiles()
     refresh();
 }
 
-const FlightEntry* RecorderDialog::chosen() const
+const FlightRecordingFile* RecorderDialog::chosen() const
 {
     const auto row = static_cast<std::size_t>(m_files->currentIndex().row());
     return row < m_entries.size() ? &m_entries[row] : nullptr;
@@ -192,7 +192,7 @@ void RecorderDialog::removeChosen()
     if (QMessageBox::question(this, windowTitle(),
                               tr("Delete the recording that ends at %1?").arg(writtenAt(entry)))
         == QMessageBox::Yes) {
-        const auto removed = session::removeFlightEntry(entry);
+        const auto removed = session::removeFlightRecording(entry);
         m_error = removed ? QString() : common::run::errorText(removed.error());
         showFiles();
     }

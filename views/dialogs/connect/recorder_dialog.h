@@ -16,7 +16,7 @@ namespace lightcone::dialogs::connect {
 session::LiveWatch* watchOf(const common::run::RunView& run);
 
 /// When the file was last written, in local time.
-QString writtenAt(const session::FlightEntry& entry);
+QString writtenAt(const session::FlightRecordingFile& entry);
 
 /// The files of the flight recorder, and the trigger of the open run. It deletes itself when it is
 /// closed.
@@ -38,11 +38,11 @@ private:
     void showFiles();
     void openChosen();
     void removeChosen();
-    [[nodiscard]] const session::FlightEntry* chosen() const;
+    [[nodiscard]] const session::FlightRecordingFile* chosen() const;
 
     common::run::RunView& m_run;
     std::filesystem::path m_folder;
-    std::vector<session::FlightEntry> m_entries;
+    std::vector<session::FlightRecordingFile> m_entries;
     QString m_error;
     QLineEdit* m_query = new QLineEdit(this);
     QSpinBox* m_before = new QSpinBox(this);

@@ -21,7 +21,7 @@ void makePlayable(web::Source& source, common::run::RunView& run)
 {
     source.play = source.wholeLesson = true;
     source.last = {};
-    const bool tells = std::ranges::any_of(run.snapshot().lessons, [](const auto& line) {
+    const bool tells = std::ranges::any_of(run.snapshot().lineResults, [](const auto& line) {
         return line.kind != session::LineResult::Kind::Expect;
     });
     if (const auto repeated = run.session().asScenario(); repeated && !tells) {

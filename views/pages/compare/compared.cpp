@@ -7,7 +7,7 @@
 
 namespace lightcone::pages::compare {
 
-Result<void> Compared::read(session::RunSoFar first, session::RunSoFar second,
+Result<void> Compared::read(session::RunPrefix first, session::RunPrefix second,
                             const Progress& progress)
 {
     const explain::compare::ComparisonOptions options{

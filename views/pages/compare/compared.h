@@ -21,13 +21,13 @@ struct Compared
     std::array<QString, 2> names{}; ///< short: "main", "preVote=false", "Paxos"
     QString heading{};
     QString lesson{}; ///< for a learner: what the two runs are. They are then played as a story.
-    std::shared_ptr<const session::WhatIf> whatIf{}; ///< nullptr unless the second run is one
+    std::shared_ptr<const session::WhatIfRun> whatIf{}; ///< nullptr unless the second run is one
 
     /// Fills `runs`, `indexes` and `sessions`. Slow, so not for the window's thread. The error says
     /// that this was cancelled.
-    Result<void> read(session::RunSoFar first, session::RunSoFar second, const Progress& = {});
+    Result<void> read(session::RunPrefix first, session::RunPrefix second, const Progress& = {});
 
-    [[nodiscard]] const session::RunSoFar& run(std::size_t side) const
+    [[nodiscard]] const session::RunPrefix& run(std::size_t side) const
     {
         return runs.aligned.runs.at(side);
     }

@@ -104,7 +104,7 @@ bool MitigationPage::search(const MitigationSearch& study)
         QMetaObject::invokeMethod(this,
                                   [this, share] { m_progress->setValue(qRound(100 * share)); });
     };
-    auto found = m_context.engine.findMitigations(session::RunSoFar::of(study.branch), study.incident,
+    auto found = m_context.engine.findMitigations(session::RunPrefix::from(study.branch), study.incident,
                                                progress, publish);
     if (memory.isFull()) {
         found = fail(MemoryWatch::problem);

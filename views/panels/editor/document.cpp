@@ -98,7 +98,7 @@ void Document::read()
         return;
     }
     start([show, branch = m_run.snapshot().branch()](const Progress& progress) -> Job {
-        const auto editor = session::RunEditor::of(session::RunSoFar::of(branch), progress);
+        const auto editor = session::RunEditor::create(session::RunPrefix::from(branch), progress);
         return [show, text = editor ? editor->text() : branch.trace->about().scenario] {
             show(text, State::Current);
         };
@@ -136,7 +136,7 @@ void Document::simulate()
            text = m_text.toStdString()](const Progress& progress) -> Job {
         auto errors = scenario::parser::allErrorsIn(text, {});
         if (errors.empty()) {
-            const auto run = session::runEditedText(session::RunSoFar::of(branch), text, progress);
+            const auto run = session::runEditedText(session::RunPrefix::from(branch), text, progress);
             if (run) {
                 return [this, run] { keep(*run); };
             }
@@ -148,7 +148,7 @@ void Document::simulate()
 
 void Document::keep(const session::EditedRun& edited)
 {
-    if (!session::keepEdit(m_run.session(), m_run.trace(), edited, tr("edited text").toStdString(),
+    if (!session::addEditAsBranch(m_run.session(), m_run.trace(), edited, tr("edited text").toStdString(),
                            m_typed == m_run.snapshot().current)) {
         report(State::Wrong,
                {fail(tr("The scenario of this run cannot be edited.").toStdString())});
@@ -162,7 +162,7 @@ void Document::keep(const session::EditedRun& edited)
             m_errors.push_back(fail(failure.sentence(), failure.line));
         }
     }
-    for (const auto& remark : edited.run.recording.run->remarks()) {
+    for (const auto& remark : edited.run.recording.run->warnings()) {
         if (remark.line != 0) {
             m_errors.push_back(fail(remark.text, remark.line));
         }

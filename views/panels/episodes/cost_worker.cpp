@@ -37,7 +37,7 @@ bool CostWorker::work(const Order& order)
     };
     Progress progress;
     progress.cancelled = [this] { return m_worker.isStale(); };
-    publish(explain::incidents::costTableOf(session::RunSoFar::of(order.branch), order.incident,
+    publish(explain::incidents::costTableOf(session::RunPrefix::from(order.branch), order.incident,
                                             progress, publish));
     return false;
 }

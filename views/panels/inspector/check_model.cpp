@@ -60,7 +60,7 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
         rows.push_back(linearizable(*m_run.linearizability()));
     }
     using Lesson = session::LineResult;
-    for (const auto& lesson : m_run.snapshot().lessons) {
+    for (const auto& lesson : m_run.snapshot().lineResults) {
         // Narration cannot fail, and a user's prediction does not check the run.
         if (lesson.kind != Lesson::Kind::Expect || lesson.state == Lesson::State::Narrated) {
             continue;
@@ -68,16 +68,16 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
         Row row;
         row.name = q(lesson.text);
         row.text = tr("Expected by line %1 of the scenario").arg(lesson.line);
-        row.state = lesson.state == Lesson::State::Held ? State::Holds
+        row.state = lesson.state == Lesson::State::Passed ? State::Holds
             : lesson.state == Lesson::State::Failed     ? State::Broken
             : lesson.state == Lesson::State::NotChecked  ? State::NotChecked
                                                         : State::Ahead;
         row.at = lesson.at;
-        row.how = q(lesson.how);
+        row.how = q(lesson.failureReason);
         row.expectation = true;
         rows.push_back(std::move(row));
     }
-    for (const auto& remark : m_run.snapshot().remarks) {
+    for (const auto& remark : m_run.snapshot().warnings) {
         const auto text = EventFormatter::protocolText(m_run.trace()->about(), remark.text);
         rows.push_back({text,
                         remark.line == 0 ? text : tr("Line %1: %2").arg(remark.line).arg(text),
@@ -110,7 +110,7 @@ void CheckModel::addFindings(std::vector<Row>& rows, EventId first) const
     }
 }
 
-CheckModel::Row CheckModel::linearizable(const session::Linearizability& linearizability) const
+CheckModel::Row CheckModel::linearizable(const session::LinearizabilityResult& linearizability) const
 {
     const auto& verdict = linearizability.verdict;
     Row row;

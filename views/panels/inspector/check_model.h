@@ -70,7 +70,7 @@ private:
     void refresh();
     [[nodiscard]] std::vector<Row> gathered() const;
     void addFindings(std::vector<Row>& rows, EventId first) const;
-    [[nodiscard]] Row linearizable(const session::Linearizability& linearizability) const;
+    [[nodiscard]] Row linearizable(const session::LinearizabilityResult& linearizability) const;
 
     [[nodiscard]] QString outcome(const Row& row) const;
 

@@ -44,7 +44,7 @@ private:
 } // namespace
 
 CodeDialog::CodeDialog(const common::theme::Theme& theme, const QString& rule,
-                       std::vector<session::RuleCode> places, QWidget* parent)
+                       std::vector<session::RuleSourceLocation> places, QWidget* parent)
     : QDialog(parent)
     , m_theme(theme)
     , m_locations(std::move(places))

@@ -17,7 +17,7 @@ class CodeDialog final : public QDialog
 public:
     /// `places` must not be empty.
     CodeDialog(const common::theme::Theme& theme, const QString& rule,
-               std::vector<session::RuleCode> places, QWidget* parent);
+               std::vector<session::RuleSourceLocation> places, QWidget* parent);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -26,7 +26,7 @@ private:
     void showLocation(int index);
 
     const common::theme::Theme& m_theme;
-    std::vector<session::RuleCode> m_locations;
+    std::vector<session::RuleSourceLocation> m_locations;
     QPlainTextEdit* m_code;
 };
 

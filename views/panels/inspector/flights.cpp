@@ -140,7 +140,7 @@ void Flights::refresh()
     m_drop->setEnabled(message);
     m_duplicate->setEnabled(message);
     m_delay->setEnabled(message);
-    const bool byHand = m_run.isOpen() && m_run.snapshot().pace.kind == session::Pace::Kind::ByHand;
+    const bool byHand = m_run.isOpen() && m_run.snapshot().pace.kind == session::Pace::Kind::Manual;
     m_hint->setText(
         m_model.rowCount() == 0 ? tr("No message is in flight and no timer is set.")
             : byHand

@@ -76,8 +76,8 @@ struct FaultEditor::Job
     DraftResult simulate(const FaultDraft& draft, bool isFinal, const Progress& progress)
     {
         if (!editor) {
-            const auto run = session::RunSoFar::of(branch);
-            auto made = session::RunEditor::of(
+            const auto run = session::RunPrefix::from(branch);
+            auto made = session::RunEditor::create(
                 run, {progress.report, [this] { return isCancelled.load(); }});
             if (!made) {
                 return {.draft = draft, .error = made.error().message};
@@ -247,7 +247,7 @@ void FaultEditor::receive(const DraftResultPtr& result, bool isFinal)
     m_percent.reset();
     if (isFinal) {
         m_awaitsBranch = result->error.empty()
-            && session::keepEdit(m_run.session(), m_job->branch.trace, result->edited,
+            && session::addEditAsBranch(m_run.session(), m_job->branch.trace, result->edited,
                                  branchName().toStdString());
         if (!m_awaitsBranch) {
             const auto why = result->error.empty()

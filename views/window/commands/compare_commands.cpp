@@ -20,7 +20,7 @@
 namespace lightcone::window {
 
 using common::run::EventFormatter;
-using session::RunSoFar;
+using session::RunPrefix;
 
 namespace {
 
@@ -50,12 +50,12 @@ Result<session::Recording> recordingOf(const std::string& path,
     if (!path.ends_with(".scenario") || (settings.empty() && session::realLessonAt(path))) {
         return session::openRecording(path, work);
     }
-    const auto plan = session::planOf(path, settings);
+    const auto plan = session::loadPlan(path, settings);
     return plan ? session::recordScenario(*plan, work) : plan.error();
 }
 
 /// A scenario without any mistake, and with this one.
-Result<std::array<RunSoFar, 2>> runsWithMistake(const std::string& text, const std::string& mistake,
+Result<std::array<RunPrefix, 2>> runsWithMistake(const std::string& text, const std::string& mistake,
                                                 const Progress& progress)
 {
     auto parsed = scenario::parser::parseScenario(text);
@@ -63,7 +63,7 @@ Result<std::array<RunSoFar, 2>> runsWithMistake(const std::string& text, const s
         return parsed.error();
     }
     std::erase_if(parsed->cluster.settings, [](const auto& each) { return each.key == "mistake"; });
-    std::array<RunSoFar, 2> runs;
+    std::array<RunPrefix, 2> runs;
     std::vector<scenario::parser::Setting> settings;
     for (auto& made : runs) {
         const auto plan = scenario::parser::preparePlan(*parsed, settings);
@@ -71,7 +71,7 @@ Result<std::array<RunSoFar, 2>> runsWithMistake(const std::string& text, const s
         if (!recording) {
             return recording.error();
         }
-        made = RunSoFar::of(std::move(*recording));
+        made = RunPrefix::from(std::move(*recording));
         settings.push_back({"mistake", mistake});
     }
     return runs;
@@ -209,10 +209,10 @@ pages::compare::ComparePage* CompareCommands::compareWithTwin()
 QString CompareCommands::whyNoWhatIf(EventId act) const
 {
     const auto& snapshot = m_shared.run.snapshot();
-    const auto why = snapshot.branches.empty() ? session::NoWhatIf::NoAct
+    const auto why = snapshot.branches.empty() ? session::WhatIfError::NoAct
                                                : session::whyNoWhatIf(snapshot.branch(), act);
     return !why ? QString()
-        : *why == session::NoWhatIf::NoAct
+        : *why == session::WhatIfError::NoAct
         ? tr("This fault was not caused by an action in this run.")
         : tr("Only a simulation can be rerun without a fault.");
 }
@@ -225,13 +225,13 @@ pages::compare::ComparePage* CompareCommands::whatIfNot(EventId act)
     }
     const auto branch = m_shared.run.snapshot().branch();
     pages::compare::Compared compared{.names = {tr("Original"), tr("What if")}};
-    const auto make = [&](const Progress& progress) -> Result<std::array<RunSoFar, 2>> {
-        const auto asItWas = RunSoFar::of(branch);
+    const auto make = [&](const Progress& progress) -> Result<std::array<RunPrefix, 2>> {
+        const auto asItWas = RunPrefix::from(branch);
         auto made = session::runWithout(asItWas, act, progress);
         if (!made) {
             return made.error();
         }
-        compared.whatIf = std::make_shared<const session::WhatIf>(std::move(*made));
+        compared.whatIf = std::make_shared<const session::WhatIfRun>(std::move(*made));
         return std::array{asItWas, compared.whatIf->run};
     };
     if (!compare(tr("the scenario without the fault"), make, compared)) {
@@ -244,7 +244,7 @@ pages::compare::ComparePage* CompareCommands::whatIfNot(EventId act)
         page, &pages::compare::ComparePage::keepBranchRequested, this,
         [this, page, whatIf, parent = branch.trace] {
             const auto name = tr("without %1").arg(q(toText(whatIf->omitted)));
-            if (!session::keepWhatIf(m_shared.run.session(), parent, *whatIf, name.toStdString())) {
+            if (!session::addWhatIfAsBranch(m_shared.run.session(), parent, *whatIf, name.toStdString())) {
                 QMessageBox::warning(&m_window, tr("Rerun without this fault"),
                                      tr("The parent branch has been undone or removed."));
                 return;
@@ -306,8 +306,8 @@ CompareCommands::runsFor(const pages::compare::CompareChoice::Choice& choice) co
             std::ranges::find(snapshot.branches, choice.branch, &session::Branch::id);
         return [current = snapshot.branch(),
                 other = found != snapshot.branches.end() ? *found : snapshot.branch()](
-                   const Progress&) -> Result<std::array<RunSoFar, 2>> {
-            return std::array{RunSoFar::of(current), RunSoFar::of(other)};
+                   const Progress&) -> Result<std::array<RunPrefix, 2>> {
+            return std::array{RunPrefix::from(current), RunPrefix::from(other)};
         };
     }
     // The same scenario with other settings, or one that has not started, is compared as a whole.
@@ -315,17 +315,17 @@ CompareCommands::runsFor(const pages::compare::CompareChoice::Choice& choice) co
         && (choice.path == path || snapshot.branch().events == 0);
     return [current = snapshot.branch(), own = whole ? path.toStdString() : std::string(),
             file = choice.path.toStdString(), settings = settingsOf(choice.settings)](
-               const Progress& progress) -> Result<std::array<RunSoFar, 2>> {
+               const Progress& progress) -> Result<std::array<RunPrefix, 2>> {
         if (!settings) {
             return settings.error();
         }
-        auto left = RunSoFar::of(current);
+        auto left = RunPrefix::from(current);
         if (!own.empty()) {
             auto recording = recordingOf(own, {}, progress);
             if (!recording) {
                 return recording.error();
             }
-            left = RunSoFar::of(std::move(*recording));
+            left = RunPrefix::from(std::move(*recording));
         }
         auto right = settings->empty() && session::isTwin(file)
             ? session::recordTwin(file, left.trace(), progress)
@@ -333,7 +333,7 @@ CompareCommands::runsFor(const pages::compare::CompareChoice::Choice& choice) co
         if (!right) {
             return right.error();
         }
-        return std::array{std::move(left), RunSoFar::of(std::move(*right))};
+        return std::array{std::move(left), RunPrefix::from(std::move(*right))};
     };
 }
 

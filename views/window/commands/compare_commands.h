@@ -63,7 +63,7 @@ signals:
 
 private:
     /// Makes both runs, on another thread.
-    using RunMaker = std::function<Result<std::array<session::RunSoFar, 2>>(const Progress&)>;
+    using RunMaker = std::function<Result<std::array<session::RunPrefix, 2>>(const Progress&)>;
 
     void askCompare();
     /// Empty if the user chooses none.

@@ -53,7 +53,7 @@ std::string openingAtEnd(const std::string& text, const Progress& progress)
     auto parsed = scenario::parser::parseScenario(text);
     const auto plan = parsed ? scenario::parser::preparePlan(std::move(*parsed)) : parsed.error();
     const auto made = plan ? session::recordScenario(*plan, progress) : plan.error();
-    return made ? session::openingAt(text, *made->trace, made->run->last()) : text;
+    return made ? session::withOpeningEvent(text, *made->trace, made->run->last()) : text;
 }
 
 } // namespace
@@ -160,7 +160,7 @@ Result<void> ExperimentCommands::open(const QString& path)
                  });
 }
 
-void ExperimentCommands::repeat(const session::WhatIf& whatIf)
+void ExperimentCommands::repeat(const session::WhatIfRun& whatIf)
 {
     complain(begin(m_shared.run.session().asScenario(),
                    [&](const auto& engine, const auto& text, const auto& progress) {

@@ -17,7 +17,7 @@ namespace lightcone::explain::incidents {
 struct Incident;
 }
 namespace lightcone::session {
-struct WhatIf;
+struct WhatIfRun;
 }
 
 namespace lightcone::window {
@@ -40,7 +40,7 @@ public:
     Result<void> open(const QString& path);
 
     /// Runs the current branch and this what-if of it over many seeds.
-    void repeat(const session::WhatIf& whatIf);
+    void repeat(const session::WhatIfRun& whatIf);
 
     /// Searches the settings that would have helped in an incident of the current branch.
     void findMitigations(const explain::incidents::Incident& incident);

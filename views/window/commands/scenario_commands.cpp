@@ -102,14 +102,14 @@ void ScenarioCommands::reload(const QString& text)
     m_hadWork = m_files.hasUnsavedWork();
     if (m_files.isOpening()) {
         document.file().retry();
-    } else if (session::readMarks(bytes).fingerprints.empty()) {
+    } else if (session::readMetadata(bytes).fingerprints.empty()) {
         m_reloaded = text;
         m_hadWork ? document.replace(text) : document.edit(text);
     } else if (m_hadWork || document.isAhead()) {
         emit m_files.statusReported(
             tr("%1 has changed on disk. It is not reloaded, because this session has unsaved work.")
                 .arg(QFileInfo(document.file().path()).fileName()));
-    } else if (const auto plan = session::planOf(document.file().path().toStdString()); !plan) {
+    } else if (const auto plan = session::loadPlan(document.file().path().toStdString()); !plan) {
         emit m_shared.run.failed(common::run::errorText(plan.error()));
     } else {
         m_files.open(document.file().path());

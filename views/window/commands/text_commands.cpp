@@ -39,7 +39,7 @@ void TextCommands::copy()
                                  : common::run::errorMessage(scenario.error()));
         return;
     }
-    QGuiApplication::clipboard()->setText(q(session::openingAt(*scenario, *run.trace(), here)));
+    QGuiApplication::clipboard()->setText(q(session::withOpeningEvent(*scenario, *run.trace(), here)));
     emit m_files.statusReported(tr("Copied. Edit ▸ Open from clipboard opens this run at event %1.")
                           .arg(common::run::EventFormatter::count(here.value)));
 }

@@ -51,7 +51,7 @@ pages::start::Cluster LessonPaths::clusterOf(const QString& lesson)
         return known->second;
     }
     pages::start::Cluster cluster;
-    if (const auto plan = session::planOf(lesson.toStdString())) {
+    if (const auto plan = session::loadPlan(lesson.toStdString())) {
         const auto& about = (*plan)->about;
         std::map<std::uint32_t, int> tiers;
         cluster.ring = about.card.layout == node::Layout::Ring;

@@ -104,7 +104,7 @@ void LessonWriter::read()
     if (m_files.sessionFile().path == path()) {
         return;
     }
-    const auto plan = session::planOf(path().toStdString());
+    const auto plan = session::loadPlan(path().toStdString());
     if (!plan) {
         m_notice.warn(common::run::errorText(plan.error()));
         return;

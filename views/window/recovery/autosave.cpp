@@ -75,7 +75,7 @@ Autosave::Order Autosave::order() const
     const auto can = m_run.can();
     Order order;
     order.content.simulated = m_run.takesActs()
-        && std::ranges::all_of(snapshot.branches, [](const auto& each) { return each.can.repeat; });
+        && std::ranges::all_of(snapshot.branches, [](const auto& each) { return each.abilities.repeat; });
     order.content.recorded = !order.content.simulated && !can.grow;
     order.mayHaveWork = order.content.recorded
         ? std::ranges::count(m_files->unsaved().branches(m_run), snapshot.current,
@@ -178,12 +178,12 @@ Result<void> Autosave::update(const Order& order)
     if (m_session == nullptr) {
         return {};
     }
-    const auto text = m_session->asSession(order.shown);
+    const auto text = m_session->toSessionText(order.shown);
     lock.unlock();
     if (!text) {
         return text.error();
     }
-    auto work = session::workIn(*text);
+    auto work = session::userChangesIn(*text);
     if (work == order.savedWork) {
         return removeCopy();
     }

@@ -23,9 +23,9 @@ using common::run::EventFormatter;
 namespace {
 
 /// Empty if real nodes are shown whole.
-QString limitsOfFollowing(const session::Following& following)
+QString limitsOfFollowing(const session::FollowStatus& following)
 {
-    using Kind = session::Following::Kind;
+    using Kind = session::FollowStatus::Kind;
     const auto size = [](std::uint64_t bytes) {
         return QLocale().formattedDataSize(static_cast<qint64>(bytes), 0,
                                            QLocale::DataSizeSIFormat);
@@ -38,10 +38,10 @@ QString limitsOfFollowing(const session::Following& following)
                                           .arg(size(following.bytes), size(following.maxBytes));
     }
     if (following.kind == Kind::PollsFirst) {
-        return following.behind == Duration::zero()
+        return following.lag == Duration::zero()
             ? RunStatus::tr("Showing node status. Messages and checks are loading")
             : RunStatus::tr("Showing node status. Messages and checks are %1 s behind")
-                  .arg(following.behind / std::chrono::seconds(1));
+                  .arg(following.lag / std::chrono::seconds(1));
     }
     return following.bytes == 0
         ? QString()
@@ -133,7 +133,7 @@ void RunStatus::showActivity()
     const auto& run = m_shared.run;
     const auto& snapshot = run.snapshot();
     const bool playing = m_shared.transport.isPlaying();
-    const bool isBehind = snapshot.following.behind > Duration::zero();
+    const bool isBehind = snapshot.following.lag > Duration::zero();
     const bool reachesNone = run.showsRealNodes()
         && std::ranges::count(snapshot.nodes, session::LiveNode::State::Connected,
                               &session::LiveNode::state)

@@ -18,7 +18,7 @@ FigureProvenance provenanceOf(const trace::About& about, const std::string& scen
         "Lightcone " + version};
     std::erase(parts, "");
     return {fmt::to_string(fmt::join(parts, " · ")),
-            repeats ? scenario::parser::withoutSolutions(session::withMarks(scenario, {})) : ""};
+            repeats ? scenario::parser::withoutSolutions(session::withMetadata(scenario, {})) : ""};
 }
 
 } // namespace lightcone::explain::episodes

@@ -57,7 +57,7 @@ bool FlightRecorder::isPartDue(std::uint64_t events) const
     const auto inputBytes = m_part->inputBytes();
     const auto headBytes = m_part->headBytes();
     return m_isRewound
-        || events - m_partBegan >= settings.partEvents * (inputBytes < headBytes ? 4 : 1)
+        || events - m_partBegan >= settings.eventsPerPart * (inputBytes < headBytes ? 4 : 1)
         || inputBytes > settings.maxBytes / 8
         || m_part->size() > std::max(settings.maxBytes / 2, minLargePartBytes) + 2 * headBytes;
 }
@@ -103,7 +103,7 @@ Result<void> FlightRecorder::beginPart(const mirror::ClusterMirror& world)
     finishPart();
     m_folder.removeOldest();
     if (!m_part) {
-        if (auto claimed = m_folder.claim(); !claimed) {
+        if (auto claimed = m_folder.createAndLock(); !claimed) {
             return claimed;
         }
     }
@@ -125,7 +125,7 @@ Result<void> FlightRecorder::beginPart(const mirror::ClusterMirror& world)
 void FlightRecorder::failed(const Error& error)
 {
     m_part.reset();
-    m_nextTry = m_now + session::betweenRecorderTries;
+    m_nextTry = m_now + session::recorderRetryDelay;
     m_problem = "The flight recorder cannot write: " + error.text();
 }
 

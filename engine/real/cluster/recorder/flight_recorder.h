@@ -48,7 +48,7 @@ private:
     void finishPart();
     void failed(const Error&);
 
-    session::FlightFolder m_folder;
+    session::FlightRecordingFolder m_folder;
     std::optional<FlightFile> m_part;
     std::uint64_t m_parts = 0;
     std::uint64_t m_partBegan = 0; ///< the number of events before this part

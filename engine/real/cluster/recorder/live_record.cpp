@@ -51,7 +51,7 @@ LiveRecord::~LiveRecord()
 
 void LiveRecord::armTriggers()
 {
-    m_captures.follow(m_mirrored->trace());
+    m_captures.setTrace(m_mirrored->trace());
 }
 
 void LiveRecord::applyInput(const mirror::Input& input)
@@ -73,12 +73,12 @@ void LiveRecord::applyInput(const mirror::Input& input)
                            || event.kind == Kind::Deliver || event.kind == Kind::Drop;
                        m_notable += routine ? 0 : 1;
                        if (event.kind == Kind::Violation) {
-                           m_captures.keep(
+                           m_captures.captureAround(
                                id, world.monitor().checkAt(event.tag).card.name + " is broken");
                        }
                    });
     if (world.last() != before) {
-        if (m_captures.asksStates()) {
+        if (m_captures.needsStates()) {
             m_queryView.update(world);
         }
         m_captures.checkTrigger(&m_queryView.cluster);
@@ -108,7 +108,7 @@ void LiveRecord::finishRebuild()
 bool LiveRecord::dropOldEvents(bool needed)
 {
     const auto quarter = m_maxEvents / 4;
-    const auto maximum = needed || m_captures.waits() ? 4 * m_maxEvents : m_maxEvents;
+    const auto maximum = needed || m_captures.hasPendingCapture() ? 4 * m_maxEvents : m_maxEvents;
     if (m_mirrored->trace()->size() + quarter < maximum) {
         if (m_next && m_next->trace()->size() > 2 * quarter) {
             m_next.reset();
@@ -192,7 +192,7 @@ Result<void> LiveRecord::save(const mirror::MirroredView& view, const session::C
 session::RecorderStatus LiveRecord::status() const
 {
     auto status = m_captures.status();
-    status.shortenings = m_shortenings;
+    status.truncations = m_shortenings;
     if (!m_recorder.problem().empty()) {
         status.problem = m_recorder.problem();
     }

@@ -96,7 +96,7 @@ std::optional<std::string> LiveSource::whyNotAt(const session::UserAct& act, Eve
 void LiveSource::act(const session::UserAct& act, session::Playback& playback)
 {
     if (m_polled) {
-        reportCommandError(act.name, session::onlyReads);
+        reportCommandError(act.name, session::readOnlyReason);
         return;
     }
     const auto members = nodes();

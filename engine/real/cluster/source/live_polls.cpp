@@ -33,17 +33,17 @@ void LiveSource::begin()
     const auto& requested = m_cluster.connectPlan;
     m_report = m_cluster.monitor->report();
     m_following = chooseFollowMode(m_report.health.value(), requested.maxStateBytes, requested.fromOldest);
-    if (m_following.kind != session::Following::Kind::PollsOnly) {
+    if (m_following.kind != session::FollowStatus::Kind::PollsOnly) {
         for (const auto& member : m_cluster.members) {
             m_connections.push_back(std::make_unique<NodeConnection>(*this, member));
         }
     }
-    if (m_following.kind != session::Following::Kind::Steps) {
+    if (m_following.kind != session::FollowStatus::Kind::Steps) {
         showPolls(true);
     }
     handleMonitorReport();
     if (m_polled) {
-        m_polled->tend(attention());
+        m_polled->doBackgroundWork(userActivity());
     }
 }
 
@@ -55,7 +55,7 @@ bool LiveSource::updatePolls(bool isLookedAt)
     }
     const auto lag = replayLag();
     if (const Duration text = std::chrono::floor<std::chrono::seconds>(lag);
-        std::exchange(m_following.behind, text) != text) {
+        std::exchange(m_following.lag, text) != text) {
         invalidate();
     }
     if (m_pollingFallback && (m_polled || !isLookedAt)) {
@@ -72,22 +72,22 @@ bool LiveSource::updatePolls(bool isLookedAt)
             }
             recordPolls(m_report.health.value());
         }
-        m_polled->tend(attention());
+        m_polled->doBackgroundWork(userActivity());
         return true;
     }
-    if (m_following.kind != session::Following::Kind::PollsOnly && m_merge.hasCaughtUp()
-        && m_following.behind == Duration::zero()) {
+    if (m_following.kind != session::FollowStatus::Kind::PollsOnly && m_merge.hasCaughtUp()
+        && m_following.lag == Duration::zero()) {
         recordRemarks(realTime(), m_merge.quietUntil(world(), realTime()));
         recordRemovals();
         if (m_polled && !isLookedAt) {
-            m_following.kind = session::Following::Kind::Steps;
+            m_following.kind = session::FollowStatus::Kind::Steps;
             showPolls(false);
             return true;
         }
     } else if (lag > Duration::zero() && world().last()) {
         recordRemarks(realTime() - lag, world().inputTime());
     }
-    return m_polled && m_polled->tend(attention());
+    return m_polled && m_polled->doBackgroundWork(userActivity());
 }
 
 /// The trigger goes along, if the other run has what it asks about.
@@ -96,10 +96,10 @@ void LiveSource::showPolls(bool shows)
     const auto trigger = captures().status().trigger;
     auto settings = m_cluster.connectPlan.watch;
     settings.maxEvents /= 10; // each poll keeps a state
-    settings.partEvents /= 10;
+    settings.eventsPerPart /= 10;
     const auto now = realTime();
     m_polled = shows
-        ? std::make_unique<session::PolledWatch>(aboutPolled(m_plan->about),
+        ? std::make_unique<session::PolledPlayback>(aboutPolled(m_plan->about),
                                                  std::chrono::system_clock::now() - now,
                                                  Instant(now), settings)
         : nullptr;
@@ -146,9 +146,9 @@ void LiveSource::handleMonitorReport()
     }
     // The limit for older releases is only about the moment of subscribing.
     if (const auto now = chooseFollowMode(health, m_cluster.connectPlan.maxStateBytes, false);
-        m_following.kind != session::Following::Kind::PollsOnly && now.maxBytes != maxLegacyDirectoryBytes) {
+        m_following.kind != session::FollowStatus::Kind::PollsOnly && now.maxBytes != maxLegacyDirectoryBytes) {
         m_following.bytes = now.bytes;
-        m_pollingFallback = now.kind == session::Following::Kind::PollsOnly ? now : m_pollingFallback;
+        m_pollingFallback = now.kind == session::FollowStatus::Kind::PollsOnly ? now : m_pollingFallback;
     }
     repeatLastingCuts(health);
     recordHealth(health);
@@ -165,7 +165,7 @@ void LiveSource::recordHealth(const ClusterHealth& health)
         addNote(std::move(text));
         invalidate();
     }
-    if (attention() != session::Attention::Away) {
+    if (userActivity() != session::UserActivity::Away) {
         invalidate(); // time goes on while the nodes are idle
     }
 }
@@ -179,7 +179,7 @@ void LiveSource::recordPolls(const ClusterHealth& health)
             continue;
         }
         if (health.member(poll.member.name)->removed) {
-            m_polled->take(
+            m_polled->addPoll(
                 {.at = poll.at, .member = poll.member, .notes = {std::string(trace::removalNote)}});
             continue;
         }
@@ -188,7 +188,7 @@ void LiveSource::recordPolls(const ClusterHealth& health)
             m_answering.insert(poll.member.name);
         }
         if (poll.state.exists() || m_answering.erase(poll.member.name) > 0) {
-            m_polled->take(poll);
+            m_polled->addPoll(poll);
         }
     }
     invalidate();
@@ -198,9 +198,9 @@ void LiveSource::recordPolls(const ClusterHealth& health)
 void LiveSource::addNote(std::string text)
 {
     if (m_polled) {
-        m_polled->take({.at = Instant(realTime()), .notes = {text}});
+        m_polled->addPoll({.at = Instant(realTime()), .notes = {text}});
     }
-    if (m_following.kind != session::Following::Kind::PollsOnly) {
+    if (m_following.kind != session::FollowStatus::Kind::PollsOnly) {
         m_remarks.emplace_back(realTime(), std::move(text));
     }
 }

@@ -171,7 +171,7 @@ Instant LiveSource::now() const
     return m_head ? (*m_record.mirrored().trace())[m_head].at : Instant{};
 }
 
-session::Source::BackgroundWork LiveSource::doBackgroundWork(bool hasForks)
+session::Source::BackgroundResult LiveSource::doBackgroundWork(bool hasForks)
 {
     const bool renumbered =
         m_cluster.plan != m_plan && !m_connections.empty() && !m_record.isRebuilding() && addMembers();
@@ -192,8 +192,8 @@ session::Source::BackgroundWork LiveSource::doBackgroundWork(bool hasForks)
         m_walker.reset();
         invalidate();
     }
-    const bool isLookedAt = attention() == session::Attention::InThePast || hasForks
-        || !(m_polled ? m_polled->follows() : m_follows);
+    const bool isLookedAt = userActivity() == session::UserActivity::InThePast || hasForks
+        || !(m_polled ? m_polled->isFollowing() : m_follows);
     const bool replaced = updatePolls(isLookedAt);
     const bool shortened = m_record.dropOldEvents(isLookedAt && !m_polled) || renumbered || replaced;
     if (shortened || m_follows) {
@@ -208,7 +208,7 @@ session::Source::BackgroundWork LiveSource::doBackgroundWork(bool hasForks)
         flush();
     }
     return {behind ? Duration{}
-                : attention() == session::Attention::Away && Instant(realTime()) >= m_traffic.end
+                : userActivity() == session::UserActivity::Away && Instant(realTime()) >= m_traffic.end
                 ? awayTick
                 : tickTime,
             shortened || (rebuilt && !m_polled)};
@@ -270,22 +270,22 @@ void LiveSource::start(session::Playback& playback)
         m_polled->start(playback);
         return;
     }
-    m_follows = playback.goal().kind == session::Goal::Kind::Play;
+    m_follows = playback.goal().kind == session::PlaybackGoal::Kind::Play;
     if (m_follows) {
         return;
     }
     const auto view = m_record.mirrored().view();
     m_walker = view.frameAt(m_head);
-    if (auto* breakpoint = playback.needsPastStates(view.trace)) {
+    if (auto* breakpoint = playback.breakpointNeedingHistory(view.trace)) {
         // Past states are available only by replaying the run.
         const auto again = view.frameAt({});
         view.log->forEach(again->inputs, [&](const mirror::Input& input) {
             again->world.applyInput(input, nullptr);
             m_queryView.update(again->world);
-            breakpoint->pass(std::min(again->world.last(), m_head), &m_queryView.cluster);
+            breakpoint->skipTo(std::min(again->world.last(), m_head), &m_queryView.cluster);
             return again->world.last() < m_head;
         });
-        breakpoint->pass(m_head, nullptr);
+        breakpoint->skipTo(m_head, nullptr);
     }
 }
 
@@ -338,18 +338,18 @@ bool LiveSource::advanceHead(session::Playback& playback)
 }
 
 /// Real nodes do not wait for a hand, so the head follows them then.
-void LiveSource::halt(const session::Playback&, Halt why)
+void LiveSource::halt(const session::Playback&, HaltReason why)
 {
     if (m_polled) {
         m_polled->halt(why);
         return;
     }
     // Another branch has no switch for it, and says that the nodes are not touched.
-    if (why == Halt::OtherBranch && Instant(realTime()) < m_traffic.end) {
+    if (why == HaltReason::OtherBranch && Instant(realTime()) < m_traffic.end) {
         m_traffic.end = {};
         m_merge.add(mirror::UserActed{"load stop"});
     }
-    m_follows = why == Halt::ByHand || (why == Halt::OtherBranch && m_follows);
+    m_follows = why == HaltReason::Manual || (why == HaltReason::OtherBranch && m_follows);
     m_walker.reset();
 }
 
@@ -368,7 +368,7 @@ void LiveSource::fillSnapshot(session::Snapshot& snapshot) const
     snapshot.symptoms = m_symptoms.present();
     snapshot.following = m_following;
     if (m_polled) {
-        m_polled->describe(snapshot);
+        m_polled->fillSnapshot(snapshot);
         return;
     }
     m_evidence.readEvents(*m_record.mirrored().trace(), m_head);
@@ -386,7 +386,7 @@ void LiveSource::fillSnapshot(session::Snapshot& snapshot) const
 /// How long new events may wait until they are shown.
 Duration LiveSource::viewInterval() const
 {
-    if (attention() == session::Attention::Away) {
+    if (userActivity() == session::UserActivity::Away) {
         return m_record.notableEvents() == m_notable ? awayIdleSnapshots : awayBusySnapshots;
     }
     // The window asks for the states of each snapshot, and large ones take long.

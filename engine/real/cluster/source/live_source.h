@@ -84,8 +84,8 @@ public:
 
     void start(session::Playback&) override;
     Duration advance(session::Playback&) override;
-    BackgroundWork doBackgroundWork(bool hasForks) override;
-    void halt(const session::Playback&, Halt) override;
+    BackgroundResult doBackgroundWork(bool hasForks) override;
+    void halt(const session::Playback&, HaltReason) override;
     void close() override;
 
     // live_commands.cpp
@@ -164,10 +164,10 @@ private:
 
     ClusterMonitor::Report m_report;
     trace::SymptomLog m_symptoms;
-    session::Following m_following;
-    std::optional<session::Following>
+    session::FollowStatus m_following;
+    std::optional<session::FollowStatus>
         m_pollingFallback; ///< why only polls will be shown, once the user can leave
-    std::unique_ptr<session::PolledWatch> m_polled; ///< is shown instead of m_record
+    std::unique_ptr<session::PolledPlayback> m_polled; ///< is shown instead of m_record
     std::set<std::string> m_answering; ///< in m_polled
     int m_pollsWithOtherCuts = 0; ///< in a row
     /// They wait until the steps have reached their moment.

@@ -96,7 +96,7 @@ Duration LiveSource::NodeConnection::replayLag()
 Error LiveSource::NodeConnection::fallBackToPolling(std::string why)
 {
     m_usesPolling = true;
-    m_source->m_pollingFallback = session::Following{session::Following::Kind::PollsOnly};
+    m_source->m_pollingFallback = session::FollowStatus{session::FollowStatus::Kind::PollsOnly};
     m_source->reportCommandError("follow " + m_status.name, why);
     return fail(std::move(why));
 }
@@ -147,7 +147,7 @@ Result<void> LiveSource::NodeConnection::onNodeMessage(NodeMessage& word)
     }
     if (m_status.clockOffset != m_subscription.clockOffset()) {
         m_status.clockOffset = m_subscription.clockOffset();
-        if (m_source->attention() != session::Attention::Away) {
+        if (m_source->userActivity() != session::UserActivity::Away) {
             m_source->invalidate();
         }
     }

@@ -72,7 +72,7 @@ trace::About aboutPolled(const trace::About& whole)
     return about;
 }
 
-std::vector<session::Poll> pollsOf(const ClusterHealth& health, const trace::About& about,
+std::vector<session::PollSample> pollsOf(const ClusterHealth& health, const trace::About& about,
                                    Instant at)
 {
     std::vector<trace::LinkState> links;
@@ -83,15 +83,15 @@ std::vector<session::Poll> pollsOf(const ClusterHealth& health, const trace::Abo
             }
         }
     }
-    std::vector<session::Poll> polls;
+    std::vector<session::PollSample> polls;
     for (const auto& member : health.members) {
         auto& poll =
-            polls.emplace_back(session::Poll{at, {idAmong(health, member), member.name, {}}});
+            polls.emplace_back(session::PollSample{at, {idAmong(health, member), member.name, {}}});
         poll.links = links;
         if (member.whyDown.empty()) {
             poll.state = stateInStatus(about.card.state, member.status);
         } else {
-            poll.silence = trace::pollGapText(member.whyDown);
+            poll.whyNoResponse = trace::pollGapText(member.whyDown);
         }
     }
     return polls;
@@ -108,12 +108,12 @@ std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report& report)
         nodes.push_back({idAmong(*report.health, member), member.name, report.controlAddresses[i],
                          member.whyDown.empty() ? session::LiveNode::State::Connected
                                                 : session::LiveNode::State::Unreachable,
-                         member.whyDown, report.whyNoFaults, session::onlyReads});
+                         member.whyDown, report.whyNoFaults, session::readOnlyReason});
     }
     return nodes;
 }
 
-session::Following chooseFollowMode(const ClusterHealth& health, std::uint64_t maxBytes,
+session::FollowStatus chooseFollowMode(const ClusterHealth& health, std::uint64_t maxBytes,
                                 bool fromOldest)
 {
     constexpr std::uint64_t maxCopied = 16'000'000; // within a heartbeat
@@ -130,20 +130,20 @@ session::Following chooseFollowMode(const ClusterHealth& health, std::uint64_t m
         const auto& status = member.status;
         if (status.stateBytes < 0 && count(status.dataBytes) > maxLegacyDirectoryBytes) {
             return {
-                session::Following::Kind::PollsOnly, {}, count(status.dataBytes), maxLegacyDirectoryBytes};
+                session::FollowStatus::Kind::PollsOnly, {}, count(status.dataBytes), maxLegacyDirectoryBytes};
         }
         if (count(status.copiedBytes) > maxCopied) {
-            return {session::Following::Kind::PollsOnly, {}, count(status.copiedBytes), maxCopied};
+            return {session::FollowStatus::Kind::PollsOnly, {}, count(status.copiedBytes), maxCopied};
         }
         bytes += count(status.stateBytes);
         inputs += count(status.messages) + count(status.requests);
         isLarge = isLarge || count(status.stateBytes) > largeStateBytes;
     }
     if (bytes > maxBytes) {
-        return {session::Following::Kind::PollsOnly, {}, bytes, maxBytes};
+        return {session::FollowStatus::Kind::PollsOnly, {}, bytes, maxBytes};
     }
     const bool isQuick = bytes <= quickBytes && (!fromOldest || inputs <= quickInputs);
-    return {isQuick ? session::Following::Kind::Steps : session::Following::Kind::PollsFirst,
+    return {isQuick ? session::FollowStatus::Kind::Steps : session::FollowStatus::Kind::PollsFirst,
             {},
             isLarge ? bytes : 0,
             maxBytes};

@@ -12,7 +12,7 @@ namespace lightcone::real::cluster {
 trace::About aboutPolled(const trace::About&);
 
 /// One for each member. about: from aboutPolled().
-std::vector<session::Poll> pollsOf(const ClusterHealth&, const trace::About&, Instant at);
+std::vector<session::PollSample> pollsOf(const ClusterHealth&, const trace::About&, Instant at);
 
 std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report&);
 
@@ -21,6 +21,6 @@ std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report&);
 constexpr std::uint64_t maxLegacyDirectoryBytes = 64'000'000;
 
 /// How a watch begins with nodes in this health. fromOldest: it wants their past too.
-session::Following chooseFollowMode(const ClusterHealth&, std::uint64_t maxBytes, bool fromOldest);
+session::FollowStatus chooseFollowMode(const ClusterHealth&, std::uint64_t maxBytes, bool fromOldest);
 
 } // namespace lightcone::real::cluster

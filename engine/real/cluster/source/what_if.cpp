@@ -111,7 +111,7 @@ Result<session::Source::Fork> LiveSource::fork(EventId at, const std::string& na
                                                const std::string& /*parent*/) const
 {
     if (m_polled) {
-        return fail(std::string("Cannot continue as a simulation: ") + session::onlyReads);
+        return fail(std::string("Cannot continue as a simulation: ") + session::readOnlyReason);
     }
     const auto asked = std::min(at, m_record.mirrored().world().last());
     auto view = m_record.mirrored().view();
@@ -137,11 +137,11 @@ Result<session::Source::Fork> LiveSource::fork(EventId at, const std::string& na
     endWhatWasWatched(frame->world, world, *trace);
     auto monitor = monitorOf(frame->world, world, *trace);
     const auto begins = world.last();
-    auto run = std::make_unique<session::Runner>(shared, std::move(world), std::move(monitor));
-    auto simulation = std::make_unique<session::Simulation>(*trace, std::move(run), origin);
+    auto run = std::make_unique<session::ScenarioRunner>(shared, std::move(world), std::move(monitor));
+    auto simulation = std::make_unique<session::TracedSimulation>(*trace, std::move(run), origin);
     view.events = at.value;
     auto past = std::make_shared<const mirror::MirroredStates>(std::move(view));
-    const session::SimulatedSource::Inherited inherited{.prior = {std::move(past), begins}};
+    const session::SimulatedSource::InheritedState inherited{.prior = {std::move(past), begins}};
     return Fork{std::make_unique<session::SimulatedSource>(std::move(simulation), inherited),
                 asked};
 }

@@ -17,7 +17,7 @@ struct FollowedView final : session::SourceView
     std::shared_ptr<const FollowedRun> run;
 
     [[nodiscard]] bool hasEvent(EventId event) const override { return event <= run->last(); }
-    [[nodiscard]] Result<std::string> read(std::string_view) const override
+    [[nodiscard]] Result<std::string> normalizeAct(std::string_view) const override
     {
         return fail(onlyReadsLogs);
     }
@@ -60,7 +60,7 @@ public:
     session::CaptureManager& captures() override { return m_recorder.captures(); }
     void close() override { m_closes = true; }
 
-    BackgroundWork doBackgroundWork(bool /*hasForks*/) override
+    BackgroundResult doBackgroundWork(bool /*hasForks*/) override
     {
         using namespace std::chrono_literals;
         const Duration clock = std::chrono::steady_clock::now().time_since_epoch();
@@ -74,7 +74,7 @@ public:
         }
         // A line waits for one period and one import at most.
         const auto due = m_begun
-            + (attention() == session::Attention::Away
+            + (userActivity() == session::UserActivity::Away
                    ? Duration(2s)
                    : std::clamp<Duration>(4 * m_cost, 250ms, 500ms));
         const bool isFull = m_recorder.newest()->isFull;
@@ -95,7 +95,7 @@ public:
     void start(session::Playback& playback) override
     {
         const auto& goal = playback.goal();
-        m_plays = goal.kind == session::Goal::Kind::Play;
+        m_plays = goal.kind == session::PlaybackGoal::Kind::Play;
         m_timeLeft = goal.time.value_or(Duration::max());
         m_breakpoint.reset();
         if (goal.query) {
@@ -112,7 +112,7 @@ public:
         return session::untilWoken;
     }
 
-    void halt(const session::Playback&, Halt why) override { m_plays = why == Halt::ByHand; }
+    void halt(const session::Playback&, HaltReason why) override { m_plays = why == HaltReason::Manual; }
 
     [[nodiscard]] session::SourceViewPtr view(const session::Playback*) override
     {
@@ -152,7 +152,7 @@ private:
     /// The run stays as it is while the user looks at its past.
     [[nodiscard]] bool isFollowing() const
     {
-        return m_plays && (attention() != session::Attention::InThePast || m_shown->logs.empty());
+        return m_plays && (userActivity() != session::UserActivity::InThePast || m_shown->logs.empty());
     }
 
     /// False if nothing is new.

@@ -49,7 +49,7 @@ Result<std::vector<bool>> answersOf(const analysis::query::Query& query, const F
                           [&](EventId event, NodeId, BytesView) { changes.insert(event); });
     }
     session::Breakpoint breakpoint(query, run.trace);
-    breakpoint.pass(EventId(first.value - 1), nullptr);
+    breakpoint.skipTo(EventId(first.value - 1), nullptr);
     trace::ClusterState state;
     std::vector<bool> answers;
     for (auto event = first; event <= last; ++event.value) {

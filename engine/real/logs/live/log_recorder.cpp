@@ -11,9 +11,9 @@ LogRecorder::LogRecorder(const FollowOptions& options)
     , m_captures(m_folder.path(),
                   [this](const session::CaptureInterval& interval) { return writerOf(interval); })
 {
-    m_captures.follow(m_newest->run->trace);
+    m_captures.setTrace(m_newest->run->trace);
     if (!m_folder.path().empty()) {
-        handleWriteResult(m_folder.claim());
+        handleWriteResult(m_folder.createAndLock());
     }
 }
 
@@ -37,17 +37,17 @@ void LogRecorder::addRevision(LogRevision revision)
     for (const auto& check : run.checks) {
         if (check.verdict.isViolated()
             && m_violatedRules.emplace(run.trace->about().card.title, check.card.name).second) {
-            m_captures.keep(check.recorded, check.card.name + ": " + check.verdict.text);
+            m_captures.captureAround(check.recorded, check.card.name + ": " + check.verdict.text);
         }
     }
     if (!m_trigger) {
         return;
     }
     if (const auto onsets = m_trigger->findNew(run); !onsets) {
-        m_captures.fire(onsets.error());
+        m_captures.onTriggered(onsets.error());
     } else {
         for (const auto event : *onsets) {
-            m_captures.fire(event);
+            m_captures.onTriggered(event);
         }
     }
 }
@@ -55,7 +55,7 @@ void LogRecorder::addRevision(LogRevision revision)
 std::optional<RetainedLines::Selection> LogRecorder::trimLines(const FollowedRun& shown)
 {
     const auto max = m_folder.settings().maxEvents;
-    if (m_newest->lines.weight() < (m_captures.waits() ? 4 * max : max)) {
+    if (m_newest->lines.weight() < (m_captures.hasPendingCapture() ? 4 * max : max)) {
         return std::nullopt;
     }
     m_captures.write();
@@ -90,7 +90,7 @@ void LogRecorder::writePart()
         handleWriteResult(m_part.get());
     }
     m_folder.removeOldest();
-    if (const auto claimed = m_folder.claim(); !claimed) {
+    if (const auto claimed = m_folder.createAndLock(); !claimed) {
         return handleWriteResult(claimed);
     }
     const auto file = m_folder.path() / session::flightPartName(m_parts);
@@ -114,7 +114,7 @@ void LogRecorder::flush(Duration now)
 session::RecorderStatus LogRecorder::status() const
 {
     auto status = m_captures.status();
-    status.shortenings = m_parts;
+    status.truncations = m_parts;
     status.problem = m_problem.empty() ? status.problem : m_problem;
     return status;
 }

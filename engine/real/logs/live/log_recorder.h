@@ -40,7 +40,7 @@ private:
 
     ImportOptions m_options;
     std::shared_ptr<const LogRevision> m_newest;
-    session::FlightFolder m_folder;
+    session::FlightRecordingFolder m_folder;
     std::future<Result<void>> m_part;
     std::uint64_t m_parts = 0;
     std::string m_problem;

@@ -47,7 +47,7 @@ bool ProgramSource::isBusy(const session::Playback& playback) const
 
 void ProgramSource::start(session::Playback& playback)
 {
-    m_programs->manual = m_programs->manual && playback.goal().kind != session::Goal::Kind::Play;
+    m_programs->manual = m_programs->manual && playback.goal().kind != session::PlaybackGoal::Kind::Play;
     if (m_past.result) {
         playback.stop(session::Status::Kind::Paused);
     }
@@ -73,12 +73,12 @@ Duration ProgramSource::advance(session::Playback& playback)
     return session::untilWoken;
 }
 
-void ProgramSource::halt(const session::Playback&, Halt why)
+void ProgramSource::halt(const session::Playback&, HaltReason why)
 {
-    if (why != Halt::OtherBranch) {
-        m_programs->manual = why == Halt::ByHand;
+    if (why != HaltReason::OtherBranch) {
+        m_programs->manual = why == HaltReason::Manual;
     }
-    if (why != Halt::ByHand) {
+    if (why != HaltReason::Manual) {
         cancelReplay();
     }
 }
@@ -138,7 +138,7 @@ bool ProgramSource::hasReachedGoal(session::Playback& playback, RunInput::Kind k
     if (playback.goal().query) {
         const auto states = host().programRun().states();
         const EventId last(states->trace()->size());
-        const auto state = playback.asksStates() ? states->at(last) : trace::ClusterState{};
+        const auto state = playback.needsStates() ? states->at(last) : trace::ClusterState{};
         const analysis::query::RecordedCluster nodes(state);
         playback.checkBreakpoint(states->trace(), last, &nodes);
     } else if (kind == RunInput::Kind::Arrival) {

@@ -58,13 +58,13 @@ public:
 
     void start(session::Playback&) override;
     Duration advance(session::Playback&) override;
-    void halt(const session::Playback&, Halt) override;
+    void halt(const session::Playback&, HaltReason) override;
     void close() override;
 
     void act(const session::UserAct&, session::Playback&) override;
     [[nodiscard]] Result<Fork> fork(EventId, const std::string& name,
                                     const std::string& parent) const override;
-    [[nodiscard]] std::size_t acts() const override { return m_past.acts.size(); }
+    [[nodiscard]] std::size_t undoableActCount() const override { return m_past.acts.size(); }
     [[nodiscard]] session::SourcePtr beforeLastAct() const override;
 
     // program_view.cpp

@@ -41,7 +41,7 @@ struct ProgramView final : session::SourceView
                          : statement.error();
     }
 
-    [[nodiscard]] Result<std::string> read(std::string_view line) const override
+    [[nodiscard]] Result<std::string> normalizeAct(std::string_view line) const override
     {
         if (const auto order = orderOf(line); !order) {
             return order.error();
@@ -144,13 +144,13 @@ session::Status ProgramSource::status(const session::Snapshot& snapshot) const
                                               : Kind::EndedEarly};
     }
     if (const auto& repetition = m_programs->replay) {
-        return {Kind::Repeating, {}, static_cast<std::uint64_t>(repetition->percent())};
+        return {Kind::Replaying, {}, static_cast<std::uint64_t>(repetition->percent())};
     }
     if (snapshot.status.kind == Kind::Stopped) {
         return snapshot.status;
     }
     if (!snapshot.running) {
-        return {m_programs->manual ? Kind::ByHand : Kind::Paused};
+        return {m_programs->manual ? Kind::Manual : Kind::Paused};
     }
     const auto phase = hasPrograms() ? host().programRun().phase() : Phase::Starting;
     return {phase == Phase::Starting     ? Kind::WaitingForInit
@@ -164,9 +164,9 @@ void ProgramSource::fillSnapshot(session::Snapshot& snapshot) const
     snapshot.running = snapshot.running || m_programs->replay;
     snapshot.finished = m_past.result != nullptr;
     snapshot.pace.kind =
-        m_programs->manual ? session::Pace::Kind::ByHand : session::Pace::Kind::Scaled;
+        m_programs->manual ? session::Pace::Kind::Manual : session::Pace::Kind::Scaled;
     snapshot.checks = checksOfPrograms(*m_past.states->trace(), m_past.last, snapshot.finished);
-    session::describeLines(m_past.lines, m_past.remarks, m_past.last, snapshot);
+    session::addLineResults(m_past.lines, m_past.remarks, m_past.last, snapshot);
 }
 
 } // namespace lightcone::real::programs

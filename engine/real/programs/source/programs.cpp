@@ -30,7 +30,7 @@ Result<ProgramPlan> planPrograms(scenario::parser::Scenario scenario)
 std::unique_ptr<session::Session> startPrograms(const ProgramPlan& plan)
 {
     return std::make_unique<session::BranchingSession>(
-        session::Opening::of("main", std::make_unique<ProgramSource>(plan.settings)));
+        session::InitialSessionState::withBranch("main", std::make_unique<ProgramSource>(plan.settings)));
 }
 
 std::unique_ptr<session::Session> openReplayableRun(const ProgramPlan& plan, const ReplayableRun& run)
@@ -47,7 +47,7 @@ std::unique_ptr<session::Session> openReplayableRun(const ProgramPlan& plan, con
     past.lines = run.result.lines;
     past.remarks = run.result.remarks;
     past.result = std::make_shared<const ProgramRunResult>(run.result);
-    return std::make_unique<session::BranchingSession>(session::Opening::of(
+    return std::make_unique<session::BranchingSession>(session::InitialSessionState::withBranch(
         "main", std::make_unique<ProgramSource>(std::move(shared), std::move(past))));
 }
 

@@ -372,7 +372,7 @@ void ProgramRun::record(const Verdict& verdict)
 }
 
 /// Asked after the run was judged. A line may also expect what is only a remark.
-bool ProgramRun::Script::isBroken(const scenario::parser::PlannedLine& line)
+bool ProgramRun::Script::isViolated(const scenario::parser::PlannedLine& line)
 {
     const auto& name = std::get<scenario::parser::Expect>(line.line.statement).query.text;
     const auto& found = m_run.m_result.verdict;

@@ -121,7 +121,7 @@ private:
             return m_run.perform(line.line.statement);
         }
         void stop() override { std::ignore = m_run.perform(scenario::parser::Stop{}); }
-        bool isBroken(const scenario::parser::PlannedLine&) override;
+        bool isViolated(const scenario::parser::PlannedLine&) override;
 
     private:
         const trace::LoggedStates& states() override { return *m_run.states(); }

@@ -272,7 +272,7 @@ void SystemRun::tick()
     if (++m_ticks % 3 == 0) {
         recordVerdicts();
     }
-    if (session::fillsTheMemory(std::exchange(m_ticked, m_recorder.last()), m_recorder.last())) {
+    if (session::isMemoryLow(std::exchange(m_ticked, m_recorder.last()), m_recorder.last())) {
         m_report.problem = fmt::format("out of memory after {} events", m_ticked.value);
         m_stops = true;
     }
@@ -510,14 +510,14 @@ std::optional<analysis::checkers::Verdict> SystemRun::checkHistory(EventId last)
         m_checker = std::make_unique<session::LinearizabilityChecker>();
         m_checker->setTrace(m_recorder.trace(), std::max(last, m_recorder.lastOutsideWrite()).value);
     }
-    if (!m_checker->settled()) {
+    if (!m_checker->isUpToDate()) {
         return std::nullopt;
     }
-    m_report.history = std::exchange(m_checker, {})->newest();
+    m_report.history = std::exchange(m_checker, {})->latestResult();
     return m_report.history->verdict;
 }
 
-bool SystemRun::Script::isBroken(const scenario::parser::PlannedLine& line)
+bool SystemRun::Script::isViolated(const scenario::parser::PlannedLine& line)
 {
     const auto& recorded = m_run.m_recorded;
     return line.invariant ? recorded[*line.invariant] == VerdictStatus::Violated

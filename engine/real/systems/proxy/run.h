@@ -127,7 +127,7 @@ private:
             return m_run.perform(line.line.statement);
         }
         void stop() override { m_run.m_stops = true; }
-        bool isBroken(const scenario::parser::PlannedLine&) override;
+        bool isViolated(const scenario::parser::PlannedLine&) override;
         std::optional<analysis::checkers::Verdict> checkLinearizability(EventId end) override
         {
             return m_run.checkHistory(end);

@@ -102,20 +102,20 @@ void SystemSource::moveHeadTo(EventId head)
 
 void SystemSource::start(session::Playback& playback)
 {
-    m_follows = playback.goal().kind == session::Goal::Kind::Play;
-    if (auto* breakpoint = playback.needsPastStates(trace())) {
+    m_follows = playback.goal().kind == session::PlaybackGoal::Kind::Play;
+    if (auto* breakpoint = playback.breakpointNeedingHistory(trace())) {
         for (EventId id(1); id <= m_head; ++id.value) {
             const auto state = m_known.report->states->at(id);
             const analysis::query::RecordedCluster nodes(state);
-            breakpoint->pass(id, &nodes);
+            breakpoint->skipTo(id, &nodes);
         }
     }
 }
 
 /// A real system does not wait for a hand, so the head follows it then.
-void SystemSource::halt(const session::Playback&, Halt why)
+void SystemSource::halt(const session::Playback&, HaltReason why)
 {
-    m_follows = why == Halt::ByHand;
+    m_follows = why == HaltReason::Manual;
 }
 
 Duration SystemSource::advance(session::Playback& playback)
@@ -162,7 +162,7 @@ Duration SystemSource::advancePlayback(session::Playback& playback)
         moveHeadTo(next);
         if (playback.goal().query) {
             const auto state =
-                playback.asksStates() ? m_known.report->states->at(next) : trace::ClusterState{};
+                playback.needsStates() ? m_known.report->states->at(next) : trace::ClusterState{};
             const analysis::query::RecordedCluster nodes(state);
             playback.checkBreakpoint(trace(), next, &nodes);
         } else if (trace::isStep(event) || event.kind == trace::Kind::Act) {

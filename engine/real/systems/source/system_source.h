@@ -26,7 +26,7 @@ public:
 
     void start(session::Playback&) override;
     Duration advance(session::Playback&) override;
-    void halt(const session::Playback&, Halt) override;
+    void halt(const session::Playback&, HaltReason) override;
     void close() override;
 
     void act(const session::UserAct&, session::Playback&) override;

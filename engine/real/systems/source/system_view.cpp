@@ -15,7 +15,7 @@ struct SystemView final : session::SourceView
     PlanPtr real;
     std::shared_ptr<const RunReport> report;
 
-    [[nodiscard]] Result<std::string> read(std::string_view line) const override
+    [[nodiscard]] Result<std::string> normalizeAct(std::string_view line) const override
     {
         const auto statement = support::hosting::parseUserCommand(line);
         if (!statement) {
@@ -34,7 +34,7 @@ struct SystemView final : session::SourceView
 
     [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override
     {
-        if (const auto name = read(line); !name || report->over) {
+        if (const auto name = normalizeAct(line); !name || report->over) {
             return name ? "the cluster has ended" : name.error().message;
         }
         const auto statement = support::hosting::parseUserCommand(line);
@@ -165,9 +165,9 @@ void SystemSource::fillSnapshot(session::Snapshot& snapshot) const
     snapshot.status = status(snapshot);
     snapshot.checks = checks();
     snapshot.output = report.output;
-    session::describeLines(report.lines, report.remarks, m_head, snapshot);
+    session::addLineResults(report.lines, report.remarks, m_head, snapshot);
     if (const auto unknown = report.traffic.unknownBytes; unknown > 0) {
-        snapshot.remarks.push_back({0, {}, unknownBytesText(unknown)});
+        snapshot.warnings.push_back({0, {}, unknownBytesText(unknown)});
     }
 }
 

@@ -56,7 +56,7 @@ struct WatchPlan
     Duration timeout = std::chrono::seconds(3); ///< for each answer
 
     /// Each event has a state, so fewer are held than of real nodes.
-    session::WatchSettings watch{.maxEvents = 200'000, .partEvents = 20'000};
+    session::WatchSettings watch{.maxEvents = 200'000, .eventsPerPart = 20'000};
 };
 
 /// A system that can be watched.

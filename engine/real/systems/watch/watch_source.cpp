@@ -16,8 +16,8 @@ namespace lightcone::real::systems {
 
 namespace {
 
-using session::onlyReads;
-using session::Poll;
+using session::readOnlyReason;
+using session::PollSample;
 
 constexpr session::Abilities watchAbilities{
     .changePace = false, .fork = false, .simulate = false, .writeScenario = false, .repeat = false};
@@ -81,24 +81,24 @@ public:
                    std::chrono::system_clock::now() - realTime().time_since_epoch(), realTime(),
                    plan.watch)
     {
-        m_record.take({.at = realTime(), .notes = {onlyReads}});
+        m_record.addPoll({.at = realTime(), .notes = {readOnlyReason}});
         m_discovery->startReporting([this](const PollResult& sighting) { see(sighting); });
-        m_record.tend(attention());
+        m_record.doBackgroundWork(userActivity());
     }
 
     [[nodiscard]] EventId last() const override { return m_record.head(); }
     [[nodiscard]] Instant now() const override { return m_record.now(); }
     session::CaptureManager& captures() override { return m_record.captures(); }
 
-    BackgroundWork doBackgroundWork(bool /*hasForks*/) override
+    BackgroundResult doBackgroundWork(bool /*hasForks*/) override
     {
         if (realTime() >= m_nextAddresses) {
             noteAddresses();
             noteSymptoms();
         }
-        const bool shortened = m_record.tend(attention());
+        const bool shortened = m_record.doBackgroundWork(userActivity());
         // The answers of one round share a view, because each view is written to the disk first.
-        if (run().last() != m_viewed && attention() != session::Attention::Away) {
+        if (run().last() != m_viewed && userActivity() != session::UserActivity::Away) {
             m_nextView = std::min(m_nextView, realTime() + m_interval / 10);
         }
         if (shortened || realTime() >= m_nextView) {
@@ -109,17 +109,17 @@ public:
 
     void start(session::Playback& playback) override { m_record.start(playback); }
     Duration advance(session::Playback& playback) override { return m_record.advance(playback); }
-    void halt(const session::Playback&, Halt why) override { m_record.halt(why); }
+    void halt(const session::Playback&, HaltReason why) override { m_record.halt(why); }
 
     [[nodiscard]] session::SourceViewPtr view(const session::Playback*) override
     {
         auto view = m_record.view(realTime());
         report(m_record.status(), run().trace());
         m_viewed = run().last();
-        m_nextView = realTime() + m_interval * (attention() == session::Attention::Away ? 4 : 2);
+        m_nextView = realTime() + m_interval * (userActivity() == session::UserActivity::Away ? 4 : 2);
         view->nodes = m_discovery->nodes();
         for (auto& node : view->nodes) {
-            node.whyNoFaults = node.whyNoRequests = onlyReads;
+            node.whyNoFaults = node.whyNoRequests = readOnlyReason;
         }
         return view;
     }
@@ -127,7 +127,7 @@ public:
     void fillSnapshot(session::Snapshot& snapshot) const override
     {
         snapshot.symptoms = m_symptoms.present();
-        m_record.describe(snapshot);
+        m_record.fillSnapshot(snapshot);
     }
 
 private:
@@ -140,7 +140,7 @@ private:
         m_newest.resize(std::max<std::size_t>(m_newest.size(), place + 1));
         auto& newest = m_newest[place];
         constexpr Duration step = std::chrono::milliseconds(100); // of an age
-        Poll poll{sighting.at, sighting.member};
+        PollSample poll{sighting.at, sighting.member};
         switch (sighting.kind) {
         case PollResult::Kind::Responded: {
             auto state = m_system.completeState(sighting.state, sighting.member.id, m_newest);
@@ -160,13 +160,13 @@ private:
             break;
         case PollResult::Kind::Unreachable:
             newest = {};
-            poll.silence = trace::pollGapText(sighting.text);
+            poll.whyNoResponse = trace::pollGapText(sighting.text);
             break;
         case PollResult::Kind::Left:
             poll.notes = {"is no longer named by any member"};
             break;
         }
-        m_record.take(poll);
+        m_record.addPoll(poll);
     }
 
     void noteSymptoms()
@@ -180,7 +180,7 @@ private:
         }
         for (const auto& note :
              m_symptoms.update(std::move(found), m_discovery->anyResponds(), realTime())) {
-            m_record.take({.at = realTime(), .notes = {note}});
+            m_record.addPoll({.at = realTime(), .notes = {note}});
         }
     }
 
@@ -190,7 +190,7 @@ private:
         m_nextAddresses = realTime() + m_interval;
         auto before = std::exchange(m_silentAddresses, {});
         const auto note = [this](const trace::SilentAddress& address) {
-            m_record.take({.at = realTime(), .notes = {trace::addressNoteText(address)}});
+            m_record.addPoll({.at = realTime(), .notes = {trace::addressNoteText(address)}});
         };
         for (const auto& node : m_discovery->nodes()) {
             if (!node.id && node.state == session::LiveNode::State::Unreachable
@@ -208,7 +208,7 @@ private:
     std::shared_ptr<WatchLoop> m_loop;
     std::unique_ptr<Discovery> m_discovery;
     Duration m_interval;
-    session::PolledWatch m_record;
+    session::PolledPlayback m_record;
     std::vector<describe::Value> m_newest; ///< by id, without their ages
     trace::SymptomLog m_symptoms;
     std::set<std::string> m_silentAddresses;

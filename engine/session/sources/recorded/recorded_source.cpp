@@ -29,7 +29,7 @@ std::optional<LineResult> lessonOf(EventId number, const trace::Event& event)
     case trace::Kind::Expect:
         return LineResult{0, trace::textOf(event),
                           event.detail == trace::notCheckedDetail ? State::NotChecked
-                              : event.detail != 0          ? State::Held
+                              : event.detail != 0          ? State::Passed
                                                            : State::Failed,
                           number};
     default:
@@ -60,11 +60,11 @@ Result<scenario::parser::PlanPtr> planOfRecorded(const std::string& text,
 }
 
 /// Simulates a recorded run again. The error says where it differs.
-Result<std::unique_ptr<Simulation>> repeatWithPlan(const trace::Trace& recorded,
+Result<std::unique_ptr<TracedSimulation>> repeatWithPlan(const trace::Trace& recorded,
                                                    const scenario::parser::PlanPtr& plan,
                                                    const Progress& progress)
 {
-    auto simulation = std::make_unique<Simulation>(plan);
+    auto simulation = std::make_unique<TracedSimulation>(plan);
     trace::TraceHasher theirs;
     trace::TraceHasher ours;
     std::uint64_t compared = 0;
@@ -100,7 +100,7 @@ Result<std::unique_ptr<Simulation>> repeatWithPlan(const trace::Trace& recorded,
 }
 
 /// A recording does not name its release, so each one is tried. The error is that of today's steps.
-Result<std::unique_ptr<Simulation>> repeatRecorded(const trace::Trace& recorded,
+Result<std::unique_ptr<TracedSimulation>> repeatRecorded(const trace::Trace& recorded,
                                                    const scenario::parser::PlanPtr& plan,
                                                    const Progress& progress)
 {
@@ -108,7 +108,7 @@ Result<std::unique_ptr<Simulation>> repeatRecorded(const trace::Trace& recorded,
     if (today) {
         return today;
     }
-    for (const auto& old : withStepsOfEachRelease(plan)) {
+    for (const auto& old : plansForAllReleases(plan)) {
         if (old != plan && !progress.cancelled()) {
             if (auto simulation = repeatWithPlan(recorded, old, progress)) {
                 return simulation;
@@ -130,15 +130,15 @@ struct RecordedView final : SourceView
     }
 
     /// Without a plan every act fails later, and not by its syntax.
-    [[nodiscard]] Result<std::string> read(std::string_view line) const override
+    [[nodiscard]] Result<std::string> normalizeAct(std::string_view line) const override
     {
-        return plan ? SourceView::read(line)
+        return plan ? SourceView::normalizeAct(line)
                     : Result<std::string>(boost::system::in_place_value, line);
     }
 
     [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override
     {
-        const auto name = plan || hasLateProtocol() ? read(line) : fail(whyNoPlan);
+        const auto name = plan || hasLateProtocol() ? normalizeAct(line) : fail(whyNoPlan);
         return name ? std::nullopt : std::optional(name.error().message);
     }
 
@@ -147,10 +147,10 @@ struct RecordedView final : SourceView
         if (trace->about().scenario.empty()) {
             return fail("this run was not simulated, so it has no scenario");
         }
-        const auto marks = marksOf(
+        const auto marks = metadataOf(
             *trace, plan ? plan->interventions : std::vector<scenario::parser::PlannedLine>(),
             last);
-        return {boost::system::in_place_value, withMarks(trace->about().scenario, marks)};
+        return {boost::system::in_place_value, withMetadata(trace->about().scenario, marks)};
     }
 };
 
@@ -183,7 +183,7 @@ public:
         if (const auto scenario = realScenarioOf(recording)) {
             std::erase_if(m_lessons,
                           [](const auto& each) { return each.kind != LineResult::Kind::Expect; });
-            std::ranges::move(textsIn(recording, *scenario), std::back_inserter(m_lessons));
+            std::ranges::move(recordedLessonLines(recording, *scenario), std::back_inserter(m_lessons));
             std::ranges::stable_sort(m_lessons, {}, [](const LineResult& each) {
                 return each.at ? each.at : trace::newestEvent;
             });
@@ -204,7 +204,7 @@ public:
         if (!simulation) {
             return simulation.error();
         }
-        const SimulatedSource::Inherited inherited{.acts =
+        const SimulatedSource::InheritedState inherited{.acts =
                                                        (*simulation)->run().interventionsDone()};
         return SourcePtr(
             std::make_unique<SimulatedSource>(std::move(*simulation), inherited, true));
@@ -214,7 +214,7 @@ public:
     {
         snapshot.finished = true;
         snapshot.checks = m_checks;
-        snapshot.lessons = m_lessons;
+        snapshot.lineResults = m_lessons;
         snapshot.status = {Status::Kind::Recorded, m_damage};
     }
 
@@ -227,7 +227,7 @@ private:
 
 } // namespace
 
-Result<std::unique_ptr<Simulation>> repeatRecording(const trace::Trace& trace,
+Result<std::unique_ptr<TracedSimulation>> repeatRecording(const trace::Trace& trace,
                                                     const Progress& progress)
 {
     const auto plan = planOfRecorded(trace.about().scenario, node::catalog());
@@ -238,7 +238,7 @@ std::unique_ptr<Session> recordedSession(const Recording& recording,
                                          scenario::parser::Protocols known)
 {
 
-    auto opening = Opening::of("recorded", std::make_unique<RecordedSource>(recording, known));
+    auto opening = InitialSessionState::withBranch("recorded", std::make_unique<RecordedSource>(recording, known));
     opening.problem = recording.damage.value_or("");
     return std::make_unique<BranchingSession>(std::move(opening));
 }

@@ -12,9 +12,9 @@ namespace lightcone::session {
 std::unique_ptr<Session> recordedSession(const Recording&,
                                          scenario::parser::Protocols known = node::catalog());
 
-class Simulation;
+class TracedSimulation;
 
 /// Simulates a recorded run again, event by event. The error says why that is not possible.
-Result<std::unique_ptr<Simulation>> repeatRecording(const trace::Trace&, const Progress&);
+Result<std::unique_ptr<TracedSimulation>> repeatRecording(const trace::Trace&, const Progress&);
 
 } // namespace lightcone::session

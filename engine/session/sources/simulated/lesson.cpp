@@ -13,15 +13,15 @@ bool SimulatedSource::reachedText(EventId before) const
 
 void SimulatedSource::answer(const std::string& choice)
 {
-    m_inherited.answers->insert_or_assign(*run().asked(), choice);
-    m_simulation->answered();
+    m_inherited.answers->insert_or_assign(*run().openQuestion(), choice);
+    m_simulation->closeQuestion();
 }
 
-Result<void> SimulatedSource::runAhead(const Progress& progress)
+Result<void> SimulatedSource::runToEnd(const Progress& progress)
 {
     for (auto before = last(); !isOver() && m_simulation->advance(); before = last()) {
-        m_simulation->answered();
-        if (fillsTheMemory(before, last())) {
+        m_simulation->closeQuestion();
+        if (isMemoryLow(before, last())) {
             return fail("the run is out of memory");
         }
         if (progress.cancelled()) {
@@ -32,16 +32,16 @@ Result<void> SimulatedSource::runAhead(const Progress& progress)
 }
 
 /// Closes a question that a replayed run asks again, if the user has already answered it.
-void SimulatedSource::closeAnswered(Runner& run, const Answers& answers)
+void SimulatedSource::closeAnswered(ScenarioRunner& run, const Answers& answers)
 {
-    if (run.asked() && answers.contains(*run.asked())) {
-        run.answered();
+    if (run.openQuestion() && answers.contains(*run.openQuestion())) {
+        run.closeQuestion();
     }
 }
 
 std::optional<Question> SimulatedSource::question() const
 {
-    const auto asked = run().asked();
+    const auto asked = run().openQuestion();
     if (!asked) {
         return std::nullopt;
     }

@@ -18,23 +18,23 @@ RestoredTree treeOf(std::vector<RestoredBranch> branches)
         const auto forkedAt = std::min(saved.forkedAt, run.last());
         const auto inherited = static_cast<std::size_t>(std::ranges::count_if(
             acts, [&](const auto& each) { return each.line.when->event < forkedAt; }));
-        const auto answers = std::make_shared<Answers>(readMarks(saved.scenario).answers);
-        if (run.asked() && answers->contains(*run.asked())) {
-            branch.simulation->answered();
+        const auto answers = std::make_shared<Answers>(readMetadata(saved.scenario).answers);
+        if (run.openQuestion() && answers->contains(*run.openQuestion())) {
+            branch.simulation->closeQuestion();
         }
         auto& track = tree.branches.add(
             saved.name,
             std::make_unique<SimulatedSource>(
                 std::move(branch.simulation),
-                SimulatedSource::Inherited{{}, inherited, answers, finder}),
+                SimulatedSource::InheritedState{{}, inherited, answers, finder}),
             tree.branches.find(BranchId(static_cast<std::uint32_t>(saved.parent))), forkedAt);
         track.scenarioRoot = branch.hasOwnScenario ? track.id : track.scenarioRoot;
-        track.byAct = track.parent && inherited < acts.size() && acts[inherited].text == saved.name;
+        track.isCreatedByAct = track.parent && inherited < acts.size() && acts[inherited].text == saved.name;
         // A variant shares no event with its parent.
-        track.byEdit = branch.hasOwnScenario && forkedAt && !track.byAct;
+        track.isCreatedByEdit = branch.hasOwnScenario && forkedAt && !track.isCreatedByAct;
         if (saved.current) {
             tree.branches.setCurrent(track);
-            const auto marked = readMarks(branch.plan->scenario.text).opensAt;
+            const auto marked = readMetadata(branch.plan->scenario.text).opensAt;
             tree.opensAt = marked ? std::min(marked, run.last()) : run.last();
         }
         if (!branch.notice.empty() && (saved.current || tree.problem.empty())) {

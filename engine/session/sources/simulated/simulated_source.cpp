@@ -24,7 +24,7 @@ bool onlyStartsLoads(const scenario::parser::Plan& plan)
 
 /// Between two events, the pace leaves the clock at any nanosecond. An act waits for a round time
 /// before the next event, so that its line is short.
-void waitForRoundTime(Simulation& simulation)
+void waitForRoundTime(TracedSimulation& simulation)
 {
     const auto& run = simulation.run();
     if (!run.last() || (*simulation.trace())[run.last()].at == run.now()) {
@@ -41,7 +41,7 @@ void waitForRoundTime(Simulation& simulation)
 
 } // namespace
 
-SimulatedSource::SimulatedSource(std::unique_ptr<Simulation> simulation, Inherited inherited,
+SimulatedSource::SimulatedSource(std::unique_ptr<TracedSimulation> simulation, InheritedState inherited,
                                  bool recorded)
     : Source(recorded                     ? recordingAbilities(true)
                  : inherited.prior.states ? whatIfAbilities
@@ -53,24 +53,24 @@ SimulatedSource::SimulatedSource(std::unique_ptr<Simulation> simulation, Inherit
 
 void SimulatedSource::start(Playback& playback)
 {
-    auto* breakpoint = playback.needsPastStates(m_simulation->trace());
+    auto* breakpoint = playback.breakpointNeedingHistory(m_simulation->trace());
     if (breakpoint == nullptr) {
         return;
     }
     // Past states are available only by replaying the run, and only for its simulated part.
     const auto view = m_simulation->view();
-    const auto again = view.runAt(m_inherited.prior.end);
-    breakpoint->pass(m_inherited.prior.end, nullptr);
+    const auto again = view.replayTo(m_inherited.prior.end);
+    breakpoint->skipTo(m_inherited.prior.end, nullptr);
     while (again->last() < last()) {
         if (view.scriptEnd && again->last() >= view.scriptEnd->at) {
-            again->leaveScript(*view.scriptEnd);
+            again->skipRemainingLines(*view.scriptEnd);
         }
         if (!again->advance({nullptr, view.trace})) {
             break;
         }
-        breakpoint->pass(again->last(), &again->cluster());
+        breakpoint->skipTo(again->last(), &again->cluster());
     }
-    breakpoint->pass(last(), nullptr);
+    breakpoint->skipTo(last(), nullptr);
 }
 
 Duration SimulatedSource::advance(Playback& playback)
@@ -82,8 +82,8 @@ Duration SimulatedSource::advance(Playback& playback)
     invalidate();
     auto limit = playback.limit();
     for (int count = 0; count < stepsAtOnce; ++count) {
-        if (playback.followsMessages()) {
-            playback.approach(m_simulation->trace(), last(), now(),
+        if (playback.isAtLessonPace()) {
+            playback.adjustSpeed(m_simulation->trace(), last(), now(),
                               m_simulation->nextAt().value_or(now()));
             limit = playback.limit();
         }
@@ -116,15 +116,15 @@ bool SimulatedSource::step(Playback& playback, Instant limit)
     m_simulation->advance();
     if (last() == before) {
         // A line without an event can only end the scenario.
-    } else if (fillsTheMemory(before, last())) {
+    } else if (isMemoryLow(before, last())) {
         stop(playback, Kind::Stopped, fmt::format("out of memory after {} events", last().value));
-    } else if (asks()) {
+    } else if (hasOpenQuestion()) {
         stop(playback, Kind::WaitingForAnswer);
-    } else if (playback.goal().kind == Goal::Kind::NextText && reachedText(before)) {
+    } else if (playback.goal().kind == PlaybackGoal::Kind::NextText && reachedText(before)) {
         stop(playback, Kind::WaitingForReader);
     } else if (playback.goal().query) {
         playback.checkBreakpoint(m_simulation->trace(), last(),
-                       playback.asksStates() ? &run().cluster() : nullptr);
+                       playback.needsStates() ? &run().cluster() : nullptr);
     } else {
         playback.countStep();
     }
@@ -132,7 +132,7 @@ bool SimulatedSource::step(Playback& playback, Instant limit)
         playback.setPassedEnd(true);
         if (!run().failures().empty()) {
             stop(playback, Kind::OverWithFailure);
-        } else if (playback.goal().kind != Goal::Kind::Play || !onlyStartsLoads(run().plan())) {
+        } else if (playback.goal().kind != PlaybackGoal::Kind::Play || !onlyStartsLoads(run().plan())) {
             stop(playback, Kind::Over);
         }
     }
@@ -179,7 +179,7 @@ std::optional<std::string> SimulatedSource::whyNotAt(const UserAct& act, EventId
     const auto why = !planned ? planned.error().message
         : at < m_inherited.prior.end
         ? "this part of the run used real nodes; continue the live run as a simulation instead"
-        : m_simulation->view().runAt(std::min(at, last()))->whyNot(*planned);
+        : m_simulation->view().replayTo(std::min(at, last()))->whyNot(*planned);
     return why ? std::optional("Cannot " + act.name + " there: " + *why) : std::nullopt;
 }
 
@@ -187,8 +187,8 @@ Result<Source::Fork> SimulatedSource::fork(EventId at, const std::string& /*name
                                            const std::string& parent) const
 {
     const auto view = m_simulation->view();
-    auto there = view.runAt(std::clamp(at, m_inherited.prior.end, last()));
-    Inherited inherited{.prior = m_inherited.prior,
+    auto there = view.replayTo(std::clamp(at, m_inherited.prior.end, last()));
+    InheritedState inherited{.prior = m_inherited.prior,
                         .acts = there->interventionsDone(),
                         .finder = m_inherited.finder};
     for (const auto& [line, choice] : *m_inherited.answers) {
@@ -202,11 +202,11 @@ Result<Source::Fork> SimulatedSource::fork(EventId at, const std::string& /*name
     if (view.trace->about().origin.starts_with(trace::continuedOrigin)) {
         origin.insert(0, trace::continuedOrigin);
     }
-    auto simulation = std::make_unique<Simulation>(view, std::move(there), origin);
+    auto simulation = std::make_unique<TracedSimulation>(view, std::move(there), origin);
     return Fork{std::make_unique<SimulatedSource>(std::move(simulation), std::move(inherited)), at};
 }
 
-std::size_t SimulatedSource::acts() const
+std::size_t SimulatedSource::undoableActCount() const
 {
     return run().interventionsDone() - std::min(run().interventionsDone(), m_inherited.acts);
 }
@@ -214,10 +214,10 @@ std::size_t SimulatedSource::acts() const
 SourcePtr SimulatedSource::beforeLastAct() const
 {
     const auto view = m_simulation->view();
-    auto before = view.runAt((*view.interventions)[run().interventionsDone() - 1].line.when->event);
+    auto before = view.replayTo((*view.interventions)[run().interventionsDone() - 1].line.when->event);
     closeAnswered(*before, *m_inherited.answers);
     return std::make_unique<SimulatedSource>(
-        std::make_unique<Simulation>(view, std::move(before), view.trace->about().origin),
+        std::make_unique<TracedSimulation>(view, std::move(before), view.trace->about().origin),
         m_inherited);
 }
 
@@ -226,8 +226,8 @@ void SimulatedSource::fillSnapshot(Snapshot& snapshot) const
     snapshot.finished = !m_simulation->nextAt();
     m_evidence.readEvents(*m_simulation->trace(), last());
     snapshot.checks = m_evidence.markUntested(run().monitor().checks());
-    snapshot.lessons = linesOf(run(), *m_inherited.answers);
-    snapshot.remarks = run().remarks();
+    snapshot.lineResults = lineResultsOf(run(), *m_inherited.answers);
+    snapshot.warnings = run().warnings();
     snapshot.question = question();
 }
 

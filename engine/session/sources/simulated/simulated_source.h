@@ -31,7 +31,7 @@ class SimulatedSource final : public Source
 {
 public:
     /// What a branch has from the branches before it.
-    struct Inherited
+    struct InheritedState
     {
         PriorRun prior{};
         std::size_t acts = 0; ///< interventions of the parent, which cannot be undone here
@@ -40,33 +40,33 @@ public:
     };
 
     /// recorded: the simulation repeats a recording, so only its forks grow.
-    SimulatedSource(std::unique_ptr<Simulation>, Inherited, bool recorded = false);
+    SimulatedSource(std::unique_ptr<TracedSimulation>, InheritedState, bool recorded = false);
 
     [[nodiscard]] EventId last() const override { return run().last(); }
     [[nodiscard]] Instant now() const override { return run().now(); }
 
     void start(Playback&) override;
     Duration advance(Playback&) override;
-    void halt(const Playback& playback, Halt) override { waitForPace(playback); }
+    void halt(const Playback& playback, HaltReason) override { waitForPace(playback); }
 
     void act(const UserAct&, Playback&) override;
     [[nodiscard]] std::optional<std::string> whyNotAt(const UserAct&, EventId) const override;
     [[nodiscard]] Result<Fork> fork(EventId, const std::string& name,
                                     const std::string& parent) const override;
-    [[nodiscard]] std::size_t acts() const override;
+    [[nodiscard]] std::size_t undoableActCount() const override;
     [[nodiscard]] SourcePtr beforeLastAct() const override;
 
-    [[nodiscard]] bool isOver() const override { return run().over(); }
-    [[nodiscard]] bool asks() const override { return run().asked().has_value(); }
+    [[nodiscard]] bool isOver() const override { return run().isOver(); }
+    [[nodiscard]] bool hasOpenQuestion() const override { return run().openQuestion().has_value(); }
     void answer(const std::string& choice) override;
-    void leaveScript() override { m_simulation->leaveScript(); }
-    Result<void> runAhead(const Progress&) override;
+    void skipRemainingLines() override { m_simulation->skipRemainingLines(); }
+    Result<void> runToEnd(const Progress&) override;
 
     [[nodiscard]] SourceViewPtr view(const Playback*) override;
     void fillSnapshot(Snapshot&) const override;
 
 private:
-    [[nodiscard]] const Runner& run() const { return m_simulation->run(); }
+    [[nodiscard]] const ScenarioRunner& run() const { return m_simulation->run(); }
     bool step(Playback&, Instant limit);
     void stop(Playback&, Status::Kind why, std::string detail = {});
     void waitForPace(const Playback&);
@@ -74,13 +74,13 @@ private:
     // Texts and questions: lesson.cpp
     [[nodiscard]] bool reachedText(EventId before) const;
     [[nodiscard]] std::optional<Question> question() const;
-    static void closeAnswered(Runner&, const Answers&);
+    static void closeAnswered(ScenarioRunner&, const Answers&);
 
-    std::unique_ptr<Simulation> m_simulation;
-    Inherited m_inherited;
+    std::unique_ptr<TracedSimulation> m_simulation;
+    InheritedState m_inherited;
     mutable analysis::checkers::InvariantCoverage m_evidence;
-    std::shared_ptr<const Runner> m_moment; ///< a slightly older copy of the run, for the view
-    std::chrono::steady_clock::time_point m_momentAt{};
+    std::shared_ptr<const ScenarioRunner> m_runCopy; ///< a slightly older copy of the run, for the view
+    std::chrono::steady_clock::time_point m_runCopiedAt{};
 };
 
 } // namespace lightcone::session

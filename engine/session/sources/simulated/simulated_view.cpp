@@ -19,7 +19,7 @@ struct SimulatedView final : SourceView
     SimulationView simulation;
     PriorRun prior;
     std::shared_ptr<StateFinder> finder;
-    std::shared_ptr<const Runner> moment;
+    std::shared_ptr<const ScenarioRunner> moment;
 
     [[nodiscard]] StatePtr stateAt(EventId event, const IsStale& stale) const override
     {
@@ -48,7 +48,7 @@ struct SimulatedView final : SourceView
         return write(path, progress, text ? std::optional(*text) : std::nullopt);
     }
 
-    [[nodiscard]] SourcePtr sibling(const std::string& text) const override
+    [[nodiscard]] SourcePtr createSibling(const std::string& text) const override
     {
         auto parsed = scenario::parser::parseScenario(text);
         const std::array known{plan->protocol};
@@ -56,8 +56,8 @@ struct SimulatedView final : SourceView
         if (!other) {
             return nullptr;
         }
-        return std::make_unique<SimulatedSource>(std::make_unique<Simulation>(*other),
-                                                 SimulatedSource::Inherited{.finder = finder});
+        return std::make_unique<SimulatedSource>(std::make_unique<TracedSimulation>(*other),
+                                                 SimulatedSource::InheritedState{.finder = finder});
     }
 };
 
@@ -67,17 +67,17 @@ SourceViewPtr SimulatedSource::view(const Playback* playback)
 {
     const auto time = std::chrono::steady_clock::now();
     if (playback == nullptr) {
-        m_moment.reset();
-    } else if (!playback->running() || !m_moment
-               || (time - m_momentAt > momentTime && m_simulation->frameSize() < largeRun)) {
-        m_moment = std::make_shared<const Runner>(run());
-        m_momentAt = time;
+        m_runCopy.reset();
+    } else if (!playback->running() || !m_runCopy
+               || (time - m_runCopiedAt > momentTime && m_simulation->frameSize() < largeRun)) {
+        m_runCopy = std::make_shared<const ScenarioRunner>(run());
+        m_runCopiedAt = time;
     }
     auto view = std::make_shared<SimulatedView>();
     view->simulation = m_simulation->view();
     view->prior = m_inherited.prior;
     view->finder = m_inherited.finder;
-    view->moment = m_moment;
+    view->moment = m_runCopy;
     view->trace = m_simulation->trace();
     view->states = std::make_shared<SimulationStates>(view->simulation);
     if (const auto& prior = view->prior; prior.states) {

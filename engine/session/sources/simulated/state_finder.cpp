@@ -15,24 +15,24 @@ StatePtr StateFinder::find(const SimulationView& view, EventId event, const IsSt
     if (event.value > view.events) {
         return nullptr;
     }
-    const auto known = std::ranges::find_if(m_known, [&](const Known& each) {
+    const auto known = std::ranges::find_if(m_cache, [&](const CacheEntry& each) {
         return each.trace == view.trace && each.event == event;
     });
-    if (known != m_known.end()) {
-        m_known.splice(m_known.begin(), m_known, known);
-        return m_known.front().state;
+    if (known != m_cache.end()) {
+        m_cache.splice(m_cache.begin(), m_cache, known);
+        return m_cache.front().state;
     }
     auto from = m_runTrace == view.trace ? std::move(m_run) : nullptr;
-    m_run = view.runAt(view.momentOf(event), std::move(from), stale);
+    m_run = view.replayTo(view.replayTargetOf(event), std::move(from), stale);
     m_runTrace = view.trace;
     if (!m_run) {
         return nullptr;
     }
-    m_known.push_front({view.trace, event, view.stateAt(event, *m_run)});
-    if (m_known.size() > maxCachedStates) {
-        m_known.pop_back();
+    m_cache.push_front({view.trace, event, view.stateAt(event, *m_run)});
+    if (m_cache.size() > maxCachedStates) {
+        m_cache.pop_back();
     }
-    return m_known.front().state;
+    return m_cache.front().state;
 }
 
 } // namespace lightcone::session

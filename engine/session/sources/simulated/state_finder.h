@@ -16,15 +16,15 @@ public:
     StatePtr find(const SimulationView&, EventId, const IsStale&);
 
 private:
-    struct Known
+    struct CacheEntry
     {
         trace::TracePtr trace;
         EventId event;
         StatePtr state;
     };
 
-    std::list<Known> m_known; ///< most recently used first
-    std::unique_ptr<Runner> m_run; ///< the run at the last result, to continue from
+    std::list<CacheEntry> m_cache; ///< most recently used first
+    std::unique_ptr<ScenarioRunner> m_run; ///< the run at the last result, to continue from
     trace::TracePtr m_runTrace;
 };
 

@@ -87,13 +87,13 @@ TEST(OutsideWrites, AValueWithoutAWriterExcusesNoEarlierBreach)
 TEST(OutsideWrites, ThatAreFoundLateCorrectTheVerdictOfAGrowingRun)
 {
     auto run = storeThatLosesX();
-    session::LinearizabilityChecker checker({.rest = {}, .restFactor = 0});
+    session::LinearizabilityChecker checker({.minPause = {}, .pauseFactor = 0});
     const auto status = [&] {
         checker.setTrace(run.trace, run.last().value);
-        while (!checker.settled()) {
+        while (!checker.isUpToDate()) {
             std::this_thread::yield();
         }
-        return checker.newest()->verdict.status();
+        return checker.latestResult()->verdict.status();
     };
     EXPECT_EQ(status(), VerdictStatus::Violated);
     run.otherWrites({}, EventId(2));

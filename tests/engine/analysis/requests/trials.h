@@ -27,7 +27,7 @@ inline session::Recording recorded(const std::string& text)
 }
 
 /// The number of the first line that could not be done.
-inline std::optional<std::size_t> refusedLineOf(const session::Runner& run)
+inline std::optional<std::size_t> refusedLineOf(const session::ScenarioRunner& run)
 {
     for (const auto& failure : run.failures()) {
         if (failure.line != 0) {

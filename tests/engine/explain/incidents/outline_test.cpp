@@ -173,7 +173,7 @@ TEST(Incidents, TheTableSaysWhenARunIsTooLongOrCannotBeRepeated)
     const ReportedRun run(busyRaft + "at 1s crash n1\nrun 1s\n");
     const auto& incident = run.incidents.at(0);
     const auto table =
-        CostTableBuilder(session::RunSoFar::of(run.recording), fail("it differs"), incident).table();
+        CostTableBuilder(session::RunPrefix::from(run.recording), fail("it differs"), incident).table();
     EXPECT_THAT(run.printed(incident, &table),
                 HasSubstr("cannot be repeated to measure the impact of each fault: it differs."));
 

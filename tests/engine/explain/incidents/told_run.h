@@ -30,7 +30,7 @@ struct ReportedRun
 
     [[nodiscard]] CostTable tableOf(const Incident& incident) const
     {
-        return costTableOf(session::RunSoFar::of(recording), incident);
+        return costTableOf(session::RunPrefix::from(recording), incident);
     }
 
     /// As `explain` prints it. `table` may be nullptr.

@@ -84,11 +84,11 @@ protected:
     }
 
     /// Ends the session.
-    std::vector<trace::TracePtr> recorded(session::FlightEntry::Kind kind)
+    std::vector<trace::TracePtr> recorded(session::FlightRecordingFile::Kind kind)
     {
         m_session.reset();
         std::vector<trace::TracePtr> traces;
-        for (const auto& entry : session::flightEntries(m_folder)) {
+        for (const auto& entry : session::listFlightRecordings(m_folder)) {
             if (entry.kind == kind) {
                 traces.push_back(session::openRecording(entry.path.string()).value().trace);
             }
@@ -142,7 +142,7 @@ TEST_F(FollowedLines, OldLinesGoToTheRecorderButLeadersAndNotesStay)
     EXPECT_EQ(lineAtEvent(*run.trace, notes.at(0).event), line);
 
     std::set<std::uint64_t> numbers{0};
-    for (const auto& part : recorded(session::FlightEntry::Kind::Part)) {
+    for (const auto& part : recorded(session::FlightRecordingFile::Kind::Part)) {
         for (EventId event(3); event.value <= part->size(); ++event.value) {
             numbers.insert(trace::loggedOf((*part)[event])->line);
         }
@@ -155,21 +155,21 @@ TEST_F(FollowedLines, TriggersAndChecksFireOnceWhileTheUserReadsThePast)
 {
     show("a", m_first);
     const auto past = shown();
-    watch().setAttention(session::Attention::InThePast);
+    watch().setUserActivity(session::UserActivity::InThePast);
     ASSERT_TRUE(watch().setTrigger({"count(role == leader) > 0", Duration{}, Duration{}}));
     send("a", routineLines(2, 300) + winLines(5, 'A', 2) + routineLines(6, 1));
-    ASSERT_TRUE(test::comesTrue([&] { return watch().recorder().kept.size() == 1; }));
+    ASSERT_TRUE(test::comesTrue([&] { return watch().recorderStatus().capturedFiles.size() == 1; }));
     EXPECT_EQ(shown(), past);
-    watch().setAttention(session::Attention::Present);
+    watch().setUserActivity(session::UserActivity::Present);
     ASSERT_TRUE(test::comesTrue([&] { return shown() != past; }));
 
     show("b", m_second + winLines(4, 'B', 2));
     EXPECT_EQ(analysis::checkers::worstStatusOf(m_session->snapshot().checks),
               analysis::checkers::VerdictStatus::Violated);
-    ASSERT_TRUE(test::comesTrue([&] { return watch().recorder().kept.size() == 2; }));
+    ASSERT_TRUE(test::comesTrue([&] { return watch().recorderStatus().capturedFiles.size() == 2; }));
     show("b", routineLines(7, 1));
     Texts reasons;
-    for (const auto& kept : recorded(session::FlightEntry::Kind::Kept)) {
+    for (const auto& kept : recorded(session::FlightRecordingFile::Kind::Captured)) {
         const auto note = kept->annotations().upTo(EventId(kept->size())).at(0);
         reasons.push_back(lineAtEvent(*kept, note.event) + " " + note.text.substr(0, 24));
         EXPECT_LT(kept->size(), 100U);

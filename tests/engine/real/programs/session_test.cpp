@@ -210,7 +210,7 @@ TEST_F(OwnNodes, AreStoppedKilledAndRestarted)
 TEST_F(OwnNodes, GetOnlyWhatIsPickedByHand)
 {
     start(probes.substr(0, probes.find("timeout=")) + "timeout=1ms");
-    session->play({Pace::Kind::ByHand});
+    session->play({Pace::Kind::Manual});
     act("request echo a");
     act("request echo b");
     ASSERT_TRUE(flies(2));
@@ -408,11 +408,11 @@ expect broken
 stop)");
     ASSERT_TRUE(ends());
     std::string outcomes;
-    for (const auto& line : now().lessons) {
-        outcomes += line.state == LineResult::State::Held ? '+' : '-';
+    for (const auto& line : now().lineResults) {
+        outcomes += line.state == LineResult::State::Passed ? '+' : '-';
     }
     EXPECT_EQ(outcomes, "+---+-");
-    EXPECT_THAT(now().lessons.at(2).how, HasSubstr("cannot be judged"));
+    EXPECT_THAT(now().lineResults.at(2).failureReason, HasSubstr("cannot be judged"));
     EXPECT_EQ(now().status.kind, session::Status::Kind::Failed);
 }
 

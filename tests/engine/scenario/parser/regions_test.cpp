@@ -85,7 +85,7 @@ TEST(Regions, AreCutOffWithTheirClients)
         const ExplainedRun run("cluster raft nodes=3\nregions threeContinents\nrun 1s\n" + lines);
         std::vector<std::string> cuts;
         const auto& about = run.trace().about();
-        for (const auto& link : run.recording.run->world().network().links()) {
+        for (const auto& link : run.recording.run->simulation().network().links()) {
             cuts.push_back(about.nameOf(link.from) + about.nameOf(link.to));
         }
         return cuts;

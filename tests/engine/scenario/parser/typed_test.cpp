@@ -134,7 +134,7 @@ TEST(FaultWithLength, IsTheFaultAndItsRepairAtThatTime)
         const auto meant =
             typedRun(start + "\nat 500ms say \"on\"\nat 700ms " + repair + "\nat 1s stop");
         EXPECT_EQ(trace::traceHash(*typed.trace), trace::traceHash(*meant.trace)) << fault;
-        EXPECT_THAT(typed.run->remarks(), testing::IsEmpty()) << fault;
+        EXPECT_THAT(typed.run->warnings(), testing::IsEmpty()) << fault;
     }
 }
 
@@ -157,10 +157,10 @@ TEST(FaultWithLength, LeavesTheLinksOfOtherCuts)
     const auto cutsAfter = [](const std::string& lines) {
         std::vector<std::pair<NodeId, NodeId>> cuts;
         const auto run = typedRun("cluster raft\n" + lines).run;
-        for (const auto& link : run->world().networkState().links) {
+        for (const auto& link : run->simulation().networkState().links) {
             cuts.emplace_back(link.from, link.to);
         }
-        EXPECT_THAT(run->remarks(), testing::IsEmpty()) << lines;
+        EXPECT_THAT(run->warnings(), testing::IsEmpty()) << lines;
         return cuts;
     };
     const std::vector<std::string> cuts{"partition {n1 n2}", "partition {n3} {n1 c1}",
@@ -184,8 +184,8 @@ TEST(FaultWithLength, ThatIsOverAlreadyFailsNothing)
     const auto run = typedRun("cluster raft\ncrash n2 for 1s\nrestart n2").run;
     EXPECT_TRUE(run->failures().empty());
     EXPECT_EQ(run->report()[0].text, "crash n2 for 1s");
-    ASSERT_EQ(run->remarks().size(), 1U);
-    EXPECT_THAT(run->remarks()[0].text, testing::StartsWith("'restart n2' had nothing to end"));
+    ASSERT_EQ(run->warnings().size(), 1U);
+    EXPECT_THAT(run->warnings()[0].text, testing::StartsWith("'restart n2' had nothing to end"));
     EXPECT_EQ(typedRun("cluster raft\ncrash n2 for 9s\nat 1s stop").run->now(),
               Instant(std::chrono::seconds(1)));
 }
@@ -198,7 +198,7 @@ TEST(FaultWithLength, HasAnEndThatAWhatIfCanLeaveOut)
     while ((*past.trace)[restart].kind != trace::Kind::Act) {
         --restart.value;
     }
-    const auto without = session::runWithout(session::RunSoFar::of(past), restart).value();
+    const auto without = session::runWithout(session::RunPrefix::from(past), restart).value();
     EXPECT_THAT(timedActsOf(without.run.trace()),
                 testing::Not(testing::Contains("700 ms restart n2")));
     EXPECT_THAT(without.skipped, testing::IsEmpty());
@@ -209,14 +209,14 @@ TEST(FaultWithLength, ComesBackFromASavedSession)
     const auto plan =
         typedPlan("cluster raft\nat 200ms pause n1 for 100ms\ncrash n2\n  for 500ms").value();
     for (const bool leaves : {false, true}) {
-        session::Simulation simulation(plan);
+        session::TracedSimulation simulation(plan);
         const auto runTo = [&](int milliseconds) {
             while (simulation.run().now() < Instant(std::chrono::milliseconds(milliseconds))
                    && simulation.advance()) { }
         };
         runTo(400);
         if (leaves) {
-            simulation.leaveScript();
+            simulation.skipRemainingLines();
         }
         runTo(1000);
         const auto saved = session::scenarioOf(*plan, simulation.view());

@@ -19,18 +19,18 @@ std::string clickedSession(const std::string& start, const std::map<int, std::st
 {
     const auto plan =
         scenario::parser::preparePlan(scenario::parser::parseScenario(start).value()).value();
-    session::Simulation simulation(plan);
+    session::TracedSimulation simulation(plan);
     for (const auto& [time, line] : clicks) {
-        runThrough(simulation, Instant(std::chrono::milliseconds(time)), {}).value();
+        simulateUntil(simulation, Instant(std::chrono::milliseconds(time)), {}).value();
         simulation.intervene(scenario::parser::readAct(*plan, line).value()).value();
     }
-    runThrough(simulation, Instant(std::chrono::milliseconds(end)), {}).value();
+    simulateUntil(simulation, Instant(std::chrono::milliseconds(end)), {}).value();
     return session::scenarioOf(*plan, simulation.view());
 }
 
 MitigationResults mitigationsOf(const explain::incidents::ReportedRun& run)
 {
-    return findMitigations(session::RunSoFar::of(run.recording),
+    return findMitigations(session::RunPrefix::from(run.recording),
                         run.incidents.at(run.incidents.size() - 1), {}, [](const MitigationResults&) {})
         .value();
 }
@@ -205,7 +205,7 @@ TEST(Remedy, ARetryStormIsEnded)
 TEST(Remedy, OverlappingFaultsFollowRolesAndTheirRepairsFollowNodes)
 {
     const auto run =
-        session::RunSoFar::of(recorded("cluster raft\nat 1s pause follower for 500ms\nat 1100ms "
+        session::RunPrefix::from(recorded("cluster raft\nat 1s pause follower for 500ms\nat 1100ms "
                                        "crash leader for 200ms\nat 1600ms stop\n"));
     const auto timed = timedRunOf(run, run.end, {}).value();
     const std::regex lines(R"(pause (n\d)\n.* crash (n\d)\n.* restart \2\n.* resume \1\n)");

@@ -39,7 +39,7 @@ public:
 
 private:
     scenario::parser::PlanPtr m_plan;
-    session::Simulation m_simulation;
+    session::TracedSimulation m_simulation;
 };
 
 TEST(Experiment, ARunHasTheFigureOfItsPoint)
@@ -391,7 +391,7 @@ TEST(Transfer, AWhatIfRunsOverManySeedsFromItsFork)
     run.runTo(2s);
     const auto past = recorded(run.saved());
     auto design =
-        designOfFork(run.saved(), session::runWithout(session::RunSoFar::of(past), cut).value(), {})
+        designOfFork(run.saved(), session::runWithout(session::RunPrefix::from(past), cut).value(), {})
             .value();
     design.seeds = 12;
     EXPECT_THAT(textOf(design), HasSubstr("if act=with at 1.2s heal\nat 1.3s disk n3 ok\n"));

@@ -54,7 +54,7 @@ TEST(RestoredDisks, TheWritesOfAQuorumStoreAreJudged)
         session::recordScenario(
             planOf("cluster replication strategy=quorum\ndisk n1 save\nrequest put k 1\nrun 1s\n"))
             .value();
-    EXPECT_EQ(session::verdictOnErasedWrites(recording.trace, recording.run->world()).status(),
+    EXPECT_EQ(session::verdictOnErasedWrites(recording.trace, recording.run->simulation()).status(),
               analysis::checkers::VerdictStatus::Holds);
 }
 

@@ -234,7 +234,7 @@ TEST(Search, JudgesRecoveryOnlyAfterRepairs)
     const auto run = session::recordScenario(planOf(found)).value().run;
     ASSERT_EQ(run->failures().size(), 1U) << found;
     EXPECT_THAT(run->failures().front().text, HasSubstr("was not true in time"));
-    EXPECT_TRUE(repairsFor(run->world()).empty()) << found;
+    EXPECT_TRUE(repairsFor(run->simulation()).empty()) << found;
 }
 
 // A search found this run. The only voter elects itself and crashes before its vote is durable.

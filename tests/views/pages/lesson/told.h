@@ -20,7 +20,7 @@ inline LineResult sayLine(std::size_t line, const std::string& text, EventId at 
     message.line = line;
     message.text = text;
     message.kind = LineResult::Kind::Say;
-    message.state = at ? LineResult::State::Narrated : LineResult::State::Ahead;
+    message.state = at ? LineResult::State::Narrated : LineResult::State::NotReached;
     message.at = at;
     return message;
 }
@@ -30,10 +30,10 @@ inline LineResult askLine(std::size_t line, const std::string& text, EventId at 
     auto asked = sayLine(line, text, at);
     asked.kind = LineResult::Kind::Ask;
     asked.choices = {"n1", "n2"};
-    asked.answer = "n1";
+    asked.correctAnswer = "n1";
     asked.because = "It has the votes.";
     asked.isDecidedByEvent = true;
-    asked.covered = {"role"};
+    asked.hiddenFields = {"role"};
     return asked;
 }
 
@@ -47,7 +47,7 @@ protected:
         auto made = std::make_unique<testing_support::FakeSession>();
         session = made.get();
         session->change([](session::Snapshot& snapshot) {
-            snapshot.lessons = {sayLine(2, "Three nodes wait.", EventId(4)),
+            snapshot.lineResults = {sayLine(2, "Three nodes wait.", EventId(4)),
                                 askLine(5, "Who leads next?"), sayLine(9, "That was all.")};
         });
         // Like the window's transport.
@@ -80,7 +80,7 @@ protected:
         session->grow(events);
         const EventId at(session->snapshot().branch().events);
         session->change([&](session::Snapshot& snapshot) {
-            auto& lesson = snapshot.lessons[line];
+            auto& lesson = snapshot.lineResults[line];
             lesson.at = at;
             lesson.state = LineResult::State::Narrated;
             if (lesson.kind == LineResult::Kind::Ask) {
@@ -98,11 +98,11 @@ protected:
         session->grow(3);
         const EventId at(session->snapshot().branch().events);
         session->change([&](session::Snapshot& snapshot) {
-            auto& lesson = snapshot.lessons[line];
+            auto& lesson = snapshot.lineResults[line];
             lesson.userAnswer = given;
             lesson.decidedAt = at;
             lesson.state =
-                given == lesson.answer ? LineResult::State::Held : LineResult::State::Failed;
+                given == lesson.correctAnswer ? LineResult::State::Passed : LineResult::State::Failed;
         });
         settle();
         return at;

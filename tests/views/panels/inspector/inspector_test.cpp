@@ -157,8 +157,8 @@ TEST_F(Watched, ChecksLeadToTheBreakingEvent)
     // Narration and guesses of users are not checks.
     session->change([](auto& snapshot) {
         using Lesson = session::LineResult;
-        snapshot.lessons.push_back({7, "soon", Lesson::State::Ahead, {}, Lesson::Kind::Say});
-        snapshot.lessons.push_back(
+        snapshot.lineResults.push_back({7, "soon", Lesson::State::NotReached, {}, Lesson::Kind::Say});
+        snapshot.lineResults.push_back(
             {8, "who?", Lesson::State::Failed, EventId(3), Lesson::Kind::Ask});
     });
     settle();

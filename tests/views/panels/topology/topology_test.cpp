@@ -118,7 +118,7 @@ TEST_F(ShownTopology, ARealNodeThatIsNotHeardDoesNotKeepItsRole)
     };
     const auto setAll = [this](session::LiveNode::State state) {
         session->change([&](session::Snapshot& now) {
-            now.branches.front().can = session::realNodeAbilities;
+            now.branches.front().abilities = session::realNodeAbilities;
             now.nodes.clear();
             for (const auto& member : run.trace()->about().members) {
                 now.nodes.push_back({member.id, member.name, "", state});

@@ -43,7 +43,7 @@ SessionFile savedSessionAt(const QString& path)
         return {};
     }
     const auto text = session::scenarioTextOf(path.toStdString());
-    return text && !session::readMarks(*text).fingerprints.empty()
+    return text && !session::readMetadata(*text).fingerprints.empty()
         ? SessionFile{path, checksumOf(*text)}
         : SessionFile{};
 }
@@ -373,7 +373,7 @@ QString FileCommands::chooseSessionPath(bool askName)
 bool FileCommands::saveSession(bool askName)
 {
     const auto title = tr("Save session");
-    auto text = m_shared.run.session().asSession(m_shared.cursor.event());
+    auto text = m_shared.run.session().toSessionText(m_shared.cursor.event());
     if (text) {
         *text = session::withSelection(*text, m_shared.run.selection().saved());
     }

@@ -188,10 +188,10 @@ void LiveCommands::showRecorder()
 
 void LiveCommands::offerInterrupted()
 {
-    using session::FlightEntry;
-    const auto entries = session::flightEntries(m_shared.services.flights.toStdString());
+    using session::FlightRecordingFile;
+    const auto entries = session::listFlightRecordings(m_shared.services.flights.toStdString());
     const auto entry =
-        std::ranges::find(entries, FlightEntry::Kind::Interrupted, &FlightEntry::kind);
+        std::ranges::find(entries, FlightRecordingFile::Kind::Interrupted, &FlightRecordingFile::kind);
     if (entry == entries.end()) {
         return;
     }
@@ -204,7 +204,7 @@ void LiveCommands::offerInterrupted()
     box.setInformativeText(tr("You can also open the trace later under File ▸ Flight recorder."));
     box.setDefaultButton(QMessageBox::Yes);
     const bool requested = box.exec() == QMessageBox::Yes;
-    session::acknowledge(*entry);
+    session::acknowledgeInterrupted(*entry);
     if (requested) {
         m_files.open(q(entry->path.string()));
     }

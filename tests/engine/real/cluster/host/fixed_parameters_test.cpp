@@ -22,7 +22,7 @@ Harm harmOfChange(const std::string& before, const std::string& now)
     const auto& protocol = *first->protocol;
     const auto recording = session::recordScenario(first).value();
     auto worst = Harm::Works;
-    for (const auto& sight : recording.run->world().sights()) {
+    for (const auto& sight : recording.run->simulation().sights()) {
         const auto changes =
             harmfulChanges(protocol, *sight.disk, fixedParametersOf(protocol, *first->setup),
                            fixedParametersOf(protocol, *planOf(now)->setup));
@@ -95,7 +95,7 @@ std::vector<std::string> refusersAfterUpgrade(const std::string& before,
     const auto first = planOf(before);
     const auto recording = session::recordScenario(first).value();
     std::vector<std::string> refusers(starts.size());
-    for (const auto& sight : recording.run->world().sights()) {
+    for (const auto& sight : recording.run->simulation().sights()) {
         test::MemoryFilesystem files;
         EXPECT_TRUE(files.makeDirectory("data"));
         for (std::size_t i = 0; i < starts.size(); ++i) {

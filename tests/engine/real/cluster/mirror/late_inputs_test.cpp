@@ -55,9 +55,9 @@ protected:
         run.record.captures().write();
         EXPECT_TRUE(testing::eventually([this] {
             run.record.flush({});
-            return run.record.status().keeping.empty();
+            return run.record.status().captureReason.empty();
         }));
-        return run.record.status().kept.size();
+        return run.record.status().capturedFiles.size();
     }
 
     cluster::testing::TemporaryDirectory directory;

@@ -226,8 +226,8 @@ TEST_F(PartlySeen, PollsShowARemovalToo)
     auto about = plan->about;
     about.origin = trace::watchedOrigin;
     session::PolledRun polled(about, {}, {});
-    polled.take({.member = about.members[2], .silence = "gives no answer: refused"});
-    polled.take({.member = about.members[2], .notes = {std::string(trace::removalNote)}});
+    polled.addPoll({.member = about.members[2], .whyNoResponse = "gives no answer: refused"});
+    polled.addPoll({.member = about.members[2], .notes = {std::string(trace::removalNote)}});
     expectRemoved(polled.trace(), NodeId(3));
     expectRemoved(
         session::PolledRun::partOf(*polled.states(), polled.last(), polled.last(), {}, {}).trace(),

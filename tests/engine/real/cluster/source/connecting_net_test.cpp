@@ -18,7 +18,7 @@ namespace {
 class Connecting : public testing::Test
 {
 protected:
-    using Follows = Following::Kind;
+    using Follows = FollowStatus::Kind;
 
     static bool comes(const std::function<bool()>& holds)
     {
@@ -237,9 +237,9 @@ TEST_F(Connecting, ALargeStateFollowsTheStatusAndIsDrawnInPart)
     EXPECT_EQ(drawn.findPath("store.k0")->asText().size(), 100'000U);
 
     // While the session runs, the polls and all that was shown are in files.
-    const auto files = flightEntries(flights.path);
+    const auto files = listFlightRecordings(flights.path);
     ASSERT_EQ(files.size(), 2U);
-    const auto steps = std::ranges::max(files, {}, &FlightEntry::bytes);
+    const auto steps = std::ranges::max(files, {}, &FlightRecordingFile::bytes);
     const auto opened = openRecording(steps.path.string()).value();
     const auto whole = opened.states->at(EventId(opened.trace->size())).nodes.at(0).state;
     EXPECT_EQ(whole.findPath("store.entries")->children().size(), 2 * 101U);
@@ -337,7 +337,7 @@ TEST_F(Connecting, ARunThatStaysBehindRecordsConditions)
          .members = nodes->cluster.members,
          .connectPlan = plan,
          .monitor = std::move(monitor)});
-    ASSERT_TRUE(comes([&] { return run->snapshot().following.behind > Duration::zero(); }));
+    ASSERT_TRUE(comes([&] { return run->snapshot().following.lag > Duration::zero(); }));
     alarms = true;
     EXPECT_TRUE(eventSaying("there is smoke"));
 }

@@ -67,7 +67,7 @@ protected:
     std::string rewrite(const std::function<void(StoredFlightHead&)>& change, bool onlyInputs)
     {
         namespace formats = trace::formats;
-        const auto entries = flightEntries(settings.folder);
+        const auto entries = listFlightRecordings(settings.folder);
         for (const auto& entry : entries) {
             const auto bytes = real::cluster::posixFilesystem().read(entry.path).value();
             auto out = bytes.substr(0, 8);
@@ -88,7 +88,7 @@ protected:
             }
             EXPECT_TRUE(writeFile(entry.path, out));
         }
-        return std::ranges::max(entries, {}, &FlightEntry::path).path;
+        return std::ranges::max(entries, {}, &FlightRecordingFile::path).path;
     }
 
     /// As release 0.2 would have recorded these inputs for Raft or Paxos with these settings.
@@ -169,7 +169,7 @@ TEST_F(FlightOfAnotherBuild, HasTheSameStatesAsItsInputsGiveAtEachEvent)
 
 TEST_F(FlightOfAnotherBuild, ALaterPartOpensWithoutTheCodeToo)
 {
-    settings.partEvents = 1000;
+    settings.eventsPerPart = 1000;
     fly("raft nodes=3");
     record.reset();
     const auto path = rewrite([](auto& head) { ++head.inputShape; }, false);
@@ -316,7 +316,7 @@ TEST_F(LargeFlight, APartBeyondTheLimitIsCompletedWhileTheNextOneGrows)
     }
     record.reset();
     rewrite(forgetProtocol, false);
-    const auto parts = flightEntries(settings.folder);
+    const auto parts = listFlightRecordings(settings.folder);
     EXPECT_EQ(parts.size(), 2U);
     for (const auto& part : parts) {
         EXPECT_EQ(openRecording(part.path).value().damage, std::nullopt);

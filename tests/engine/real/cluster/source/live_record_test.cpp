@@ -67,10 +67,10 @@ protected:
         EXPECT_TRUE(eventsOf(*part.trace, Kind::Violation).empty());
     }
 
-    [[nodiscard]] std::vector<FlightEntry>
-    files(FlightEntry::Kind kind = FlightEntry::Kind::Part) const
+    [[nodiscard]] std::vector<FlightRecordingFile>
+    files(FlightRecordingFile::Kind kind = FlightRecordingFile::Kind::Part) const
     {
-        auto entries = flightEntries(settings.folder);
+        auto entries = listFlightRecordings(settings.folder);
         std::erase_if(entries, [&](const auto& each) { return each.kind != kind; });
         return entries;
     }
@@ -111,7 +111,7 @@ TEST_F(LongRun, SaysInEachPartWhichNodeIsSilent)
             return trace::textOf(note).starts_with(trace::lostConnectionPrefix);
         });
     };
-    settings.maxEvents = settings.partEvents = (watcher->trace->size() - before) / 2;
+    settings.maxEvents = settings.eventsPerPart = (watcher->trace->size() - before) / 2;
     {
         real::cluster::LiveRecord record(plan, settings, "demo");
         feed(record);
@@ -162,7 +162,7 @@ TEST_F(LongRun, GrowsFurtherWhileItsPastIsNeededAndSavesNotes)
     }
     EXPECT_GT(longest, 3900U);
     EXPECT_LT(longest, 4050U);
-    const auto kept = openRecording(files(FlightEntry::Kind::Kept).at(0).path).value();
+    const auto kept = openRecording(files(FlightRecordingFile::Kind::Captured).at(0).path).value();
     EXPECT_EQ(kept.trace->annotations().upTo(EventId(5)).size(), 1U);
 }
 
@@ -170,30 +170,30 @@ TEST_F(LongRun, SurvivesACrashAndIsOfferedOnce)
 {
     real::cluster::LiveRecord record(plan, settings, "../demo");
     feed(record);
-    const auto growing = files(FlightEntry::Kind::Growing).at(0);
-    EXPECT_FALSE(removeFlightEntry(growing));
+    const auto growing = files(FlightRecordingFile::Kind::Growing).at(0);
+    EXPECT_FALSE(removeFlightRecording(growing));
     // A copy is what a crash leaves: the same files, and no lock.
     std::filesystem::copy(growing.path.parent_path(), settings.folder / "crashed");
-    const auto left = files(FlightEntry::Kind::Interrupted).at(0);
+    const auto left = files(FlightRecordingFile::Kind::Interrupted).at(0);
     const auto opened = openRecording(left.path).value();
     EXPECT_FALSE(trace::firstDifference(*opened.trace, EventId(opened.trace->size()),
                                         *watcher->trace, watcher->world.last()));
-    acknowledge(left);
-    EXPECT_TRUE(files(FlightEntry::Kind::Interrupted).empty());
-    EXPECT_TRUE(removeFlightEntry(left));
+    acknowledgeInterrupted(left);
+    EXPECT_TRUE(files(FlightRecordingFile::Kind::Interrupted).empty());
+    EXPECT_TRUE(removeFlightRecording(left));
     EXPECT_FALSE(std::filesystem::exists(settings.folder / "crashed"));
 }
 
 TEST_F(LongRun, OldPartsGoAndTheOthersOpenWithoutThem)
 {
-    settings.partEvents = 500;
+    settings.eventsPerPart = 500;
     settings.maxBytes = 100'000;
     recordAll();
     const auto parts = files();
     EXPECT_NE(parts.back().path.filename(), flightPartName(1));
     const auto two = openRecording(parts.front().path).value();
     expectTheSameEnd(two);
-    ASSERT_TRUE(removeFlightEntry(parts.at(1)));
+    ASSERT_TRUE(removeFlightRecording(parts.at(1)));
     const auto one = openRecording(parts.front().path).value();
     expectTheSameEnd(one);
     EXPECT_LT(one.trace->size(), two.trace->size());
@@ -233,7 +233,7 @@ TEST_F(LongRun, TheRecorderSaysWhenItCannotWriteAndTriesAgain)
     feed(record);
     EXPECT_EQ(record.status().problem, "");
     EXPECT_EQ(record.notableEvents(), notable) << "heartbeats are no reason to draw";
-    expectTheSameEnd(openRecording(files(FlightEntry::Kind::Growing).at(0).path).value());
+    expectTheSameEnd(openRecording(files(FlightRecordingFile::Kind::Growing).at(0).path).value());
 }
 
 TEST_F(LongRun, IsKeptAroundATriggerOnce)
@@ -244,7 +244,7 @@ TEST_F(LongRun, IsKeptAroundATriggerOnce)
         trigger(record, "n1.commitIndex > 150", 500ms);
         feed(record);
     }
-    const auto kept = files(FlightEntry::Kind::Kept);
+    const auto kept = files(FlightRecordingFile::Kind::Captured);
     ASSERT_EQ(kept.size(), 1U);
     const auto opened = openRecording(kept[0].path).value();
     EXPECT_FALSE(opened.damage);

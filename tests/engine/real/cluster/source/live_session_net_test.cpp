@@ -493,7 +493,7 @@ TEST(LiveSession, SimulationKeepsLinkAndDiskFaults)
         << run.snapshot().problem;
     const auto snapshot = run.snapshot();
     const auto& branch = snapshot.branch();
-    ASSERT_EQ(branch.can, whatIfAbilities);
+    ASSERT_EQ(branch.abilities, whatIfAbilities);
     std::promise<StatePtr> promise;
     run.stateAt(branch.id, EventId(branch.events),
                 [&](StatePtr state) { promise.set_value(std::move(state)); });
@@ -528,10 +528,10 @@ TEST(LiveSession, ContinuesAsASimulation)
     ASSERT_TRUE(eventually([&] { return run.snapshot().branches.size() == 2; }))
         << run.snapshot().problem;
     auto snapshot = run.snapshot();
-    EXPECT_EQ(snapshot.branch().can, whatIfAbilities);
+    EXPECT_EQ(snapshot.branch().abilities, whatIfAbilities);
     EXPECT_EQ(snapshot.branch().parent, BranchId(1));
     EXPECT_EQ(snapshot.branch().name, "what if");
-    EXPECT_EQ(snapshot.branches[0].can, realNodeAbilities);
+    EXPECT_EQ(snapshot.branches[0].abilities, realNodeAbilities);
     const auto begun = snapshot.branch().forkedAt;
     ASSERT_TRUE(run.act("request put x 2 from c2", EventId(snapshot.branch().events)));
     ASSERT_TRUE(run.act("crash leader", EventId(run.snapshot().branch().events)));
@@ -565,7 +565,7 @@ TEST(LiveSession, ContinuesAsASimulation)
     EXPECT_EQ(nodes.run([&] { return nodes.cluster.daemons.size(); }), 3u) << "it was not real";
     run.switchTo(BranchId(1));
     ASSERT_TRUE(eventually([&] { return run.snapshot().current == BranchId(1); }));
-    EXPECT_EQ(run.snapshot().branch().can, realNodeAbilities);
+    EXPECT_EQ(run.snapshot().branch().abilities, realNodeAbilities);
     EXPECT_EQ(run.snapshot().status.kind, Status::Kind::Following);
     run.remove(id);
     EXPECT_TRUE(eventually([&] { return run.snapshot().branches.size() == 1; }));
@@ -592,7 +592,7 @@ TEST(LiveSession, FollowsTheNodesWhileASimulationRunsAtFullSpeed)
     ASSERT_TRUE(run.act("heal", EventId(1)));
     ASSERT_TRUE(eventually([&] { return !run.snapshot().problem.empty(); }));
     EXPECT_THAT(run.snapshot().problem, HasSubstr("Cannot heal: the past of real nodes"));
-    run.play({Pace::Kind::ByHand});
+    run.play({Pace::Kind::Manual});
     EXPECT_TRUE(eventually([&] { return run.snapshot().status.kind == Status::Kind::Following; }));
 }
 
@@ -633,7 +633,7 @@ TEST(LiveSession, SimulationAndFileKeepUnjudgedInvariants)
             && saw(run, [](const auto& event) { return event.kind == Kind::Reply; });
     })) << run.snapshot().problem;
     const auto simulated = run.snapshot();
-    EXPECT_EQ(simulated.branch().can, whatIfAbilities);
+    EXPECT_EQ(simulated.branch().abilities, whatIfAbilities);
     EXPECT_EQ(validity(simulated).verdict.text, live.verdict.text);
     EXPECT_EQ(validity(simulated).recorded, live.recorded);
     for (const auto& check : simulated.checks) {

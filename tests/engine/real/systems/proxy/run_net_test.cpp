@@ -278,7 +278,7 @@ TEST_F(RealSession, StepsAndBreakpointsMoveOnlyWhatIsShown)
     await([&] { return now().status.kind == Status::Stopped; });
     const auto reply = last();
     EXPECT_EQ((*now().branch().trace)[reply].kind, Kind::Reply);
-    EXPECT_EQ(now().lessons.at(0).state, session::LineResult::State::Held);
+    EXPECT_EQ(now().lineResults.at(0).state, session::LineResult::State::Passed);
     run->step();
     await([&] { return last() > reply && !now().running; });
     EXPECT_TRUE(isStep((*now().branch().trace)[last()]));

@@ -36,8 +36,8 @@ constexpr auto facets(describe::Tag<State>)
 
 namespace {
 
-using session::Poll;
-using session::PolledRecord;
+using session::PollSample;
+using session::PollRecorder;
 using session::PolledRun;
 
 using namespace std::chrono_literals;
@@ -56,19 +56,19 @@ protected:
         about.members = {{NodeId(1), "n1", ""}, {NodeId(2), "n2", ""}};
     }
 
-    PolledRecord& begin() { return record.emplace(about, began, Instant{}, settings); }
+    PollRecorder& begin() { return record.emplace(about, began, Instant{}, settings); }
 
     /// A round each second. Each index is the number of its second.
     void watch(int rounds, bool leaderAnswers = true)
     {
         for (int i = 0; i < rounds; ++i) {
             const Instant at(1s * ++second);
-            record->take(leaderAnswers ? Poll{at, about.members[0],
+            record->addPoll(leaderAnswers ? PollSample{at, about.members[0],
                                               describe::toValue(State{Role::Leader, 7, second})}
-                                       : Poll{at, about.members[0], {}, "gives no answer"});
-            record->take({at, about.members[1],
+                                       : PollSample{at, about.members[0], {}, "gives no answer"});
+            record->addPoll({at, about.members[1],
                           describe::toValue(State{Role::Follower, 7, second, alarms})});
-            record->shorten(needed);
+            record->dropOldEvents(needed);
             record->flush(at);
             maxBytes = std::max(maxBytes, record->run().bytes());
         }
@@ -87,9 +87,9 @@ protected:
         }
     }
 
-    [[nodiscard]] std::vector<session::FlightEntry> files(session::FlightEntry::Kind kind) const
+    [[nodiscard]] std::vector<session::FlightRecordingFile> files(session::FlightRecordingFile::Kind kind) const
     {
-        auto entries = session::flightEntries(settings.folder);
+        auto entries = session::listFlightRecordings(settings.folder);
         std::erase_if(entries, [&](const auto& each) { return each.kind != kind; });
         return entries;
     }
@@ -98,7 +98,7 @@ protected:
     trace::About about;
     trace::TimeOfDay began{std::chrono::years(55)};
     session::WatchSettings settings{.folder = place.folder / "flights"};
-    std::optional<PolledRecord> record;
+    std::optional<PollRecorder> record;
     std::uint64_t second = 0;
     std::vector<std::string> alarms;
     bool needed = false;
@@ -111,7 +111,7 @@ TEST_F(PolledForLong, TheMemoryIsBoundedAndTheTimeOfDayGoesOn)
     begin();
     watch(5000);
     const auto& run = record->run();
-    EXPECT_GT(record->status().shortenings, 20U);
+    EXPECT_GT(record->status().truncations, 20U);
     EXPECT_THAT(run.last().value, testing::AllOf(testing::Ge(100U), testing::Le(400U)));
     expectTrueTimes(*run.trace(), *run.states());
 
@@ -122,11 +122,11 @@ TEST_F(PolledForLong, TheMemoryIsBoundedAndTheTimeOfDayGoesOn)
     alarms.clear();
     watch(400);
     needed = true;
-    const auto before = record->status().shortenings;
+    const auto before = record->status().truncations;
     watch(500);
-    EXPECT_EQ(record->status().shortenings, before);
+    EXPECT_EQ(record->status().truncations, before);
     watch(400);
-    EXPECT_EQ(record->status().shortenings, before + 1);
+    EXPECT_EQ(record->status().truncations, before + 1);
 }
 
 TEST_F(PolledForLong, APartThatWasNeverFinishedHasAllStatesAndRoles)
@@ -134,7 +134,7 @@ TEST_F(PolledForLong, APartThatWasNeverFinishedHasAllStatesAndRoles)
     begin();
     watch(10);
     watch(2, false);
-    const auto growing = files(session::FlightEntry::Kind::Growing);
+    const auto growing = files(session::FlightRecordingFile::Kind::Growing);
     ASSERT_EQ(growing.size(), 1U);
     const auto opened = session::openRecording(growing[0].path).value();
     ASSERT_EQ(opened.trace->size(), record->run().last().value);
@@ -150,13 +150,13 @@ TEST_F(PolledForLong, APartThatWasNeverFinishedHasAllStatesAndRoles)
 
 TEST_F(PolledForLong, PartsAreWholeAndTheOldestAreRemoved)
 {
-    settings.partEvents = 50;
+    settings.eventsPerPart = 50;
     settings.maxBytes = 40'000;
     begin();
     watch(1000);
-    record->take({Instant(1s * second), {NodeId(3), "new", ""}, {}, "gives no answer"});
+    record->addPoll({Instant(1s * second), {NodeId(3), "new", ""}, {}, "gives no answer"});
     record.reset();
-    const auto parts = files(session::FlightEntry::Kind::Part);
+    const auto parts = files(session::FlightRecordingFile::Kind::Part);
     ASSERT_THAT(parts.size(), testing::AllOf(testing::Gt(2U), testing::Lt(20U)));
     for (const auto& part : parts) {
         const auto opened = session::openRecording(part.path).value();
@@ -177,7 +177,7 @@ TEST_F(PolledForLong, ATriggerKeepsTheStretchAroundALostLeader)
     watch(20);
     watch(10, false);
     record.reset();
-    const auto kept = files(session::FlightEntry::Kind::Kept);
+    const auto kept = files(session::FlightRecordingFile::Kind::Captured);
     ASSERT_EQ(kept.size(), 1U);
     const auto opened = session::openRecording(kept[0].path).value();
     expectTrueTimes(*opened.trace, *opened.states);
@@ -197,7 +197,7 @@ TEST_F(PolledForLong, ARecorderThatCannotWriteSaysSoAndTriesAgain)
     std::filesystem::remove(settings.folder);
     watch(10);
     EXPECT_EQ(record->status().problem, "");
-    EXPECT_EQ(files(session::FlightEntry::Kind::Growing).size(), 1U);
+    EXPECT_EQ(files(session::FlightRecordingFile::Kind::Growing).size(), 1U);
 }
 
 TEST_F(PolledForLong, OnlyRolesEpochsAndAlarmsAreNews)

@@ -104,7 +104,7 @@ protected:
             all += node.name + node.address + node.why;
         }
         run.reset();
-        auto files = session::flightEntries(plan.watch.folder);
+        auto files = session::listFlightRecordings(plan.watch.folder);
         ASSERT_FALSE(files.empty());
         files.push_back({saved});
         for (const auto& file : files) {
@@ -169,7 +169,7 @@ TEST_F(WatchedElsewhere, EtcdWithTlsAndAPasswordElectsAnotherLeader)
     EXPECT_THAT(wordsIn(*run->snapshot().branch().trace),
                 testing::AllOf(testing::HasSubstr("gives no answer"),
                                testing::HasSubstr("reports role: leader")));
-    EXPECT_TRUE(until([&] { return run->liveWatch()->recorder().kept.size() == 1; }));
+    EXPECT_TRUE(until([&] { return run->liveWatch()->recorderStatus().capturedFiles.size() == 1; }));
     expectNoSecretAnywhere();
 }
 

@@ -41,7 +41,7 @@ struct Load
     std::vector<node::PayloadPtr> bodies{}; ///< used in turn, then again from the first
     Duration interval{}; ///< per client in a closed loop, for all together in an open one; zero: as
                          ///< fast as answers come
-    Duration lasts{}; ///< zero: until StopLoad
+    Duration duration{}; ///< zero: until StopLoad
     node::WorkloadPtr workload{}; ///< creates the requests after `bodies`, if set
     Loop loop = Loop::Closed;
     LatencyModel think{}; ///< for a closed loop: the pause before each operation
@@ -93,7 +93,7 @@ struct SetCpu
 
 /// Closes a connection: messages under way on it are lost, and its sender notices. It opens again
 /// after faults::network::Network::reconnect. Without `to`: all connections of that node.
-struct Close
+struct CloseConnection
 {
     NodeId from;
     NodeId to{};
@@ -101,7 +101,7 @@ struct Close
 };
 
 /// A verb for each member of a region that it fits, or for the links that leave the region.
-struct OnRegion
+struct RegionAction
 {
     faults::actions::Verb verb = faults::actions::Verb::Crash;
     std::string region;
@@ -117,14 +117,14 @@ struct Reseed
 
 /// Now: at the current instant. Due: time advances to when the event is due; other events that are
 /// due earlier then come late.
-enum class When : std::uint8_t { Now, Due };
+enum class EventTiming : std::uint8_t { Now, Due };
 
 /// The message's id is the number of its Send or Duplicate event. Held and lost messages can be
 /// delivered too.
 struct DeliverMessage
 {
     EventId message;
-    When when = When::Now;
+    EventTiming when = EventTiming::Now;
 };
 
 struct DropMessage
@@ -147,28 +147,28 @@ struct FireTimer
 {
     NodeId node;
     node::TimerId timer{};
-    When when = When::Now;
+    EventTiming when = EventTiming::Now;
 };
 
 /// The disk finishes its current sync.
 struct FinishSync
 {
     NodeId node;
-    When when = When::Now;
+    EventTiming when = EventTiming::Now;
 };
 
 /// The client's time-out or pause ends.
 struct WakeClient
 {
     NodeId client;
-    When when = When::Now;
+    EventTiming when = EventTiming::Now;
 };
 
 /// The next operation of the client's open loop begins.
-struct Arrive
+struct StartArrival
 {
     NodeId client;
-    When when = When::Now;
+    EventTiming when = EventTiming::Now;
 };
 
 /// An event without an effect: narration, a question, a judged expectation or a violation. No Act
@@ -187,8 +187,8 @@ using Action = std::variant<Request, Load, StopLoad, Crash, Restart, StartNode, 
                             Heal, Partition, Isolate, Rejoin, HealAll, ChangeNetwork, ChangeLink,
                             ResetLink, ResetNetwork, AddRule, RemoveRule, ClearRules, SetClock,
                             SetDisk, DeliverMessage, DropMessage, DuplicateMessage, DelayMessage,
-                            FireTimer, FinishSync, WakeClient, Arrive, Annotation, Close,
-                            ReplaceDisk, OnRegion, Reseed, SaveDisk, RestoreDisk, SetCpu>;
+                            FireTimer, FinishSync, WakeClient, StartArrival, Annotation, CloseConnection,
+                            ReplaceDisk, RegionAction, Reseed, SaveDisk, RestoreDisk, SetCpu>;
 
 /// The verb of an action that has only a node, or only the ends of a link. Such an action is bound
 /// and printed by its members.

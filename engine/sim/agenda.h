@@ -10,16 +10,16 @@ namespace lightcone::sim {
 
 /// The kind of a due event. `where` is the slot of its member or client, or the index of its
 /// message, timer or open loop.
-enum class DueKind : std::uint8_t { Boot, Message, Timer, Sync, Client, Arrival, Cpu };
+enum class EntryKind : std::uint8_t { Boot, Message, Timer, Sync, Client, Arrival, Cpu };
 
 /// An entry of the agenda. It is valid only while the thing itself has the same order number. Moved
 /// or cancelled events leave their old entry behind, which is skipped.
-struct Due
+struct QueueEntry
 {
     Instant at{};
     std::uint64_t order = 0;
-    std::uint32_t where = 0;
-    DueKind kind = DueKind::Boot;
+    std::uint32_t index = 0;
+    EntryKind kind = EntryKind::Boot;
 };
 
 /// An event that is moved far more often than it fires, such as an election timer or a client's
@@ -29,8 +29,8 @@ struct Alarm
 {
     Instant due{};
     std::uint64_t order = 0; ///< 0: off
-    Instant lineAt{};
-    std::uint64_t lineOrder = 0; ///< 0: no entry on the agenda
+    Instant entryAt{};
+    std::uint64_t entryOrder = 0; ///< 0: no entry on the agenda
 
     [[nodiscard]] bool armed() const { return order != 0; }
     void disarm() { order = 0; }
@@ -38,18 +38,18 @@ struct Alarm
 
 /// The due events, ordered by instant, then by insertion number. A heap with four children per
 /// node: flatter than a binary heap, and the children share one or two cache lines.
-class Agenda
+class EventQueue
 {
 public:
     [[nodiscard]] bool empty() const { return m_heap.empty(); }
-    [[nodiscard]] const Due& top() const { return m_heap.front(); }
+    [[nodiscard]] const QueueEntry& top() const { return m_heap.front(); }
 
-    void push(const Due& due)
+    void push(const QueueEntry& due)
     {
         auto place = m_heap.size();
         m_heap.push_back(due);
         while (place > 0) {
-            const auto parent = (place - 1) / fan;
+            const auto parent = (place - 1) / arity;
             if (!before(due, m_heap[parent])) {
                 break;
             }
@@ -64,63 +64,63 @@ public:
         const auto last = m_heap.back();
         m_heap.pop_back();
         if (!m_heap.empty()) {
-            sink(last);
+            siftDown(last);
         }
     }
 
-    void set(Alarm& alarm, const Due& due)
+    void setAlarm(Alarm& alarm, const QueueEntry& due)
     {
         alarm.due = due.at;
         alarm.order = due.order;
-        if (alarm.lineOrder == 0 || due.at < alarm.lineAt) {
-            alarm.lineAt = due.at;
-            alarm.lineOrder = due.order;
+        if (alarm.entryOrder == 0 || due.at < alarm.entryAt) {
+            alarm.entryAt = due.at;
+            alarm.entryOrder = due.order;
             push(due);
         }
     }
 
     /// Whether the top entry, which belongs to this alarm, is valid. If not, it was removed or
     /// moved to its later time.
-    bool confirmTop(Alarm& alarm)
+    bool validateTop(Alarm& alarm)
     {
         auto line = top();
-        if (alarm.lineOrder != line.order) {
+        if (alarm.entryOrder != line.order) {
             pop();
             return false;
         }
         if (!alarm.armed()) {
-            alarm.lineOrder = 0;
+            alarm.entryOrder = 0;
             pop();
             return false;
         }
         if (alarm.order == line.order) {
             return true;
         }
-        line.at = alarm.lineAt = alarm.due;
-        line.order = alarm.lineOrder = alarm.order;
-        sink(line);
+        line.at = alarm.entryAt = alarm.due;
+        line.order = alarm.entryOrder = alarm.order;
+        siftDown(line);
         return false;
     }
 
 private:
-    static constexpr std::size_t fan = 4;
+    static constexpr std::size_t arity = 4;
 
-    static bool before(const Due& a, const Due& b)
+    static bool before(const QueueEntry& a, const QueueEntry& b)
     {
         return a.at != b.at ? a.at < b.at : a.order < b.order;
     }
 
-    void sink(const Due& due)
+    void siftDown(const QueueEntry& due)
     {
         const auto size = m_heap.size();
         std::size_t place = 0;
         while (true) {
-            const auto first = place * fan + 1;
+            const auto first = place * arity + 1;
             if (first >= size) {
                 break;
             }
             auto minimum = first;
-            const auto end = first + fan < size ? first + fan : size;
+            const auto end = first + arity < size ? first + arity : size;
             for (auto child = first + 1; child < end; ++child) {
                 minimum = before(m_heap[child], m_heap[minimum]) ? child : minimum;
             }
@@ -133,7 +133,7 @@ private:
         m_heap[place] = due;
     }
 
-    std::vector<Due> m_heap;
+    std::vector<QueueEntry> m_heap;
 };
 
 } // namespace lightcone::sim

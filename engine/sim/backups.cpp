@@ -28,34 +28,34 @@ bool comparesCounts(const MemberView& view)
 
 } // namespace
 
-Backups::Backups(const MemberView& view)
+DiskBackups::DiskBackups(const MemberView& view)
     : m_comparesCounts(comparesCounts(view))
     , m_nextReports(view.now())
 {
     const auto count = view.memberCount();
     for (Slot member = 0; member < count; ++member) {
         m_members.push_back(
-            {{faults::disk_guard::AncestryGuard(view.idOf(member))}, std::vector<Link>(count)});
+            {{faults::disk_guard::AncestryGuard(view.idOf(member))}, std::vector<PeerLink>(count)});
         boot(view, member, 0);
     }
     for (Slot from = 0; from < count; ++from) {
         for (Slot to = 0; to < count; ++to) {
-            learn(view, from, to);
+            mergeKnowledge(view, from, to);
         }
     }
 }
 
-std::unique_ptr<Backups> Backups::clone() const
+std::unique_ptr<DiskBackups> DiskBackups::clone() const
 {
-    return std::make_unique<Backups>(*this);
+    return std::make_unique<DiskBackups>(*this);
 }
 
-bool Backups::wouldRaiseAlarm(const World& world) const
+bool DiskBackups::wouldRaiseAlarm(const Simulation& world) const
 {
     const MemberView view(world);
     auto trial = *this;
     for (Slot member = 0; member < m_members.size(); ++member) {
-        if (!markOf(member).empty()) {
+        if (!whyMustNotStart(member).empty()) {
             return true;
         }
         trial.boot(view, member, m_members[member].stored.guard.ownAncestry().disk);
@@ -63,7 +63,7 @@ bool Backups::wouldRaiseAlarm(const World& world) const
     for (Slot from = 0; from < m_members.size(); ++from) {
         for (Slot to = 0; to < m_members.size(); ++to) {
             if (!trial.refusalOf(view, from, to).empty()
-                || (from != to && trial.learn(view, from, to))) {
+                || (from != to && trial.mergeKnowledge(view, from, to))) {
                 return true;
             }
         }
@@ -71,7 +71,7 @@ bool Backups::wouldRaiseAlarm(const World& world) const
     return false;
 }
 
-void Backups::keepDiscarded(const MemberView& view, Slot slot)
+void DiskBackups::recordDiscardedWrites(const MemberView& view, Slot slot)
 {
     const auto* discarding = node::discardingOf(view.protocol());
     if (discarding == nullptr || m_comparesCounts) {
@@ -87,34 +87,34 @@ void Backups::keepDiscarded(const MemberView& view, Slot slot)
     }
 }
 
-void Backups::save(const RecoveryPort& port, Slot slot, EventId act, RecoveryState recovery)
+void DiskBackups::save(const RecoveryPort& port, Slot slot, EventId act, RecoveryState recovery)
 {
     auto& member = m_members[slot];
-    member.copy = Copy{act,
+    member.copy = SavedDisk{act,
                        port.now(),
-                       Shared<node::Disk>(port.storageOf(slot).disk().clone()),
+                       CopyOnWrite<node::Disk>(port.storageOf(slot).disk().clone()),
                        recordsOf(port, slot),
                        member.stored,
                        std::move(recovery)};
-    port.note(slot, act, "a copy of its disk is saved");
+    port.recordNote(slot, act, "a copy of its disk is saved");
 }
 
-RecoveryState Backups::restore(const RecoveryPort& port, Slot slot, EventId act)
+RecoveryState DiskBackups::restore(const RecoveryPort& port, Slot slot, EventId act)
 {
     auto& member = m_members[slot];
     const auto& copy = *member.copy;
-    port.note(slot, act,
+    port.recordNote(slot, act,
               fmt::format("gets its disk back as it was at {}", lightcone::toText(copy.at)));
-    swap(port, slot, act, copy.act, copy.disk);
+    swapDisk(port, slot, act, copy.act, copy.disk);
     port.installDisk(slot, copy.disk->clone());
     member.stored = copy.stored;
     member.skipped = port.storageOf(slot).durable() - copy.records;
     return copy.recovery;
 }
 
-void Backups::replace(const RecoveryPort& port, Slot slot, EventId act)
+void DiskBackups::replace(const RecoveryPort& port, Slot slot, EventId act)
 {
-    swap(port, slot, act, {}, Shared<node::Disk>(port.protocol().makeDisk()));
+    swapDisk(port, slot, act, {}, CopyOnWrite<node::Disk>(port.protocol().makeDisk()));
     auto& member = m_members[slot];
     member.stored = {faults::disk_guard::AncestryGuard(port.idOf(slot))};
     member.skipped = port.storageOf(slot).durable();
@@ -122,11 +122,11 @@ void Backups::replace(const RecoveryPort& port, Slot slot, EventId act)
 }
 
 /// Messages of the old disk are lost, as on closed connections. They would pass for the new one's.
-void Backups::swap(const RecoveryPort& port, Slot slot, EventId act, EventId saved,
-                   Shared<node::Disk> next)
+void DiskBackups::swapDisk(const RecoveryPort& port, Slot slot, EventId act, EventId saved,
+                   CopyOnWrite<node::Disk> next)
 {
     port.dropMessagesIf([&](const Packet& packet) { return packet.from == slot; });
-    Swap swap{act, slot, saved};
+    DiskSwap swap{act, slot, saved};
     for (Slot member = 0; member < m_members.size(); ++member) {
         swap.after.emplace_back(port.storageOf(member).disk().clone());
     }
@@ -134,52 +134,52 @@ void Backups::swap(const RecoveryPort& port, Slot slot, EventId act, EventId sav
     m_swaps.push_back(std::move(swap));
 }
 
-void Backups::boot(const MemberView& view, Slot slot, std::int64_t disk)
+void DiskBackups::boot(const MemberView& view, Slot slot, std::int64_t disk)
 {
     auto& member = m_members[slot];
     member.version = ++m_lastNumber;
     member.stored.guard.boot(disk, {m_lastNumber, recordsOf(view, slot)});
-    std::ranges::fill(member.links, Link{});
+    std::ranges::fill(member.links, PeerLink{});
     m_hasUpdates = true;
 }
 
-bool Backups::start(const RecoveryPort& port, Slot slot)
+bool DiskBackups::admitStart(const RecoveryPort& port, Slot slot)
 {
     boot(port, slot, m_members[slot].stored.guard.ownAncestry().disk);
     for (Slot peer = 0; peer < m_members.size(); ++peer) {
         if (port.processRuns(peer) && areConnected(port, slot, peer)) {
             if (auto why = refusalOf(port, slot, peer); !why.empty()) {
-                stop(port, slot, std::move(why));
+                stopMember(port, slot, std::move(why));
                 return false;
             }
-            greet(port, slot, peer);
-            greet(port, peer, slot);
+            handshake(port, slot, peer);
+            handshake(port, peer, slot);
         }
     }
     return true;
 }
 
-bool Backups::admits(const RecoveryPort& port, const Packet& packet)
+bool DiskBackups::admitMessage(const RecoveryPort& port, const Packet& packet)
 {
-    greet(port, packet.from, packet.to);
+    handshake(port, packet.from, packet.to);
     if (ignores(packet.to, packet.from)) {
         return false;
     }
-    hearRecords(port, packet.from, packet.to);
-    if (std::ranges::none_of(m_swaps, [](const Swap& each) { return each.saved != EventId{}; })) {
+    updateRecordCount(port, packet.from, packet.to);
+    if (std::ranges::none_of(m_swaps, [](const DiskSwap& each) { return each.saved != EventId{}; })) {
         return true; // The contradiction would be the protocol's own, which people want to watch.
     }
     const auto index =
         node::rescueOf(port.protocol()).contradicted(port.nodeOf(packet.to), *packet.payload);
     if (index != 0) {
-        stop(port, packet.to,
+        stopMember(port, packet.to,
              fmt::format("it is ahead of its leader {}, which lacks the committed entry {}",
                          port.nameOf(port.idOf(packet.from)), index));
     }
     return index == 0;
 }
 
-void Backups::report(const MemberView& view)
+void DiskBackups::sendDueReports(const MemberView& view)
 {
     if (view.now() < m_nextReports) {
         return;
@@ -189,13 +189,13 @@ void Backups::report(const MemberView& view)
         for (Slot to = 0; to < m_members.size(); ++to) {
             if (view.processRuns(from) && view.processRuns(to) && areConnected(view, from, to)
                 && !ignores(to, from)) {
-                hearRecords(view, from, to);
+                updateRecordCount(view, from, to);
             }
         }
     }
 }
 
-void Backups::connect(const RecoveryPort& port, bool afterAct)
+void DiskBackups::exchangeUpdates(const RecoveryPort& port, bool afterAct)
 {
     m_hasUpdates = m_hasUpdates || afterAct;
     while (std::exchange(m_hasUpdates, false)) {
@@ -203,7 +203,7 @@ void Backups::connect(const RecoveryPort& port, bool afterAct)
             for (Slot to = 0; to < m_members.size(); ++to) {
                 if (port.processRuns(from) && port.processRuns(to)
                     && areConnected(port, from, to)) {
-                    greet(port, from, to);
+                    handshake(port, from, to);
                 } else if (port.lifeOf(from) != trace::Life::Paused
                            && port.lifeOf(to) != trace::Life::Paused) {
                     disconnect(from, to);
@@ -214,39 +214,39 @@ void Backups::connect(const RecoveryPort& port, bool afterAct)
 }
 
 /// The receiver tells the others what it has last heard of the sender.
-void Backups::disconnect(Slot from, Slot to)
+void DiskBackups::disconnect(Slot from, Slot to)
 {
-    if (std::exchange(m_members[to].links[from].heard, 0) != 0) {
+    if (std::exchange(m_members[to].links[from].checkedVersion, 0) != 0) {
         m_members[to].version = ++m_lastNumber;
         m_hasUpdates = true;
     }
 }
 
 /// The greeting of a connection and its first report, or a report with news.
-void Backups::greet(const RecoveryPort& port, Slot from, Slot to)
+void DiskBackups::handshake(const RecoveryPort& port, Slot from, Slot to)
 {
     auto& link = m_members[to].links[from];
-    if (link.heard == m_members[from].version) {
+    if (link.checkedVersion == m_members[from].version) {
         return;
     }
     if (auto why = refusalOf(port, from, to); !why.empty()) {
         link.isIgnored = true;
         if (port.processRuns(from)) {
-            stop(port, from, std::move(why));
+            stopMember(port, from, std::move(why));
         }
         return;
     }
-    link.heard = m_members[from].version;
-    const auto forked = learn(port, from, to);
+    link.checkedVersion = m_members[from].version;
+    const auto forked = mergeKnowledge(port, from, to);
     if (!std::exchange(link.isIgnored, forked != NodeId{}) && forked) {
-        port.note(to, causeFor(port.slotOf(forked)),
+        port.recordNote(to, causeFor(port.slotOf(forked)),
                   fmt::format("ignores {}, which has worked with another copy of the disk of {}",
                               port.nameOf(port.idOf(from)), port.nameOf(forked)));
     }
 }
 
 /// Returns the member of whose disk the two know different histories.
-NodeId Backups::learn(const MemberView& view, Slot from, Slot to)
+NodeId DiskBackups::mergeKnowledge(const MemberView& view, Slot from, Slot to)
 {
     auto& receiver = m_members[to];
     if (m_comparesCounts) {
@@ -265,7 +265,7 @@ NodeId Backups::learn(const MemberView& view, Slot from, Slot to)
     return heard.forked;
 }
 
-void Backups::hearRecords(const MemberView& view, Slot from, Slot to)
+void DiskBackups::updateRecordCount(const MemberView& view, Slot from, Slot to)
 {
     const auto boot = m_members[from].stored.guard.ownAncestry().boots.back().id;
     auto& stored = m_members[to].stored;
@@ -277,15 +277,15 @@ void Backups::hearRecords(const MemberView& view, Slot from, Slot to)
 }
 
 /// The member marks its disk, and its process ends.
-void Backups::stop(const RecoveryPort& port, Slot slot, std::string why)
+void DiskBackups::stopMember(const RecoveryPort& port, Slot slot, std::string why)
 {
-    const auto note = port.note(slot, causeFor(slot), "marks its disk, and stops: " + why);
-    m_members[slot].stored.mark = std::move(why);
+    const auto note = port.recordNote(slot, causeFor(slot), "marks its disk, and stops: " + why);
+    m_members[slot].stored.whyMustNotStart = std::move(why);
     port.exitProcess(slot, note);
 }
 
 /// Empty if `to` accepts the disk of `from`.
-std::string Backups::refusalOf(const MemberView& view, Slot from, Slot to) const
+std::string DiskBackups::refusalOf(const MemberView& view, Slot from, Slot to) const
 {
     const auto name = view.nameOf(view.idOf(from));
     const auto& checker = m_members[to].stored;
@@ -300,26 +300,26 @@ std::string Backups::refusalOf(const MemberView& view, Slot from, Slot to) const
 }
 
 /// The newest act that has swapped this member's disk, or else any disk.
-EventId Backups::causeFor(Slot member) const
+EventId DiskBackups::causeFor(Slot member) const
 {
     const auto own = std::find_if(m_swaps.rbegin(), m_swaps.rend(),
-                                  [&](const Swap& each) { return each.member == member; });
+                                  [&](const DiskSwap& each) { return each.member == member; });
     return own != m_swaps.rend() ? own->act : m_swaps.empty() ? EventId{} : m_swaps.back().act;
 }
 
-faults::disk_guard::LegacyDiskCounters Backups::countsOf(Slot member) const
+faults::disk_guard::LegacyDiskCounters DiskBackups::countsOf(Slot member) const
 {
     const auto& own = m_members[member].stored.guard.ownAncestry();
     return {std::to_string(own.disk), own.disk, own.bootCount(), own.boots.back().id,
             own.boots.back().records};
 }
 
-std::uint64_t Backups::recordsOf(const MemberView& view, Slot member) const
+std::uint64_t DiskBackups::recordsOf(const MemberView& view, Slot member) const
 {
     return view.storageOf(member).durable() - m_members[member].skipped;
 }
 
-bool Backups::areConnected(const MemberView& view, Slot one, Slot other)
+bool DiskBackups::areConnected(const MemberView& view, Slot one, Slot other)
 {
     return one != other && !view.isCut(one, other) && !view.isCut(other, one);
 }

@@ -18,33 +18,33 @@ namespace lightcone::sim {
 
 class MemberView;
 class RecoveryPort;
-class World;
+class Simulation;
 
 /// Part of DiskRecovery: the saved copies of disks, and each member's guard against them. It begins
 /// with the first copy, because no earlier moment can come back.
-class Backups
+class DiskBackups
 {
 public:
-    explicit Backups(const MemberView&);
-    [[nodiscard]] std::unique_ptr<Backups> clone() const;
+    explicit DiskBackups(const MemberView&);
+    [[nodiscard]] std::unique_ptr<DiskBackups> clone() const;
 
     /// A disk was restored or replaced.
-    struct Swap
+    struct DiskSwap
     {
         EventId act{};
         Slot member = 0;
         EventId saved{}; ///< the act that saved the copy; none: the disk is empty
-        Shared<node::Disk> lost{};
-        std::vector<Shared<node::Disk>> after{}; ///< of all members
+        CopyOnWrite<node::Disk> lost{};
+        std::vector<CopyOnWrite<node::Disk>> after{}; ///< of all members
     };
-    [[nodiscard]] const std::vector<Swap>& swaps() const { return m_swaps; }
+    [[nodiscard]] const std::vector<DiskSwap>& swaps() const { return m_swaps; }
 
     [[nodiscard]] bool hasCopy(Slot member) const { return m_members[member].copy.has_value(); }
 
     /// Why the member must not start on its disk; empty if it may.
-    [[nodiscard]] const std::string& markOf(Slot member) const
+    [[nodiscard]] const std::string& whyMustNotStart(Slot member) const
     {
-        return m_members[member].stored.mark;
+        return m_members[member].stored.whyMustNotStart;
     }
     [[nodiscard]] bool ignores(Slot member, Slot peer) const
     {
@@ -58,10 +58,10 @@ public:
     }
 
     /// Whether a member would refuse or ignore another if all were started now and could meet.
-    [[nodiscard]] bool wouldRaiseAlarm(const World&) const;
+    [[nodiscard]] bool wouldRaiseAlarm(const Simulation&) const;
 
     /// Precedes the end of a sync.
-    void keepDiscarded(const MemberView&, Slot);
+    void recordDiscardedWrites(const MemberView&, Slot);
 
     /// The copy includes the member's recovery state.
     void save(const RecoveryPort&, Slot, EventId act, RecoveryState);
@@ -73,52 +73,52 @@ public:
     void replace(const RecoveryPort&, Slot, EventId act);
 
     /// The member's process starts. False if a peer refuses it at once; it then stays crashed.
-    bool start(const RecoveryPort&, Slot);
+    bool admitStart(const RecoveryPort&, Slot);
 
     /// Whether this message between two members counts. Its sender or receiver may be stopped.
-    bool admits(const RecoveryPort&, const Packet&);
+    bool admitMessage(const RecoveryPort&, const Packet&);
 
     /// Precedes each step and act: the regular reports, if they are due.
-    void report(const MemberView&);
+    void sendDueReports(const MemberView&);
 
     /// Follows each step and act: members that can reach each other tell their news.
-    void connect(const RecoveryPort&, bool afterAct);
+    void exchangeUpdates(const RecoveryPort&, bool afterAct);
 
 private:
     /// What a data directory has beside the protocol's data.
-    struct Stored
+    struct GuardData
     {
         faults::disk_guard::AncestryGuard guard;
         std::map<Slot, faults::disk_guard::LegacyDiskCounters>
             counts{}; ///< only with the guard of releases up to 0.5
-        std::string mark{};
+        std::string whyMustNotStart{};
         node::DiscardedWrites discarded{};
     };
 
-    struct Copy
+    struct SavedDisk
     {
         EventId act;
         Instant at;
-        Shared<node::Disk> disk;
+        CopyOnWrite<node::Disk> disk;
         std::uint64_t records;
-        Stored stored;
+        GuardData stored;
         RecoveryState recovery;
     };
 
     /// From a peer to a member.
-    struct Link
+    struct PeerLink
     {
-        std::uint64_t heard = 0; ///< the peer's Member::version that was judged last
+        std::uint64_t checkedVersion = 0; ///< the peer's Member::version that was judged last
         bool isIgnored = false;
     };
 
-    struct Member
+    struct MemberState
     {
-        Stored stored;
-        std::vector<Link> links;
+        GuardData stored;
+        std::vector<PeerLink> links;
         std::uint64_t version = 0; ///< changes when it has news for its peers
         std::uint64_t skipped = 0; ///< what Storage::durable() counts beyond this disk's records
-        std::optional<Copy> copy{};
+        std::optional<SavedDisk> copy{};
     };
 
     [[nodiscard]] static bool areConnected(const MemberView&, Slot, Slot);
@@ -128,16 +128,16 @@ private:
     [[nodiscard]] EventId causeFor(Slot) const;
 
     void boot(const MemberView&, Slot, std::int64_t disk);
-    void swap(const RecoveryPort&, Slot, EventId act, EventId saved, Shared<node::Disk>);
-    void greet(const RecoveryPort&, Slot from, Slot to);
+    void swapDisk(const RecoveryPort&, Slot, EventId act, EventId saved, CopyOnWrite<node::Disk>);
+    void handshake(const RecoveryPort&, Slot from, Slot to);
     void disconnect(Slot from, Slot to);
-    NodeId learn(const MemberView&, Slot from, Slot to);
-    void hearRecords(const MemberView&, Slot from, Slot to);
-    void stop(const RecoveryPort&, Slot, std::string why);
+    NodeId mergeKnowledge(const MemberView&, Slot from, Slot to);
+    void updateRecordCount(const MemberView&, Slot from, Slot to);
+    void stopMember(const RecoveryPort&, Slot, std::string why);
 
     bool m_comparesCounts;
-    std::vector<Member> m_members;
-    std::vector<Swap> m_swaps;
+    std::vector<MemberState> m_members;
+    std::vector<DiskSwap> m_swaps;
     std::uint64_t m_lastNumber = 0; ///< of boots, versions and disks
     Instant m_nextReports;
     bool m_hasUpdates = false;

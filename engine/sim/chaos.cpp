@@ -10,7 +10,7 @@ namespace {
 
 /// The members to which this action can be applied.
 template <class Act>
-std::vector<NodeId> those(const World& world)
+std::vector<NodeId> those(const Simulation& world)
 {
     std::vector<NodeId> nodes;
     for (const auto& member : world.setup()->members) {
@@ -23,21 +23,21 @@ std::vector<NodeId> those(const World& world)
 
 } // namespace
 
-Chaos::Chaos(const ChaosSettings& settings, Dice dice, Instant begin)
+FaultGenerator::FaultGenerator(const ChaosSettings& settings, Dice dice, Instant begin)
     : m_settings(settings)
     , m_dice(dice)
     , m_due(begin + m_dice.exponential(settings.gap))
 {
 }
 
-Action Chaos::strike(const World& world)
+Action FaultGenerator::nextFault(const Simulation& world)
 {
-    std::vector<Choice> choices;
-    offerLives(world, choices);
-    offerLinks(world, choices);
-    offerNetwork(choices);
-    offerDelays(world, choices);
-    offerMachines(world, choices);
+    std::vector<WeightedAction> choices;
+    addProcessFaults(world, choices);
+    addLinkFaults(world, choices);
+    addNetworkFaults(choices);
+    addDelayFaults(world, choices);
+    addMachineFaults(world, choices);
     m_due += m_dice.exponential(m_settings.gap);
     std::uint64_t weights = 0;
     for (const auto& choice : choices) {
@@ -53,7 +53,7 @@ Action Chaos::strike(const World& world)
     checkFailed("a choice within the weights", BOOST_CURRENT_LOCATION);
 }
 
-std::vector<Action> Chaos::healing(const World& world)
+std::vector<Action> FaultGenerator::repairActions(const Simulation& world)
 {
     std::vector<Action> acts{HealAll{}, ResetNetwork{}, ClearRules{}};
     for (const auto& member : world.setup()->members) {
@@ -69,7 +69,7 @@ std::vector<Action> Chaos::healing(const World& world)
     return acts;
 }
 
-void Chaos::offerLives(const World& world, std::vector<Choice>& choices)
+void FaultGenerator::addProcessFaults(const Simulation& world, std::vector<WeightedAction>& choices)
 {
     const auto offer = [&]<class Act>(Act, std::uint32_t weight) {
         const auto nodes = those<Act>(world);
@@ -87,10 +87,10 @@ void Chaos::offerLives(const World& world, std::vector<Choice>& choices)
     offer(Resume{}, 6);
 }
 
-void Chaos::offerLinks(const World& world, std::vector<Choice>& choices)
+void FaultGenerator::addLinkFaults(const Simulation& world, std::vector<WeightedAction>& choices)
 {
-    const auto from = anyMember(world);
-    const auto to = anyMember(world);
+    const auto from = randomMember(world);
+    const auto to = randomMember(world);
     const auto direction = m_dice.chance(0.5) ? trace::Direction::OneWay : trace::Direction::Both;
     if (m_settings.cuts && from != to) {
         choices.push_back({4, Cut{from, to, direction}});
@@ -99,8 +99,8 @@ void Chaos::offerLinks(const World& world, std::vector<Choice>& choices)
         choices.push_back({2, Rejoin{from}});
     }
     if (m_settings.closes && from != to) {
-        choices.push_back({3, Close{from, to, direction}});
-        choices.push_back({1, Close{from}});
+        choices.push_back({3, CloseConnection{from, to, direction}});
+        choices.push_back({1, CloseConnection{from}});
     }
     if (m_settings.bandwidths && from != to) {
         const LinkChange narrow{.bandwidth = m_settings.leastBandwidth << m_dice.below(8)};
@@ -108,12 +108,12 @@ void Chaos::offerLinks(const World& world, std::vector<Choice>& choices)
         choices.push_back({1, ChangeNetwork{narrow}});
     }
     if (m_settings.partitions) {
-        choices.push_back({2, Partition{anyGroups(world)}});
+        choices.push_back({2, Partition{randomGroups(world)}});
     }
     choices.push_back({4, HealAll{}});
 }
 
-void Chaos::offerNetwork(std::vector<Choice>& choices)
+void FaultGenerator::addNetworkFaults(std::vector<WeightedAction>& choices)
 {
     LinkChange change;
     if (m_settings.losses && m_dice.chance(0.5)) {
@@ -140,7 +140,7 @@ void Chaos::offerNetwork(std::vector<Choice>& choices)
 
 // An ordered link hides bugs in how a protocol handles stale messages. So a few messages of one
 // type are delayed while all later messages overtake them.
-void Chaos::offerDelays(const World& world, std::vector<Choice>& choices)
+void FaultGenerator::addDelayFaults(const Simulation& world, std::vector<WeightedAction>& choices)
 {
     if (!m_settings.delays) {
         return;
@@ -153,10 +153,10 @@ void Chaos::offerDelays(const World& world, std::vector<Choice>& choices)
         rule.message = types[m_dice.below(types.size())].name;
     }
     if (m_dice.chance(0.5)) {
-        rule.from = anyMember(world);
+        rule.from = randomMember(world);
     }
     if (m_dice.chance(0.5)) {
-        rule.to = anyMember(world);
+        rule.to = randomMember(world);
     }
     rule.chance = m_dice.chance(0.5) ? 1 : 0.2;
     rule.delay = m_dice.between(Duration::zero(), m_settings.mostDelay);
@@ -165,9 +165,9 @@ void Chaos::offerDelays(const World& world, std::vector<Choice>& choices)
     choices.push_back({1, ClearRules{}});
 }
 
-void Chaos::offerMachines(const World& world, std::vector<Choice>& choices)
+void FaultGenerator::addMachineFaults(const Simulation& world, std::vector<WeightedAction>& choices)
 {
-    const auto node = anyMember(world);
+    const auto node = randomMember(world);
     if (m_settings.clocks) {
         const auto rate = 1 + (2 * m_dice.unit() - 1) * m_settings.mostDrift;
         const auto skew = m_dice.between(-m_settings.mostSkew, m_settings.mostSkew);
@@ -189,13 +189,13 @@ void Chaos::offerMachines(const World& world, std::vector<Choice>& choices)
     choices.push_back({3, SetDisk{node, {}}});
 }
 
-NodeId Chaos::anyMember(const World& world)
+NodeId FaultGenerator::randomMember(const Simulation& world)
 {
     const auto& members = world.setup()->members;
     return members[m_dice.below(members.size())].id;
 }
 
-std::vector<std::vector<NodeId>> Chaos::anyGroups(const World& world)
+std::vector<std::vector<NodeId>> FaultGenerator::randomGroups(const Simulation& world)
 {
     std::vector<std::vector<NodeId>> groups(2 + m_dice.below(2));
     for (const auto& member : world.setup()->members) {

@@ -52,34 +52,34 @@ BOOST_DESCRIBE_STRUCT(ChaosSettings, (),
 
 /// Generates random faults for one world; the same dice give the same faults. It only proposes
 /// possible actions: the caller applies them and calls again when due() is reached.
-class Chaos
+class FaultGenerator
 {
 public:
-    Chaos(const ChaosSettings&, Dice, Instant begin);
+    FaultGenerator(const ChaosSettings&, Dice, Instant begin);
 
     /// The time of the next fault.
     [[nodiscard]] Instant due() const { return m_due; }
 
     /// The next fault. Also draws the time of the one after it.
-    Action strike(const World&);
+    Action nextFault(const Simulation&);
 
     /// The actions that restart all members, heal all links and repair all clocks and disks.
-    [[nodiscard]] static std::vector<Action> healing(const World&);
+    [[nodiscard]] static std::vector<Action> repairActions(const Simulation&);
 
 private:
-    struct Choice
+    struct WeightedAction
     {
         std::uint32_t weight;
         Action action;
     };
 
-    void offerLives(const World&, std::vector<Choice>&);
-    void offerLinks(const World&, std::vector<Choice>&);
-    void offerNetwork(std::vector<Choice>&);
-    void offerDelays(const World&, std::vector<Choice>&);
-    void offerMachines(const World&, std::vector<Choice>&);
-    [[nodiscard]] NodeId anyMember(const World&);
-    [[nodiscard]] std::vector<std::vector<NodeId>> anyGroups(const World&);
+    void addProcessFaults(const Simulation&, std::vector<WeightedAction>&);
+    void addLinkFaults(const Simulation&, std::vector<WeightedAction>&);
+    void addNetworkFaults(std::vector<WeightedAction>&);
+    void addDelayFaults(const Simulation&, std::vector<WeightedAction>&);
+    void addMachineFaults(const Simulation&, std::vector<WeightedAction>&);
+    [[nodiscard]] NodeId randomMember(const Simulation&);
+    [[nodiscard]] std::vector<std::vector<NodeId>> randomGroups(const Simulation&);
 
     ChaosSettings m_settings;
     Dice m_dice;

@@ -71,7 +71,7 @@ std::optional<Slot> Clients::find(NodeId id) const
         : std::nullopt;
 }
 
-std::optional<Slot> Clients::findKnownAs(NodeId knownAs) const
+std::optional<Slot> Clients::findByIdAtNodes(NodeId knownAs) const
 {
     const auto slot = find(clientId((knownAs.value - firstClient) % node::Client::idStride));
     return slot && knownAs <= at(*slot).client.knownAs() ? slot : std::nullopt;
@@ -79,7 +79,7 @@ std::optional<Slot> Clients::findKnownAs(NodeId knownAs) const
 
 bool Clients::wasDone(RequestId request) const
 {
-    const auto slot = isClient(request.client) ? findKnownAs(request.client) : std::nullopt;
+    const auto slot = isClient(request.client) ? findByIdAtNodes(request.client) : std::nullopt;
     if (!slot) {
         return false;
     }
@@ -107,13 +107,13 @@ bool Clients::hasClosedLoop() const
 void Clients::submit(const ClientPort& port, Slot slot, node::PayloadPtr body, NodeId to,
                      EventId cause)
 {
-    edit(slot).client.submit(port.now(), std::move(body), to, cause, m_effects);
+    mutableAt(slot).client.submit(port.now(), std::move(body), to, cause, m_effects);
     advance(port, slot);
 }
 
 void Clients::onReply(const ClientPort& port, const Packet& reply, NodeId from, EventId delivery)
 {
-    auto& state = edit(reply.to);
+    auto& state = mutableAt(reply.to);
     state.cause = delivery;
     state.client.onReply(port.now(), from, reply.requestAtNodes(), reply.answer, reply.payload,
                          m_effects);
@@ -122,12 +122,12 @@ void Clients::onReply(const ClientPort& port, const Packet& reply, NodeId from, 
 
 void Clients::onDuplicated(const Packet& request)
 {
-    edit(request.from).client.onDuplicated(request.requestAtNodes());
+    mutableAt(request.from).client.onDuplicated(request.requestAtNodes());
 }
 
 void Clients::wake(const ClientPort& port, Slot slot)
 {
-    auto& state = edit(slot);
+    auto& state = mutableAt(slot);
     state.alarm.disarm();
     if (state.client.due()) {
         state.client.onDue(port.now(), m_effects);
@@ -137,13 +137,13 @@ void Clients::wake(const ClientPort& port, Slot slot)
 
 void Clients::onAlarm(const ClientPort& port, Slot slot)
 {
-    edit(slot).alarm.lineOrder = 0;
+    mutableAt(slot).alarm.entryOrder = 0;
     wake(port, slot);
 }
 
 void Clients::setClosedLoop(const ClientPort& port, Slot slot, ClosedLoop loop)
 {
-    edit(slot).loop = std::move(loop);
+    mutableAt(slot).loop = std::move(loop);
     advance(port, slot);
 }
 
@@ -165,7 +165,7 @@ void Clients::reseed(std::uint64_t seed)
 /// An operation that an open loop has queued comes before the client's closed loop.
 void Clients::advance(const ClientPort& port, Slot slot)
 {
-    auto& state = edit(slot);
+    auto& state = mutableAt(slot);
     performEffects(port, slot);
     if (auto queued = state.client.due() ? std::nullopt : port.takeQueuedOperation(slot)) {
         state.client.submit(port.now(), std::move(queued->body), {}, queued->cause, m_effects);
@@ -179,7 +179,7 @@ void Clients::advance(const ClientPort& port, Slot slot)
     if (!due) {
         state.alarm.disarm();
     } else if (!state.alarm.armed() || state.alarm.due != *due) {
-        port.setAlarm(state.alarm, *due, DueKind::Client, slot);
+        port.setAlarm(state.alarm, *due, EntryKind::Client, slot);
     }
 }
 
@@ -200,7 +200,7 @@ std::optional<Instant> Clients::advanceClosedLoop(SimulatedClient& state, Instan
 
 void Clients::performEffects(const ClientPort& port, Slot slot)
 {
-    auto& state = edit(slot);
+    auto& state = mutableAt(slot);
     const auto self = state.client.self();
     const auto now = port.now();
     for (auto& effect : m_effects) {
@@ -218,7 +218,7 @@ void Clients::performEffects(const ClientPort& port, Slot slot)
             packet.from = slot;
             packet.to = port.slotOf(transmit->to);
             packet.channel = trace::Channel::Request;
-            packet.knownAs = transmit->request.client;
+            packet.clientIdAtNodes = transmit->request.client;
             packet.request = {self, transmit->request.sequence};
             packet.payload = std::move(transmit->body);
             packet.timeLeft = state.client.timeLeft(now);

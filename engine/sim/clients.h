@@ -57,7 +57,7 @@ public:
     [[nodiscard]] std::optional<Slot> find(NodeId) const;
 
     /// The client that the nodes know or knew by this id; nothing for a client of real nodes.
-    [[nodiscard]] std::optional<Slot> findKnownAs(NodeId) const;
+    [[nodiscard]] std::optional<Slot> findByIdAtNodes(NodeId) const;
 
     /// Whether a client has learned that this operation is done. The id is as the nodes know it.
     [[nodiscard]] bool wasDone(RequestId) const;
@@ -79,7 +79,7 @@ public:
     void wake(const ClientPort&, Slot);
 
     /// Agenda::confirmTop() for the client's alarm.
-    bool confirmTop(Agenda& agenda, Slot slot) { return agenda.confirmTop(edit(slot).alarm); }
+    bool validateTop(EventQueue& agenda, Slot slot) { return agenda.validateTop(mutableAt(slot).alarm); }
 
     /// The entry of the client's alarm has been taken from the agenda.
     void onAlarm(const ClientPort&, Slot);
@@ -90,10 +90,10 @@ public:
     void reseed(std::uint64_t seed);
 
     /// Overwrites a client with a state that at() has returned. For SiteRunner.
-    void install(Slot slot, const SimulatedClient& state) { edit(slot) = state; }
+    void restoreState(Slot slot, const SimulatedClient& state) { mutableAt(slot) = state; }
 
 private:
-    SimulatedClient& edit(Slot slot) { return m_clients[slot - m_firstSlot]; }
+    SimulatedClient& mutableAt(Slot slot) { return m_clients[slot - m_firstSlot]; }
     void advance(const ClientPort&, Slot);
     std::optional<Instant> advanceClosedLoop(SimulatedClient&, Instant now);
     void performEffects(const ClientPort&, Slot);

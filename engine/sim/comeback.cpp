@@ -14,7 +14,7 @@ RejoiningMember::RejoiningMember(Duration declared)
 
 RejoiningMember::~RejoiningMember() = default;
 
-bool RejoiningMember::canFollow(const node::Rescue& rescue)
+bool RejoiningMember::supportsRules(const node::Rescue& rescue)
 {
     const node::Positions none;
     const node::Arrival arrival{false, {}, &none};
@@ -41,8 +41,8 @@ std::unique_ptr<RejoiningMember> RejoiningMember::clone() const
 
 void RejoiningMember::start(const node::Rescue& rescue, std::unique_ptr<node::Node> onDisk)
 {
-    stage = Stage::Waits;
-    stored = Shared<node::Node>(std::move(onDisk));
+    stage = Stage::Waiting;
+    stored = CopyOnWrite<node::Node>(std::move(onDisk));
     waitsFor.clear();
     caughtUpAt.reset();
     m_peers->byNode.clear();

@@ -24,9 +24,9 @@ class RejoiningMember
 public:
     enum class Stage : std::uint8_t {
         Stopped, ///< its process does not run
-        Waits, ///< its process runs, and hears its peers; the node has not booted
-        Boots, ///< the same, and its boot is on the agenda
-        CatchesUp,
+        Waiting, ///< its process runs, and hears its peers; the node has not booted
+        Booting, ///< the same, and its boot is on the agenda
+        CatchingUp,
     };
 
     /// `declared` is as in node::Arrival.
@@ -36,7 +36,7 @@ public:
     ~RejoiningMember();
 
     /// Whether worlds can be copied while a node follows these rules.
-    [[nodiscard]] static bool canFollow(const node::Rescue&);
+    [[nodiscard]] static bool supportsRules(const node::Rescue&);
 
     [[nodiscard]] std::unique_ptr<RejoiningMember> clone() const;
 
@@ -46,11 +46,11 @@ public:
     /// nullptr before start(), and if the node takes part at once.
     [[nodiscard]] const node::Rejoin* rules() const { return m_rules.get(); }
     [[nodiscard]] node::Rejoin* rules() { return m_rules.get(); }
-    [[nodiscard]] node::Positions& peers() { return *m_peers; }
+    [[nodiscard]] node::Positions& peerPositions() { return *m_peers; }
 
     Stage stage = Stage::Stopped;
     bool isBlank = true; ///< it has never been allowed to boot on this disk
-    Shared<node::Node> stored{}; ///< the node as it would boot
+    CopyOnWrite<node::Node> stored{}; ///< the node as it would boot
     std::vector<NodeId> waitsFor{}; ///< as its newest note says
     EventId cause{}; ///< of its next note, or of its boot
     std::uint64_t order = 0; ///< of its boot on the agenda

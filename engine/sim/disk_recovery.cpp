@@ -28,7 +28,7 @@ Duration declaredAfter(std::uint32_t boots)
 
 } // namespace
 
-const Backups* DiskRecovery::backups() const
+const DiskBackups* DiskRecovery::backups() const
 {
     return m_backups.get();
 }
@@ -39,12 +39,12 @@ bool DiskRecovery::waitsToBoot(Slot member) const
         return false;
     }
     const auto stage = m_members[member].rejoin->stage;
-    return stage == RejoiningMember::Stage::Waits || stage == RejoiningMember::Stage::Boots;
+    return stage == RejoiningMember::Stage::Waiting || stage == RejoiningMember::Stage::Booting;
 }
 
 std::optional<std::uint64_t> DiskRecovery::scheduledBoot(Slot member) const
 {
-    return isRejoining(member) && m_members[member].rejoin->stage == RejoiningMember::Stage::Boots
+    return isRejoining(member) && m_members[member].rejoin->stage == RejoiningMember::Stage::Booting
         ? std::optional(m_members[member].rejoin->order)
         : std::nullopt;
 }
@@ -53,15 +53,15 @@ void DiskRecovery::replaceDisk(const RecoveryPort& port, Slot member, EventId ac
 {
     const bool ran = stopForSwap(port, member, act);
     const auto before = port.lastEvent();
-    port.note(member, act, "loses its disk, and gets an empty one");
+    port.recordNote(member, act, "loses its disk, and gets an empty one");
     if (m_backups) {
-        m_backups.own().replace(port, member, act);
+        m_backups.detach().replace(port, member, act);
     }
     port.installDisk(member, port.protocol().makeDisk());
     const auto id = port.idOf(member);
     const auto boots = port.bootCountOf(member);
     m_members.resize(port.memberCount());
-    m_members[member].rejoin = Shared<RejoiningMember>(std::make_unique<RejoiningMember>(declaredAfter(boots)));
+    m_members[member].rejoin = CopyOnWrite<RejoiningMember>(std::make_unique<RejoiningMember>(declaredAfter(boots)));
     m_members[member].notices = {{id, boots, act, before, true}};
     addReplaced(id);
     if (ran) {
@@ -72,15 +72,15 @@ void DiskRecovery::replaceDisk(const RecoveryPort& port, Slot member, EventId ac
 void DiskRecovery::saveDisk(const RecoveryPort& port, Slot member, EventId act)
 {
     if (!m_backups) {
-        m_backups = Shared<Backups>(std::make_unique<Backups>(port));
+        m_backups = CopyOnWrite<DiskBackups>(std::make_unique<DiskBackups>(port));
     }
-    m_backups.own().save(port, member, act, stateOf(member));
+    m_backups.detach().save(port, member, act, stateOf(member));
 }
 
 bool DiskRecovery::restoreDisk(const RecoveryPort& port, Slot member, EventId act)
 {
     const bool ran = stopForSwap(port, member, act);
-    install(member, m_backups.own().restore(port, member, act));
+    restoreState(member, m_backups.detach().restore(port, member, act));
     onStopped(member); // the copy may be from a time when the member's process ran
     addReplaced(port.idOf(member));
     return ran;
@@ -106,7 +106,7 @@ void DiskRecovery::addReplaced(NodeId id)
 /// The rules assume that the new process has new connections, on which no old message arrives.
 void DiskRecovery::startRejoin(const RecoveryPort& port, Slot member, EventId cause)
 {
-    if (m_backups && !m_backups.own().start(port, member)) {
+    if (m_backups && !m_backups.detach().admitStart(port, member)) {
         return;
     }
     const auto& rescue = node::rescueOf(port.protocol());
@@ -115,13 +115,13 @@ void DiskRecovery::startRejoin(const RecoveryPort& port, Slot member, EventId ca
     port.discardUnsentIf([&](const Packet& packet) {
         return packet.to == member && rescue.isVote(*packet.payload);
     });
-    auto& rejoin = m_members[member].rejoin.own();
+    auto& rejoin = m_members[member].rejoin.detach();
     rejoin.cause = cause;
     rejoin.start(rescue,
                  node::nodeOnDisk(port.protocol(), port.idOf(member), port.setup(),
                                   port.storageOf(member).disk()));
-    hearPeers(port, member);
-    if (openDisk(port, member)) {
+    pollPeers(port, member);
+    if (prepareDiskForBoot(port, member)) {
         port.boot(member, rejoin.cause);
     }
 }
@@ -129,20 +129,20 @@ void DiskRecovery::startRejoin(const RecoveryPort& port, Slot member, EventId ca
 void DiskRecovery::cancelBoot(const RecoveryPort& port, Slot member, EventId act)
 {
     onStopped(member);
-    port.note(member, act, "is stopped before it has booted");
+    port.recordNote(member, act, "is stopped before it has booted");
 }
 
 void DiskRecovery::beforeStepOrAct(const MemberView& view)
 {
     if (m_backups) {
-        m_backups.own().report(view);
+        m_backups.detach().sendDueReports(view);
     }
 }
 
 void DiskRecovery::afterStep(const RecoveryPort& port)
 {
     if (m_backups) {
-        m_backups.own().connect(port, false);
+        m_backups.detach().exchangeUpdates(port, false);
     }
     advanceRejoins(port);
 }
@@ -150,7 +150,7 @@ void DiskRecovery::afterStep(const RecoveryPort& port)
 void DiskRecovery::afterAct(const RecoveryPort& port)
 {
     if (m_backups) {
-        m_backups.own().connect(port, true);
+        m_backups.detach().exchangeUpdates(port, true);
     }
     advanceRejoins(port);
 }
@@ -158,20 +158,20 @@ void DiskRecovery::afterAct(const RecoveryPort& port)
 bool DiskRecovery::admitBoot(const RecoveryPort& port, Slot member)
 {
     // The process of a rejoining member runs already, so startRejoin() has asked its peers.
-    return !m_backups || isRejoining(member) || m_backups.own().start(port, member);
+    return !m_backups || isRejoining(member) || m_backups.detach().admitStart(port, member);
 }
 
 void DiskRecovery::onBooted(Slot member)
 {
     if (isRejoining(member)) {
-        m_members[member].rejoin.own().stage = RejoiningMember::Stage::CatchesUp;
+        m_members[member].rejoin.detach().stage = RejoiningMember::Stage::CatchingUp;
     }
 }
 
 void DiskRecovery::onStopped(Slot member)
 {
     if (isRejoining(member)) {
-        m_members[member].rejoin.own().stage = RejoiningMember::Stage::Stopped;
+        m_members[member].rejoin.detach().stage = RejoiningMember::Stage::Stopped;
     }
 }
 
@@ -185,7 +185,7 @@ void DiskRecovery::beforeNodeStep(Slot member, NodeId id)
 void DiskRecovery::beforeSync(const MemberView& view, Slot member)
 {
     if (m_backups) {
-        m_backups.own().keepDiscarded(view, member);
+        m_backups.detach().recordDiscardedWrites(view, member);
     }
 }
 
@@ -197,7 +197,7 @@ bool DiskRecovery::admitMessage(const RecoveryPort& port, const Packet& packet)
             return false;
         }
     }
-    return !m_backups || packet.from == packet.to || m_backups.own().admits(port, packet);
+    return !m_backups || packet.from == packet.to || m_backups.detach().admitMessage(port, packet);
 }
 
 bool DiskRecovery::deliverNotices(const RecoveryPort& port, const Packet& packet,
@@ -207,7 +207,7 @@ bool DiskRecovery::deliverNotices(const RecoveryPort& port, const Packet& packet
         return false;
     }
     const auto member = packet.to;
-    passNotices(packet.from, member, packet.name, port.lastEvent());
+    passNotices(packet.from, member, packet.id, port.lastEvent());
     for (auto& notice : m_members[member].notices) {
         const auto timer = std::exchange(notice.isHandled, true)
             ? std::nullopt
@@ -217,7 +217,7 @@ bool DiskRecovery::deliverNotices(const RecoveryPort& port, const Packet& packet
         }
         port.deferDelivery(packetIndex);
         const auto text = fmt::format("learns that {} has a new disk", port.nameOf(notice.node));
-        port.fireTimer(member, *timer, port.note(member, notice.cause, text));
+        port.fireTimer(member, *timer, port.recordNote(member, notice.cause, text));
         return true;
     }
     return false;
@@ -233,7 +233,7 @@ bool DiskRecovery::maySend(const Packet& packet) const
 void DiskRecovery::afterMessage(Slot member, const node::Node& node, NodeId from,
                                 const node::Payload& message, const node::Effects& effects)
 {
-    m_members[member].rejoin.own().rules()->afterMessage(node, from, message, effects);
+    m_members[member].rejoin.detach().rules()->afterMessage(node, from, message, effects);
 }
 
 bool DiskRecovery::holdTimer(const RecoveryPort& port, Slot member, node::TimerId timer,
@@ -244,7 +244,7 @@ bool DiskRecovery::holdTimer(const RecoveryPort& port, Slot member, node::TimerI
     }
     const auto text = fmt::format("holds back its timer {} until it has caught up",
                                   port.protocol().card().timers.at(timer.kind));
-    port.armTimer(member, timer, heldTimerPause, port.note(member, cause, text));
+    port.armTimer(member, timer, heldTimerPause, port.recordNote(member, cause, text));
     return true;
 }
 
@@ -253,7 +253,7 @@ RecoveryState DiskRecovery::stateOf(Slot member) const
     return m_members.empty() ? RecoveryState{} : m_members[member];
 }
 
-void DiskRecovery::install(Slot member, const RecoveryState& state)
+void DiskRecovery::restoreState(Slot member, const RecoveryState& state)
 {
     if (m_members.empty()) {
         check(!state.rejoin && state.notices.empty(), "no recovery state before a replaced disk");
@@ -264,10 +264,10 @@ void DiskRecovery::install(Slot member, const RecoveryState& state)
 
 /// The rejoining member reads the position of each peer that it can hear, and the two exchange
 /// their notices.
-void DiskRecovery::hearPeers(const MemberView& view, Slot member)
+void DiskRecovery::pollPeers(const MemberView& view, Slot member)
 {
     const auto& rescue = node::rescueOf(view.protocol());
-    auto& heard = m_members[member].rejoin.own().peers().byNode;
+    auto& heard = m_members[member].rejoin.detach().peerPositions().byNode;
     const auto last = view.lastEvent();
     const EventId now(last.value + 1);
     for (Slot peer = 0; peer < m_members.size(); ++peer) {
@@ -303,9 +303,9 @@ void DiskRecovery::passNotices(Slot from, Slot to, EventId sent, EventId lastEve
 }
 
 /// Returns whether the node may boot. Its disk then has the writes that the rules ask for.
-bool DiskRecovery::openDisk(const RecoveryPort& port, Slot member)
+bool DiskRecovery::prepareDiskForBoot(const RecoveryPort& port, Slot member)
 {
-    auto& rejoin = m_members[member].rejoin.own();
+    auto& rejoin = m_members[member].rejoin.detach();
     auto* rules = rejoin.rules();
     const auto opening = rules != nullptr ? rules->open(*rejoin.stored) : node::Opening{};
     if (!opening.waitsFor.empty()) {
@@ -316,7 +316,7 @@ bool DiskRecovery::openDisk(const RecoveryPort& port, Slot member)
             }
             const auto what = opening.why.empty() ? "the data of " : opening.why + ": ";
             rejoin.cause =
-                port.note(member, rejoin.cause, "does not boot yet, and waits for " + what + peers);
+                port.recordNote(member, rejoin.cause, "does not boot yet, and waits for " + what + peers);
         }
         return false;
     }
@@ -341,12 +341,12 @@ void DiskRecovery::advanceRejoins(const RecoveryPort& port)
         if (!isRejoining(member) || !port.processRuns(member)) {
             continue;
         }
-        hearPeers(port, member);
-        auto& rejoin = m_members[member].rejoin.own();
-        if (rejoin.stage == RejoiningMember::Stage::CatchesUp) {
+        pollPeers(port, member);
+        auto& rejoin = m_members[member].rejoin.detach();
+        if (rejoin.stage == RejoiningMember::Stage::CatchingUp) {
             watchCatchUp(port, member);
-        } else if (rejoin.stage == RejoiningMember::Stage::Waits && openDisk(port, member)) {
-            rejoin.stage = RejoiningMember::Stage::Boots;
+        } else if (rejoin.stage == RejoiningMember::Stage::Waiting && prepareDiskForBoot(port, member)) {
+            rejoin.stage = RejoiningMember::Stage::Booting;
             rejoin.order = port.scheduleBoot(member);
         }
     }
@@ -356,7 +356,7 @@ void DiskRecovery::advanceRejoins(const RecoveryPort& port)
 void DiskRecovery::watchCatchUp(const RecoveryPort& port, Slot member)
 {
     auto& state = m_members[member];
-    auto& rejoin = state.rejoin.own();
+    auto& rejoin = state.rejoin.detach();
     if (rejoin.rules() == nullptr) {
         state.rejoin = {};
         return;
@@ -367,7 +367,7 @@ void DiskRecovery::watchCatchUp(const RecoveryPort& port, Slot member)
     }
     if (rejoin.caughtUpAt && storage.durable() >= *rejoin.caughtUpAt) {
         state.rejoin = {};
-        port.note(member, port.lastStepOf(member), std::string(trace::caughtUpNote));
+        port.recordNote(member, port.lastStepOf(member), std::string(trace::caughtUpNote));
     }
 }
 

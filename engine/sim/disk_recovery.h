@@ -14,7 +14,7 @@
 
 namespace lightcone::sim {
 
-class Backups;
+class DiskBackups;
 class MemberView;
 class RecoveryPort;
 
@@ -30,7 +30,7 @@ public:
     [[nodiscard]] bool isActive() const { return m_backups || !m_members.empty(); }
 
     /// The saved disks, and the guard against them. nullptr until a disk is saved.
-    [[nodiscard]] const Backups* backups() const;
+    [[nodiscard]] const DiskBackups* backups() const;
 
     /// False for the slot of a client.
     [[nodiscard]] bool isRejoining(Slot slot) const
@@ -105,20 +105,20 @@ public:
     [[nodiscard]] RecoveryState stateOf(Slot) const;
 
     /// Overwrites a member's state with one that stateOf() has returned earlier in this run.
-    void install(Slot, const RecoveryState&);
+    void restoreState(Slot, const RecoveryState&);
 
 private:
     bool stopForSwap(const RecoveryPort&, Slot, EventId act) const;
     void addReplaced(NodeId);
-    void hearPeers(const MemberView&, Slot);
+    void pollPeers(const MemberView&, Slot);
     void passNotices(Slot from, Slot to, EventId sent, EventId lastEvent);
-    bool openDisk(const RecoveryPort&, Slot);
+    bool prepareDiskForBoot(const RecoveryPort&, Slot);
     void advanceRejoins(const RecoveryPort&);
     void watchCatchUp(const RecoveryPort&, Slot);
 
     std::vector<RecoveryState> m_members; ///< by slot; empty until a disk is replaced
     std::vector<NodeId> m_replaced;
-    Shared<Backups> m_backups;
+    CopyOnWrite<DiskBackups> m_backups;
 };
 
 } // namespace lightcone::sim

@@ -14,7 +14,7 @@ class BusyTime
 {
 public:
     /// Replaces the work that was planned from now on.
-    void plan(Instant now, Instant from, Instant until)
+    void setBusyInterval(Instant now, Instant from, Instant until)
     {
         countUpTo(now);
         m_from = std::max(from, now);
@@ -22,7 +22,7 @@ public:
     }
 
     /// The busy time between the previous call and `end`.
-    Duration take(Instant end)
+    Duration takeBusyTime(Instant end)
     {
         countUpTo(end);
         return std::exchange(m_sum, {});
@@ -47,7 +47,7 @@ struct Processor
 {
     faults::network::CpuCondition condition{};
     Duration stepTime{};
-    std::deque<Due> queue{}; ///< it works on the first
+    std::deque<QueueEntry> queue{}; ///< it works on the first
     Instant freeSince{};
     std::uint64_t order = 0; ///< of the agenda entry for the end of that work; 0: none
     BusyTime busy{};

@@ -11,7 +11,7 @@ namespace lightcone::sim {
 namespace {
 
 /// Gives an action the names of its nodes. engine/faults/actions has the words.
-struct Writer
+struct ActionFormatter
 {
     using Verb = faults::actions::Verb;
 
@@ -32,10 +32,10 @@ struct Writer
     {
         return toText(faults::actions::MessageAction{verb, message, by});
     }
-    [[nodiscard]] std::string fire(NodeId node, std::string timer, When when,
+    [[nodiscard]] std::string fire(NodeId node, std::string timer, EventTiming when,
                                    std::uint64_t about = 0) const
     {
-        return toText(faults::actions::TimerAction{of(node), std::move(timer), about, when == When::Due});
+        return toText(faults::actions::TimerAction{of(node), std::move(timer), about, when == EventTiming::Due});
     }
 
     static std::vector<faults::actions::Setting> settings(const LinkChange& change)
@@ -85,7 +85,7 @@ struct Writer
     {
         return toText(faults::actions::Reseed{act.seed});
     }
-    std::string operator()(const OnRegion& act) const
+    std::string operator()(const RegionAction& act) const
     {
         const std::string between = isOneWay(act) ? " -> " : " ";
         return faults::actions::lineOf(act.verb,
@@ -180,7 +180,7 @@ struct Writer
     }
     std::string operator()(const DeliverMessage& act) const
     {
-        return onMessage(act.when == When::Now ? Verb::DeliverMessage : Verb::Pick, act.message);
+        return onMessage(act.when == EventTiming::Now ? Verb::DeliverMessage : Verb::Pick, act.message);
     }
     std::string operator()(const DropMessage& act) const
     {
@@ -205,7 +205,7 @@ struct Writer
     {
         return fire(act.client, "retry", act.when);
     }
-    std::string operator()(const Arrive& act) const
+    std::string operator()(const StartArrival& act) const
     {
         return fire(act.client, "arrival", act.when);
     }
@@ -220,12 +220,12 @@ struct Writer
 std::string toLine(const Action& action, const describe::NodeNames& names,
                    std::span<const std::string> timers)
 {
-    return std::visit(Writer{names, timers}, action);
+    return std::visit(ActionFormatter{names, timers}, action);
 }
 
 std::string toLine(const Rule& rule, const describe::NodeNames& names)
 {
-    return Writer{names, {}}(AddRule{rule});
+    return ActionFormatter{names, {}}(AddRule{rule});
 }
 
 } // namespace lightcone::sim

@@ -10,12 +10,12 @@
 
 namespace lightcone::sim {
 
-void Loads::start(const ClientPort& port, Clients& clients, const Load& load, EventId act)
+void LoadGenerator::start(const ClientPort& port, Clients& clients, const Load& load, EventId act)
 {
     const auto now = port.now();
     const LoadPlan plan{std::make_shared<const std::vector<node::PayloadPtr>>(load.bodies),
                         load.workload, load.interval,
-                        load.lasts == Duration::zero() ? Instant::max() : now + load.lasts, act};
+                        load.duration == Duration::zero() ? Instant::max() : now + load.duration, act};
     std::vector<Slot> slots;
     for (const auto client : load.clients) {
         slots.push_back(port.slotOf(client));
@@ -40,7 +40,7 @@ void Loads::start(const ClientPort& port, Clients& clients, const Load& load, Ev
     planArrival(port, m_openLoops.size() - 1, now);
 }
 
-void Loads::stopAll(const ClientPort& port, Clients& clients)
+void LoadGenerator::stopAll(const ClientPort& port, Clients& clients)
 {
     for (auto& loop : m_openLoops) {
         loop.alarm.disarm();
@@ -48,7 +48,7 @@ void Loads::stopAll(const ClientPort& port, Clients& clients)
     clients.stopClosedLoops(port);
 }
 
-void Loads::reseed(std::uint64_t seed)
+void LoadGenerator::reseed(std::uint64_t seed)
 {
     m_newSeed = seed;
     for (auto& loop : m_openLoops) {
@@ -56,14 +56,14 @@ void Loads::reseed(std::uint64_t seed)
     }
 }
 
-bool Loads::hasOpenLoop() const
+bool LoadGenerator::hasOpenLoop() const
 {
     return std::ranges::any_of(m_openLoops, [](const OpenLoop& each) {
         return each.alarm.armed() || !each.queue.empty();
     });
 }
 
-std::size_t Loads::queuedOperations() const
+std::size_t LoadGenerator::queuedOperations() const
 {
     std::size_t count = 0;
     for (const auto& loop : m_openLoops) {
@@ -72,7 +72,7 @@ std::size_t Loads::queuedOperations() const
     return count;
 }
 
-std::optional<LoadOperation> Loads::takeQueuedOperation(Slot client)
+std::optional<LoadOperation> LoadGenerator::takeQueuedOperation(Slot client)
 {
     for (auto& loop : m_openLoops) {
         if (!loop.queue.empty() && loop.includes(client)) {
@@ -84,7 +84,7 @@ std::optional<LoadOperation> Loads::takeQueuedOperation(Slot client)
     return std::nullopt;
 }
 
-std::optional<std::size_t> Loads::findOpenLoop(Slot client) const
+std::optional<std::size_t> LoadGenerator::findOpenLoop(Slot client) const
 {
     for (std::size_t index = 0; index < m_openLoops.size(); ++index) {
         if (m_openLoops[index].alarm.armed() && m_openLoops[index].includes(client)) {
@@ -94,14 +94,14 @@ std::optional<std::size_t> Loads::findOpenLoop(Slot client) const
     return std::nullopt;
 }
 
-Slot Loads::representativeOf(std::size_t index, const Clients& clients,
+Slot LoadGenerator::representativeOf(std::size_t index, const Clients& clients,
                              std::span<const trace::Region> regions) const
 {
     const auto& loop = m_openLoops[index];
     return loop.findFreeClient(clients, regions).value_or(loop.clients.front());
 }
 
-void Loads::arrive(const ClientPort& port, Clients& clients, std::size_t index)
+void LoadGenerator::startNextArrival(const ClientPort& port, Clients& clients, std::size_t index)
 {
     auto& loop = m_openLoops[index];
     planArrival(port, index, loop.alarm.due);
@@ -125,30 +125,30 @@ void Loads::arrive(const ClientPort& port, Clients& clients, std::size_t index)
     loop.queue.push_back({std::move(body), note});
 }
 
-void Loads::onAlarm(const ClientPort& port, Clients& clients, std::size_t index)
+void LoadGenerator::onAlarm(const ClientPort& port, Clients& clients, std::size_t index)
 {
-    m_openLoops[index].alarm.lineOrder = 0;
-    arrive(port, clients, index);
+    m_openLoops[index].alarm.entryOrder = 0;
+    startNextArrival(port, clients, index);
 }
 
 /// Plans the next operation of an open loop, relative to when the previous one was due.
-void Loads::planArrival(const ClientPort& port, std::size_t index, Instant since)
+void LoadGenerator::planArrival(const ClientPort& port, std::size_t index, Instant since)
 {
     auto& loop = m_openLoops[index];
     const auto interval = loop.plan.interval;
     const auto due = since + (loop.isPoisson ? loop.dice.exponential(interval) : interval);
     loop.alarm.disarm();
     if (due < loop.plan.until) {
-        port.setAlarm(loop.alarm, due, DueKind::Arrival, static_cast<std::uint32_t>(index));
+        port.setAlarm(loop.alarm, due, EntryKind::Arrival, static_cast<std::uint32_t>(index));
     }
 }
 
-bool Loads::OpenLoop::includes(Slot client) const
+bool LoadGenerator::OpenLoop::includes(Slot client) const
 {
     return std::ranges::find(clients, client) != clients.end();
 }
 
-std::optional<Slot> Loads::OpenLoop::findFreeClient(const Clients& all,
+std::optional<Slot> LoadGenerator::OpenLoop::findFreeClient(const Clients& all,
                                                     std::span<const trace::Region> regions) const
 {
     const auto isFree = [&](Slot client) { return all.at(client).client.open() == 0; };

@@ -24,7 +24,7 @@ class Clients;
 /// Starts and stops the loads of a world. It hands each closed loop to its client, and runs the
 /// open loops itself. A client gets new operations from at most one load; operations that an older
 /// open loop has queued are still executed.
-class Loads
+class LoadGenerator
 {
 public:
     /// Starts the load, and ends the earlier loads of its clients.
@@ -59,12 +59,12 @@ public:
 
     /// The loop's next operation arrives now, even if it is not due yet. A free client begins it;
     /// without one it is queued.
-    void arrive(const ClientPort&, Clients&, std::size_t loop);
+    void startNextArrival(const ClientPort&, Clients&, std::size_t loop);
 
     /// Agenda::confirmTop() for the loop's alarm.
-    bool confirmTop(Agenda& agenda, std::size_t loop)
+    bool validateTop(EventQueue& agenda, std::size_t loop)
     {
-        return agenda.confirmTop(m_openLoops[loop].alarm);
+        return agenda.validateTop(m_openLoops[loop].alarm);
     }
 
     /// The entry of the loop's alarm has been taken from the agenda.

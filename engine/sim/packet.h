@@ -18,14 +18,14 @@ using Slot = std::uint32_t;
 /// A message under way.
 struct Packet
 {
-    EventId name{}; ///< the number of its Send or Duplicate event; none: the slot is free
+    EventId id{}; ///< the number of its Send or Duplicate event; none: the slot is free
     Slot from = 0;
     Slot to = 0;
     trace::Channel channel = trace::Channel::Message;
     node::Answer answer = node::Answer::Done; ///< for a reply
     std::optional<trace::DropReason> lost{}; ///< why it will not arrive
     std::uint32_t heldBy = 0; ///< the rule that holds it
-    NodeId knownAs{}; ///< for a request or reply: the client's id at the nodes
+    NodeId clientIdAtNodes{}; ///< for a request or reply: the client's id at the nodes
     RequestId request{}; ///< with the client's own id
     node::PayloadPtr payload{};
     Instant sent{};
@@ -39,7 +39,7 @@ struct Packet
     Instant lastByte{}; ///< when it has left its sender
     Instant uplinkDone{};
 
-    [[nodiscard]] RequestId requestAtNodes() const { return {knownAs, request.sequence}; }
+    [[nodiscard]] RequestId requestAtNodes() const { return {clientIdAtNodes, request.sequence}; }
 };
 
 } // namespace lightcone::sim

@@ -13,25 +13,25 @@ namespace lightcone::sim {
 class MemberView
 {
 public:
-    explicit MemberView(const World& world)
-        : m_world(world)
+    explicit MemberView(const Simulation& world)
+        : m_simulation(world)
     {
     }
     MemberView(const MemberView&) = delete;
     MemberView& operator=(const MemberView&) = delete;
 
-    [[nodiscard]] const node::Protocol& protocol() const { return m_world.protocol(); }
-    [[nodiscard]] const node::SetupPtr& setup() const { return m_world.setup(); }
-    [[nodiscard]] Instant now() const { return m_world.instant(); }
-    [[nodiscard]] EventId lastEvent() const { return m_world.last(); }
+    [[nodiscard]] const node::Protocol& protocol() const { return m_simulation.protocol(); }
+    [[nodiscard]] const node::SetupPtr& setup() const { return m_simulation.setup(); }
+    [[nodiscard]] Instant now() const { return m_simulation.instant(); }
+    [[nodiscard]] EventId lastEvent() const { return m_simulation.last(); }
 
-    [[nodiscard]] Slot memberCount() const { return static_cast<Slot>(m_world.m_machines.size()); }
+    [[nodiscard]] Slot memberCount() const { return static_cast<Slot>(m_simulation.m_machines.size()); }
     [[nodiscard]] NodeId idOf(Slot member) const { return machine(member).id; }
-    [[nodiscard]] Slot slotOf(NodeId id) const { return m_world.slotOf(id); }
-    [[nodiscard]] std::string nameOf(NodeId id) const { return m_world.nameOf(id); }
+    [[nodiscard]] Slot slotOf(NodeId id) const { return m_simulation.slotOf(id); }
+    [[nodiscard]] std::string nameOf(NodeId id) const { return m_simulation.nameOf(id); }
 
     [[nodiscard]] trace::Life lifeOf(Slot member) const { return machine(member).life; }
-    [[nodiscard]] const Storage& storageOf(Slot member) const { return machine(member).storage; }
+    [[nodiscard]] const SimulatedDisk& storageOf(Slot member) const { return machine(member).storage; }
     [[nodiscard]] std::uint32_t bootCountOf(Slot member) const { return machine(member).boots; }
     [[nodiscard]] EventId lastStepOf(Slot member) const { return machine(member).lastStep; }
 
@@ -41,21 +41,21 @@ public:
     /// Whether the member's process talks to its peers: its node is up, or waits to boot.
     [[nodiscard]] bool processRuns(Slot member) const
     {
-        return lifeOf(member) == trace::Life::Up || m_world.m_recovery.waitsToBoot(member);
+        return lifeOf(member) == trace::Life::Up || m_simulation.m_recovery.waitsToBoot(member);
     }
 
     [[nodiscard]] bool isCut(Slot from, Slot to) const
     {
-        return m_world.network().isCut(idOf(from), idOf(to));
+        return m_simulation.network().isCut(idOf(from), idOf(to));
     }
 
 private:
-    [[nodiscard]] const World::Machine& machine(Slot member) const
+    [[nodiscard]] const Simulation::Machine& machine(Slot member) const
     {
-        return m_world.m_machines[member];
+        return m_simulation.m_machines[member];
     }
 
-    const World& m_world;
+    const Simulation& m_simulation;
 };
 
 /// All that DiskRecovery and Backups may do with their world. The world makes a port for one call,
@@ -63,24 +63,24 @@ private:
 class RecoveryPort : public MemberView
 {
 public:
-    RecoveryPort(World& world, trace::Sink* sink)
+    RecoveryPort(Simulation& world, trace::Sink* sink)
         : MemberView(world)
-        , m_world(world)
+        , m_simulation(world)
         , m_sink(sink)
     {
     }
 
     /// Records a Note of the member, and returns its event.
-    EventId note(Slot member, EventId cause, std::string text) const;
+    EventId recordNote(Slot member, EventId cause, std::string text) const;
 
-    void boot(Slot member, EventId cause) const { m_world.boot(member, cause, m_sink); }
+    void boot(Slot member, EventId cause) const { m_simulation.boot(member, cause, m_sink); }
 
     /// Puts a boot on the agenda for this instant, and returns the entry's order number.
     [[nodiscard]] std::uint64_t scheduleBoot(Slot member) const;
 
     void crash(Slot member, EventId cause) const
     {
-        m_world.crash(member, trace::CrashReason::Hand, cause, m_sink);
+        m_simulation.crash(member, trace::CrashReason::Hand, cause, m_sink);
     }
 
     /// The member's process ends by itself, whether or not its node has booted.
@@ -91,7 +91,7 @@ public:
 
     void armTimer(Slot member, node::TimerId timer, Duration after, EventId cause) const
     {
-        m_world.arm(member, timer, after, cause);
+        m_simulation.armTimer(member, timer, after, cause);
     }
 
     /// Fires the timer now, whether or not it is armed.
@@ -104,9 +104,9 @@ public:
     template <class Predicate>
     void dropMessagesIf(Predicate matches) const
     {
-        for (const auto& packet : m_world.packets()) {
+        for (const auto& packet : m_simulation.packets()) {
             if (packet.channel == trace::Channel::Message && matches(packet)) {
-                m_world.drop(*m_world.findPacket(packet.name), trace::DropReason::Down, m_sink);
+                m_simulation.drop(*m_simulation.findPacket(packet.id), trace::DropReason::Down, m_sink);
             }
         }
     }
@@ -115,13 +115,13 @@ public:
     template <class Predicate>
     void discardUnsentIf(Predicate matches) const
     {
-        for (auto& sender : m_world.m_machines) {
+        for (auto& sender : m_simulation.m_machines) {
             std::erase_if(sender.outbox, [&](const auto& each) { return matches(each.packet); });
         }
     }
 
 private:
-    World& m_world;
+    Simulation& m_simulation;
     trace::Sink* m_sink;
 };
 

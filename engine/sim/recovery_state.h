@@ -22,7 +22,7 @@ struct ReplacementNotice
 /// What one member stores about replaced disks. A backup of its disk and a Site include it.
 struct RecoveryState
 {
-    Shared<RejoiningMember> rejoin{}; ///< only from a replaced disk until the member has caught up
+    CopyOnWrite<RejoiningMember> rejoin{}; ///< only from a replaced disk until the member has caught up
     std::vector<ReplacementNotice> notices{};
 };
 

@@ -30,7 +30,7 @@ node::ClientSettings Settings::client() const
 namespace {
 
 /// How one setting is read, written and documented.
-struct Row
+struct SettingSpec
 {
     std::string_view name;
     std::string_view text;
@@ -39,7 +39,7 @@ struct Row
 };
 
 template <class T>
-Row wholeNumber(std::string_view name, std::string_view text, T Settings::*member, T minimum, T maximum)
+SettingSpec wholeNumber(std::string_view name, std::string_view text, T Settings::*member, T minimum, T maximum)
 {
     return {name, text,
             [=](Settings& settings, std::string_view words) -> Result<void> {
@@ -58,7 +58,7 @@ Row wholeNumber(std::string_view name, std::string_view text, T Settings::*membe
 }
 
 template <class T, class Parse, class Write>
-Row parsed(std::string_view name, std::string_view text, T Settings::*member, Parse parse,
+SettingSpec parsed(std::string_view name, std::string_view text, T Settings::*member, Parse parse,
            Write write)
 {
     return {name, text,
@@ -73,18 +73,18 @@ Row parsed(std::string_view name, std::string_view text, T Settings::*member, Pa
             [=](const Settings& settings) { return write(settings.*member); }};
 }
 
-Row chance(std::string_view name, std::string_view text, double Settings::*member)
+SettingSpec chance(std::string_view name, std::string_view text, double Settings::*member)
 {
     return parsed(name, text, member, parseChance, chanceText);
 }
 
-Row time(std::string_view name, std::string_view text, Duration Settings::*member)
+SettingSpec time(std::string_view name, std::string_view text, Duration Settings::*member)
 {
     return parsed(name, text, member, faults::network::parseBoundedDuration,
                   [](Duration duration) { return toScenarioText(duration); });
 }
 
-Row latency(std::string_view name, std::string_view text, LatencyModel Settings::*member)
+SettingSpec latency(std::string_view name, std::string_view text, LatencyModel Settings::*member)
 {
     return parsed(name, text, member, parseLatency,
                   [](const LatencyModel& model) { return toText(model); });
@@ -101,9 +101,9 @@ Result<bool> readFlag(std::string_view words)
     return fail("expected true or false, found '" + std::string(words) + "'");
 }
 
-const std::vector<Row>& rows()
+const std::vector<SettingSpec>& rows()
 {
-    static const std::vector<Row> all{
+    static const std::vector<SettingSpec> all{
         wholeNumber<std::uint64_t>(
             "seed", "The seed of all random choices: the same seed gives the same run.",
             &Settings::seed, 0, std::numeric_limits<std::uint64_t>::max()),
@@ -167,11 +167,11 @@ const std::vector<Row>& rows()
     return all;
 }
 
-const Row* findRow(std::string_view name)
+const SettingSpec* findRow(std::string_view name)
 {
     const auto& all = rows();
     const auto found =
-        std::find_if(all.begin(), all.end(), [&](const Row& row) { return row.name == name; });
+        std::find_if(all.begin(), all.end(), [&](const SettingSpec& row) { return row.name == name; });
     return found == all.end() ? nullptr : &*found;
 }
 

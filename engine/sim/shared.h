@@ -12,11 +12,11 @@ namespace lightcone::sim {
 /// Holds a cloneable T. Copies share it until one of them changes it, so a snapshot of a world
 /// costs only what changes later. Copies may be used on different threads.
 template <class T>
-class Shared
+class CopyOnWrite
 {
 public:
-    Shared() = default;
-    explicit Shared(std::unique_ptr<T> held)
+    CopyOnWrite() = default;
+    explicit CopyOnWrite(std::unique_ptr<T> held)
         : m_block(held ? new Block{{0}, std::move(held)} : nullptr)
     {
     }
@@ -27,7 +27,7 @@ public:
     const T& operator*() const { return *m_block->held; }
 
     /// Exclusive access for changes. Older references may refer to the previous object.
-    T& own()
+    T& detach()
     {
         // Acquire: reads through other copies, which have since been released, must complete before
         // our change.

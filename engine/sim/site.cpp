@@ -12,7 +12,7 @@ std::uint64_t fingerprintOf(const Packet& packet)
                                packet.requestAtNodes(), packet.payload);
 }
 
-Site::Site(const World& world, Slot place)
+DetachedNode::DetachedNode(const Simulation& world, Slot place)
     : m_slot(place)
 {
     if (!world.isMember(place)) {
@@ -28,7 +28,7 @@ Site::Site(const World& world, Slot place)
     }
 }
 
-node::Sight Site::sight() const
+node::Sight DetachedNode::sight() const
 {
     if (!m_machine) {
         return {};
@@ -37,27 +37,27 @@ node::Sight Site::sight() const
             m_machine->node.get(), &m_machine->storage.disk()};
 }
 
-std::vector<Site::Wake> Site::wakes() const
+std::vector<DetachedNode::LocalEvent> DetachedNode::localEvents() const
 {
-    std::vector<Wake> wakes;
+    std::vector<LocalEvent> wakes;
     if (m_client && m_client->alarm.armed()) {
-        wakes.push_back({m_client->alarm.due, WakeClient{m_client->client.self(), When::Due}});
+        wakes.push_back({m_client->alarm.due, WakeClient{m_client->client.self(), EventTiming::Due}});
     }
     if (!m_machine || life() != trace::Life::Up) {
         return wakes;
     }
-    if (const auto& storage = m_machine->storage; storage.syncing()) {
+    if (const auto& storage = m_machine->storage; storage.isSyncing()) {
         const bool atOnce =
             storage.forced() > storage.durable() && storage.condition().kind != DiskKind::Slow;
         wakes.push_back({atOnce ? Instant{} : storage.syncDue(), FinishSync{m_machine->id}});
     }
     for (const auto& timer : m_timers) {
-        wakes.push_back({timer.alarm.due, FireTimer{m_machine->id, timer.id, When::Due}});
+        wakes.push_back({timer.alarm.due, FireTimer{m_machine->id, timer.id, EventTiming::Due}});
     }
     return wakes;
 }
 
-std::uint64_t Site::fingerprint() const
+std::uint64_t DetachedNode::fingerprint() const
 {
     if (!m_machine) {
         return node::fingerprintOf(m_slot, m_client->client);
@@ -80,55 +80,55 @@ std::uint64_t Site::fingerprint() const
     return hasher.value();
 }
 
-SiteRunner::SiteRunner(const World& world)
-    : m_world(world)
+DetachedNodeRunner::DetachedNodeRunner(const Simulation& world)
+    : m_simulation(world)
 {
     // The caller decides the fate of messages.
-    m_world.m_network = faults::network::Network(world.everyone(), {}, Dice());
-    m_world.m_processors.clear();
+    m_simulation.m_network = faults::network::Network(world.membersAndClients(), {}, Dice());
+    m_simulation.m_processors.clear();
 }
 
-std::optional<SiteRunner::Outcome> SiteRunner::run(const Site& site, Instant now,
+std::optional<DetachedNodeRunner::StepResult> DetachedNodeRunner::run(const DetachedNode& site, Instant now,
                                                    const Action& action)
 {
     install(site, now);
     return perform(site.m_slot, action);
 }
 
-std::optional<SiteRunner::Outcome> SiteRunner::run(const Site& site, Instant now, Packet arriving)
+std::optional<DetachedNodeRunner::StepResult> DetachedNodeRunner::run(const DetachedNode& site, Instant now, Packet arriving)
 {
     install(site, now);
-    const auto name = arriving.name;
-    m_world.m_packets.push_back(std::move(arriving));
+    const auto name = arriving.id;
+    m_simulation.m_packets.push_back(std::move(arriving));
     return perform(site.m_slot, DeliverMessage{name});
 }
 
-void SiteRunner::install(const Site& site, Instant now)
+void DetachedNodeRunner::install(const DetachedNode& site, Instant now)
 {
-    m_world.m_instant = now;
-    m_world.m_agenda = {};
-    m_world.m_packets.clear();
-    m_world.m_freePackets.clear();
-    m_world.m_timers = site.m_timers;
-    m_world.m_freeTimers.clear();
+    m_simulation.m_instant = now;
+    m_simulation.m_eventQueue = {};
+    m_simulation.m_packets.clear();
+    m_simulation.m_freePackets.clear();
+    m_simulation.m_timers = site.m_timers;
+    m_simulation.m_freeTimers.clear();
     if (site.m_machine) {
-        m_world.m_machines[site.m_slot] = *site.m_machine;
-        m_world.m_recovery.install(site.m_slot, site.m_recovery);
+        m_simulation.m_machines[site.m_slot] = *site.m_machine;
+        m_simulation.m_recovery.restoreState(site.m_slot, site.m_recovery);
     } else {
-        m_world.m_clients.install(site.m_slot, *site.m_client);
+        m_simulation.m_clients.restoreState(site.m_slot, *site.m_client);
     }
 }
 
-std::optional<SiteRunner::Outcome> SiteRunner::perform(Slot place, const Action& action)
+std::optional<DetachedNodeRunner::StepResult> DetachedNodeRunner::perform(Slot place, const Action& action)
 {
-    if (!m_world.apply(action, {}, nullptr)) {
+    if (!m_simulation.apply(action, {}, nullptr)) {
         return std::nullopt;
     }
-    Outcome outcome{Site(m_world, place), m_world.packets()};
-    if (m_world.m_step) {
-        outcome.effects = m_world.m_effects;
-        outcome.restarted = m_world.m_step->boots;
-        outcome.timer = m_world.m_step->timer;
+    StepResult outcome{DetachedNode(m_simulation, place), m_simulation.packets()};
+    if (m_simulation.m_step) {
+        outcome.effects = m_simulation.m_effects;
+        outcome.restarted = m_simulation.m_step->boots;
+        outcome.timer = m_simulation.m_step->timer;
     }
     return outcome;
 }

@@ -16,10 +16,10 @@ namespace lightcone::sim {
 /// The simulated disk of one node. Writes are queued. Each sync makes the writes durable that were
 /// queued when it began (group commit: DeWitt et al. 1984), while steps continue. Writes are
 /// numbered from 1.
-class Storage
+class SimulatedDisk
 {
 public:
-    Storage(std::unique_ptr<node::Disk> blank, Dice dice);
+    SimulatedDisk(std::unique_ptr<node::Disk> blank, Dice dice);
 
     /// The acknowledged content.
     [[nodiscard]] const node::Disk& disk() const { return *m_disk; }
@@ -38,16 +38,16 @@ public:
 
     /// The end of a newly planned sync; nothing if none is needed or one is already planned. A lazy
     /// write waits until the disk has been idle for `flush`.
-    std::optional<Instant> plan(Instant now, const LatencyModel&, Duration idle);
+    std::optional<Instant> planSync(Instant now, const LatencyModel&, Duration idle);
 
-    [[nodiscard]] bool syncing() const { return m_covers != 0; }
+    [[nodiscard]] bool isSyncing() const { return m_lastWriteOfSync != 0; }
     [[nodiscard]] Instant syncDue() const { return m_due; }
 
     /// The records that the planned sync covers.
     [[nodiscard]] std::vector<node::PayloadPtr> recordsOfSync() const;
 
     /// Ends the planned sync. Returns the event of the last write that it covers.
-    EventId finish(Instant now);
+    EventId finishSync(Instant now);
 
     /// Loses everything that is not durable; a forgetful disk loses more.
     void crash();
@@ -64,7 +64,7 @@ public:
     std::uint64_t order = 0;
 
 private:
-    struct Pending
+    struct QueuedWrite
     {
         node::PayloadPtr record;
         EventId event;
@@ -72,21 +72,21 @@ private:
 
     [[nodiscard]] Duration drawLatency(const LatencyModel&);
 
-    Shared<node::Disk> m_disk;
+    CopyOnWrite<node::Disk> m_disk;
     Dice m_dice;
     DiskCondition m_condition;
-    std::vector<Pending> m_pending; ///< writes m_durable + 1 … m_written
+    std::vector<QueuedWrite> m_pending; ///< writes m_durable + 1 … m_written
     std::uint64_t m_written = 0;
     std::uint64_t m_durable = 0;
     std::uint64_t m_forced = 0;
-    std::uint64_t m_covers = 0; ///< the last write that the planned sync covers; 0: no sync is
+    std::uint64_t m_lastWriteOfSync = 0; ///< the last write that the planned sync covers; 0: no sync is
                                 ///< planned
     Instant m_begin{}; ///< when the planned sync begins; in the future for lazy writes
     Instant m_due{};
 
     // For a forgetful disk: the content after a crash, and the newest writes, which a crash loses.
-    Shared<node::Disk> m_kept;
-    std::vector<node::PayloadPtr> m_unkept;
+    CopyOnWrite<node::Disk> m_contentAfterCrash;
+    std::vector<node::PayloadPtr> m_volatileWrites;
 };
 
 } // namespace lightcone::sim

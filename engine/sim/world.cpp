@@ -14,9 +14,9 @@ namespace {
 
 /// What a dice stream is used for. Streams are independent, so that a fault changes as little
 /// randomness as possible.
-enum class Purpose : std::uint64_t { Network = 1, Node = 1000, Disk = 1'000'000 };
+enum class DiceStream : std::uint64_t { Network = 1, Node = 1000, Disk = 1'000'000 };
 
-Dice diceFor(const Settings& settings, Purpose purpose, std::uint64_t which = 0)
+Dice diceFor(const Settings& settings, DiceStream purpose, std::uint64_t which = 0)
 {
     return Dice(settings.seed).fork(static_cast<std::uint64_t>(purpose) + which);
 }
@@ -38,10 +38,10 @@ std::vector<Slot> memberSlotsOf(const std::vector<node::Member>& members)
     return places;
 }
 
-std::vector<Shared<node::Node>> unstartedNodes(const node::Protocol& protocol,
+std::vector<CopyOnWrite<node::Node>> unstartedNodes(const node::Protocol& protocol,
                                                const node::SetupPtr& setup)
 {
-    std::vector<Shared<node::Node>> nodes;
+    std::vector<CopyOnWrite<node::Node>> nodes;
     nodes.reserve(setup->members.size());
     for (const auto& member : setup->members) {
         nodes.emplace_back(protocol.makeNode(member.id, setup));
@@ -67,29 +67,29 @@ std::vector<trace::Region> checkedRegions(const node::Setup& setup, const Settin
 
 } // namespace
 
-World::World(const node::Protocol& protocol, node::SetupPtr setup, const Settings& settings)
-    : m_plan(std::make_shared<const Plan>(Plan{&protocol, setup, settings, memberSlotsOf(setup->members),
+Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup, const Settings& settings)
+    : m_config(std::make_shared<const Config>(Config{&protocol, setup, settings, memberSlotsOf(setup->members),
                                                unstartedNodes(protocol, setup),
                                                checkedRegions(*setup, settings)}))
     , m_clients(protocol, *setup, settings)
     , m_network(endsOf(*setup, settings.clients), settings.link(),
-                diceFor(settings, Purpose::Network))
+                diceFor(settings, DiceStream::Network))
 {
-    m_network.setRegions(m_plan->regions);
+    m_network.setRegions(m_config->regions);
     for (const auto& member : setup->members) {
         const auto number = member.id.value;
         m_machines.push_back(
             {member.id,
              trace::Life::NotStarted,
              {},
-             Storage(protocol.makeDisk(), diceFor(settings, Purpose::Disk, number)),
-             diceFor(settings, Purpose::Node, number)});
+             SimulatedDisk(protocol.makeDisk(), diceFor(settings, DiceStream::Disk, number)),
+             diceFor(settings, DiceStream::Node, number)});
     }
     for (Slot place = 0; place < m_machines.size(); ++place) {
         m_sights.push_back(
             {m_machines[place].id, false, nullptr, &m_machines[place].storage.disk()});
         if (!setup->members[place].spare) {
-            m_agenda.push({m_instant, nextOrder(), place, DueKind::Boot});
+            m_eventQueue.push({m_instant, nextOrder(), place, EntryKind::Boot});
         }
     }
     if (settings.hasLimits()) {
@@ -97,13 +97,13 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
     }
 }
 
-World::World(const node::Protocol& protocol, node::SetupPtr setup, const Settings& settings,
+Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup, const Settings& settings,
              std::vector<ResumedMember> survivors, const faults::network::Network& network,
              EventId last, Instant now)
-    : World(protocol, std::move(setup), settings)
+    : Simulation(protocol, std::move(setup), settings)
 {
     m_network.copyFaultsFrom(network);
-    m_agenda = Agenda(); // the members have been running; none boots by itself
+    m_eventQueue = EventQueue(); // the members have been running; none boots by itself
     m_last = last;
     m_instant = now;
     m_nextReport = trace::startOfPeriod(now) + trace::utilisationPeriod;
@@ -114,57 +114,57 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
         machine.lastStep = survivor.lastStep;
         machine.clock.set(now, survivor.clock);
         if (survivor.disk) {
-            machine.storage = Storage(std::move(survivor.disk),
-                                      diceFor(settings, Purpose::Disk, survivor.id.value));
+            machine.storage = SimulatedDisk(std::move(survivor.disk),
+                                      diceFor(settings, DiceStream::Disk, survivor.id.value));
         }
         machine.storage.setCondition(survivor.diskCondition);
         if (survivor.node) {
-            machine.node = Shared<node::Node>(std::move(survivor.node));
+            machine.node = CopyOnWrite<node::Node>(std::move(survivor.node));
         }
         const bool up = machine.life == trace::Life::Up || machine.life == trace::Life::Paused;
         m_sights[place] = {survivor.id, up, machine.node.get(), &machine.storage.disk()};
         for (const auto& [timer, left] : survivor.timers) {
-            arm(place, timer, left, survivor.lastStep);
+            armTimer(place, timer, left, survivor.lastStep);
         }
     }
 }
 
-World::World(const World&) = default;
-World::World(World&&) noexcept = default;
-World& World::operator=(const World&) = default;
-World& World::operator=(World&&) noexcept = default;
-World::~World() = default;
+Simulation::Simulation(const Simulation&) = default;
+Simulation::Simulation(Simulation&&) noexcept = default;
+Simulation& Simulation::operator=(const Simulation&) = default;
+Simulation& Simulation::operator=(Simulation&&) noexcept = default;
+Simulation::~Simulation() = default;
 
 /// The new dice are forks of those that the run began with, so that no seed repeats its beginning.
-void World::reseed(std::uint64_t seed)
+void Simulation::reseed(std::uint64_t seed)
 {
-    m_network.reseed(diceFor(settings(), Purpose::Network).fork(0).fork(seed));
+    m_network.reseed(diceFor(settings(), DiceStream::Network).fork(0).fork(seed));
     for (auto& machine : m_machines) {
-        machine.dice = diceFor(settings(), Purpose::Node, machine.id.value).fork(seed);
-        machine.storage.reseed(diceFor(settings(), Purpose::Disk, machine.id.value).fork(seed));
+        machine.dice = diceFor(settings(), DiceStream::Node, machine.id.value).fork(seed);
+        machine.storage.reseed(diceFor(settings(), DiceStream::Disk, machine.id.value).fork(seed));
     }
     m_clients.reseed(seed);
     m_loads.reseed(seed);
 }
 
-trace::About World::about() const
+trace::About Simulation::about() const
 {
     trace::About about;
-    about.card = m_plan->protocol->card();
-    about.members = m_plan->setup->members;
+    about.card = m_config->protocol->card();
+    about.members = m_config->setup->members;
     for (std::size_t i = 1; i <= m_clients.size(); ++i) {
         about.clients.push_back("c" + std::to_string(i));
     }
-    about.parameters = m_plan->setup->parameters;
-    about.seed = m_plan->settings.seed;
-    about.regions = m_plan->regions;
+    about.parameters = m_config->setup->parameters;
+    about.seed = m_config->settings.seed;
+    about.regions = m_config->regions;
     about.origin = "simulated";
     return about;
 }
 
-std::string World::nameOf(NodeId id) const
+std::string Simulation::nameOf(NodeId id) const
 {
-    const auto* member = m_plan->setup->member(id);
+    const auto* member = m_config->setup->member(id);
     if (member != nullptr) {
         return member->name;
     }
@@ -172,14 +172,14 @@ std::string World::nameOf(NodeId id) const
                         : "n" + std::to_string(id.value);
 }
 
-bool World::step(trace::Sink* sink)
+bool Simulation::step(trace::Sink* sink)
 {
     m_step.reset();
-    if (m_agenda.empty()) {
+    if (m_eventQueue.empty()) {
         return false;
     }
-    const auto due = m_agenda.top();
-    m_agenda.pop();
+    const auto due = m_eventQueue.top();
+    m_eventQueue.pop();
     m_instant = std::max(m_instant, due.at);
     if (m_recovery.isActive()) {
         m_recovery.beforeStepOrAct(MemberView(*this));
@@ -188,109 +188,109 @@ bool World::step(trace::Sink* sink)
     if (m_recovery.isActive()) {
         m_recovery.afterStep({*this, sink});
     }
-    settle();
+    skipStaleEntries();
     return true;
 }
 
-void World::advanceTo(Instant instant, trace::Sink* sink)
+void Simulation::advanceTo(Instant instant, trace::Sink* sink)
 {
-    while (!m_agenda.empty() && m_agenda.top().at <= instant) {
+    while (!m_eventQueue.empty() && m_eventQueue.top().at <= instant) {
         step(sink);
     }
     waitUntil(instant);
 }
 
-void World::waitUntil(Instant instant)
+void Simulation::waitUntil(Instant instant)
 {
     m_instant = std::max(m_instant, instant);
 }
 
-void World::perform(const Due& due, trace::Sink* sink)
+void Simulation::perform(const QueueEntry& due, trace::Sink* sink)
 {
     switch (due.kind) {
-    case DueKind::Boot: {
-        const auto cause = m_recovery.isRejoining(due.where) ? m_recovery.bootCauseOf(due.where)
-                                                             : m_machines[due.where].bootCause;
-        boot(due.where, cause, sink);
+    case EntryKind::Boot: {
+        const auto cause = m_recovery.isRejoining(due.index) ? m_recovery.bootCauseOf(due.index)
+                                                             : m_machines[due.index].bootCause;
+        boot(due.index, cause, sink);
         return;
     }
-    case DueKind::Message:
+    case EntryKind::Message:
         if (m_processors.empty() || !dropOverflow(due, sink)) {
-            deliver(due.where, sink);
+            deliver(due.index, sink);
         }
         return;
-    case DueKind::Cpu:
-        finishCpu(due.where, sink);
+    case EntryKind::Cpu:
+        finishCpu(due.index, sink);
         return;
-    case DueKind::Timer:
-        m_timers[due.where].alarm.lineOrder = 0;
-        fireTimer(due.where, sink);
+    case EntryKind::Timer:
+        m_timers[due.index].alarm.entryOrder = 0;
+        fireTimer(due.index, sink);
         return;
-    case DueKind::Sync:
-        finishSync(due.where, sink);
+    case EntryKind::Sync:
+        finishSync(due.index, sink);
         return;
-    case DueKind::Client:
-        m_clients.onAlarm({*this, sink}, due.where);
+    case EntryKind::Client:
+        m_clients.onAlarm({*this, sink}, due.index);
         return;
-    case DueKind::Arrival:
-        m_loads.onAlarm({*this, sink}, m_clients, due.where);
+    case EntryKind::Arrival:
+        m_loads.onAlarm({*this, sink}, m_clients, due.index);
         return;
     }
 }
 
-void World::settle()
+void Simulation::skipStaleEntries()
 {
-    while (!m_agenda.empty() && !confirmTop()) { }
+    while (!m_eventQueue.empty() && !validateTop()) { }
 }
 
 /// Whether the top agenda entry is valid. If not, it has been removed.
-bool World::confirmTop()
+bool Simulation::validateTop()
 {
-    const auto top = m_agenda.top();
+    const auto top = m_eventQueue.top();
     auto owner = static_cast<Slot>(m_machines.size()); // clients cannot be paused
     bool inForce = true;
     switch (top.kind) {
-    case DueKind::Boot: {
-        const auto& machine = m_machines[top.where];
-        inForce = m_recovery.isRejoining(top.where)
-            ? m_recovery.scheduledBoot(top.where) == top.order
+    case EntryKind::Boot: {
+        const auto& machine = m_machines[top.index];
+        inForce = m_recovery.isRejoining(top.index)
+            ? m_recovery.scheduledBoot(top.index) == top.order
             : machine.life == trace::Life::NotStarted || machine.bootCause;
         break;
     }
-    case DueKind::Message:
-        inForce = m_packets[top.where].order == top.order;
-        owner = m_packets[top.where].to;
+    case EntryKind::Message:
+        inForce = m_packets[top.index].order == top.order;
+        owner = m_packets[top.index].to;
         break;
-    case DueKind::Timer:
-        if (!m_agenda.confirmTop(m_timers[top.where].alarm)) {
+    case EntryKind::Timer:
+        if (!m_eventQueue.validateTop(m_timers[top.index].alarm)) {
             return false;
         }
-        owner = m_timers[top.where].owner;
+        owner = m_timers[top.index].owner;
         break;
-    case DueKind::Sync:
-        inForce = m_machines[top.where].storage.order == top.order;
-        owner = top.where;
+    case EntryKind::Sync:
+        inForce = m_machines[top.index].storage.order == top.order;
+        owner = top.index;
         break;
-    case DueKind::Cpu:
-        return confirmCpu();
-    case DueKind::Client:
-        return m_clients.confirmTop(m_agenda, top.where);
-    case DueKind::Arrival:
-        return m_loads.confirmTop(m_agenda, top.where);
+    case EntryKind::Cpu:
+        return validateCpuEntry();
+    case EntryKind::Client:
+        return m_clients.validateTop(m_eventQueue, top.index);
+    case EntryKind::Arrival:
+        return m_loads.validateTop(m_eventQueue, top.index);
     }
     if (!inForce) {
-        m_agenda.pop();
+        m_eventQueue.pop();
         return false;
     }
     if (isMember(owner) && m_machines[owner].life == trace::Life::Paused) {
         m_machines[owner].parked.push_back(top);
-        m_agenda.pop();
+        m_eventQueue.pop();
         return false;
     }
     return m_processors.empty() || !needsCpu(owner, top) || !enqueue(owner);
 }
 
-std::optional<node::Observation> World::observation() const
+std::optional<node::Observation> Simulation::observation() const
 {
     if (!m_step) {
         return std::nullopt;
@@ -307,24 +307,24 @@ std::optional<node::Observation> World::observation() const
     return seen;
 }
 
-std::size_t World::openRequests() const
+std::size_t Simulation::openRequests() const
 {
     return m_clients.openRequests() + m_loads.queuedOperations();
 }
 
-std::optional<Slot> World::findSlot(NodeId id) const
+std::optional<Slot> Simulation::findSlot(NodeId id) const
 {
     if (isClient(id)) {
         return m_clients.find(id);
     }
-    const auto& places = m_plan->memberSlots;
+    const auto& places = m_config->memberSlots;
     return id.value < places.size() && places[id.value] != nowhere ? std::optional(places[id.value])
                                                                    : std::nullopt;
 }
 
-Slot World::slotOf(NodeId id) const
+Slot Simulation::slotOf(NodeId id) const
 {
-    if (const auto& places = m_plan->memberSlots;
+    if (const auto& places = m_config->memberSlots;
         id.value < places.size() && places[id.value] != nowhere) {
         return places[id.value]; // Every message comes here, so members take the short way.
     }
@@ -333,12 +333,12 @@ Slot World::slotOf(NodeId id) const
     return *place;
 }
 
-NodeId World::idOf(Slot place) const
+NodeId Simulation::idOf(Slot place) const
 {
     return isMember(place) ? m_machines[place].id : m_clients.idOf(place);
 }
 
-Slot World::slotCount() const
+Slot Simulation::slotCount() const
 {
     return static_cast<Slot>(m_machines.size() + m_clients.size());
 }

@@ -33,10 +33,10 @@
 namespace lightcone::sim {
 
 /// A possible next event, for running a world by hand.
-struct Pending
+struct PendingEvent
 {
-    enum class What : std::uint8_t { Boot, Message, Timer, Sync, Client, Arrival };
-    What what = What::Message;
+    enum class Kind : std::uint8_t { Boot, Message, Timer, Sync, Client, Arrival };
+    Kind kind = Kind::Message;
     Instant due{};
     EventId message{}; ///< for a Message: its id
     NodeId node{}; ///< the node where it happens
@@ -64,25 +64,25 @@ struct ResumedMember
 /// that runs on is a branch. The same plan, seed and actions give exactly the same events, whether
 /// they are recorded or not. Copies may be used on different threads, one world on one thread at a
 /// time. The protocol must outlive the world.
-class World
+class Simulation
 {
 public:
-    World(const node::Protocol&, node::SetupPtr, const Settings&);
+    Simulation(const node::Protocol&, node::SetupPtr, const Settings&);
 
     /// Continues another run after event `last`, on its network. Members that are not listed never
     /// started. Messages under way and writes that were not durable are lost.
-    World(const node::Protocol&, node::SetupPtr, const Settings&, std::vector<ResumedMember>,
+    Simulation(const node::Protocol&, node::SetupPtr, const Settings&, std::vector<ResumedMember>,
           const faults::network::Network&, EventId last, Instant now);
 
-    World(const World&);
-    World(World&&) noexcept;
-    World& operator=(const World&);
-    World& operator=(World&&) noexcept;
-    ~World();
+    Simulation(const Simulation&);
+    Simulation(Simulation&&) noexcept;
+    Simulation& operator=(const Simulation&);
+    Simulation& operator=(Simulation&&) noexcept;
+    ~Simulation();
 
-    [[nodiscard]] const node::Protocol& protocol() const { return *m_plan->protocol; }
-    [[nodiscard]] const node::SetupPtr& setup() const { return m_plan->setup; }
-    [[nodiscard]] const Settings& settings() const { return m_plan->settings; }
+    [[nodiscard]] const node::Protocol& protocol() const { return *m_config->protocol; }
+    [[nodiscard]] const node::SetupPtr& setup() const { return m_config->setup; }
+    [[nodiscard]] const Settings& settings() const { return m_config->settings; }
     [[nodiscard]] const Clients& clients() const { return m_clients; }
     [[nodiscard]] const DiskRecovery& recovery() const { return m_recovery; }
 
@@ -100,8 +100,8 @@ public:
     /// hand) happen now.
     [[nodiscard]] std::optional<Instant> nextDue() const
     {
-        return m_agenda.empty() ? std::nullopt
-                                : std::optional(std::max(m_instant, m_agenda.top().at));
+        return m_eventQueue.empty() ? std::nullopt
+                                : std::optional(std::max(m_instant, m_eventQueue.top().at));
     }
 
     /// Executes the next event with its immediate consequences, which makes at least one trace
@@ -123,13 +123,13 @@ public:
     Result<void> apply(const Action&, std::string_view text, trace::Sink*);
 
     /// Whether members of a restarted region have yet to boot, at this instant.
-    [[nodiscard]] bool restartsRegion() const;
+    [[nodiscard]] bool isRestartingRegion() const;
 
     /// The single actions that it stands for now.
-    [[nodiscard]] std::vector<Action> partsOf(const OnRegion&) const;
+    [[nodiscard]] std::vector<Action> expandRegionAction(const RegionAction&) const;
 
     /// All possible next events, in their expected order, then those that are held or wait.
-    [[nodiscard]] std::vector<Pending> pending() const;
+    [[nodiscard]] std::vector<PendingEvent> pendingEvents() const;
 
     /// The messages under way, oldest first.
     [[nodiscard]] std::vector<Packet> packets() const;
@@ -144,7 +144,7 @@ public:
     [[nodiscard]] trace::ClusterState networkState() const;
 
     /// The members, then the clients.
-    [[nodiscard]] std::vector<NodeId> everyone() const;
+    [[nodiscard]] std::vector<NodeId> membersAndClients() const;
 
     /// The part of state() about one member or client, without its protocol's state.
     [[nodiscard]] trace::NodeState conditionOf(NodeId) const;
@@ -185,16 +185,16 @@ private:
     friend class ClientPort;
     friend class MemberView;
     friend class RecoveryPort;
-    friend class Site;
-    friend class SiteRunner;
+    friend class DetachedNode;
+    friend class DetachedNodeRunner;
 
-    struct Plan
+    struct Config
     {
         const node::Protocol* protocol;
         node::SetupPtr setup;
         Settings settings;
         std::vector<Slot> memberSlots; ///< of members, by node number
-        std::vector<Shared<node::Node>> unstarted; ///< copied at each boot, which is quicker
+        std::vector<CopyOnWrite<node::Node>> unstarted; ///< copied at each boot, which is quicker
         std::vector<trace::Region> regions;
     };
 
@@ -208,14 +208,14 @@ private:
     };
 
     /// What a message or reply waits for.
-    struct Barrier
+    struct WriteBarrier
     {
         std::uint64_t write = 0; ///< this write must be durable
         node::Leaves leaves = node::Leaves::Durable;
     };
 
     /// A message or reply that waits for the disk.
-    struct Outgoing
+    struct OutboxEntry
     {
         std::uint64_t barrier = 0;
         Packet packet{};
@@ -226,15 +226,15 @@ private:
     {
         NodeId id;
         trace::Life life = trace::Life::NotStarted;
-        Shared<node::Node> node{};
-        Storage storage;
+        CopyOnWrite<node::Node> node{};
+        SimulatedDisk storage;
         Dice dice;
         DriftingClock clock{};
         EventId lastStep{};
-        std::vector<Outgoing> outbox{};
+        std::vector<OutboxEntry> outbox{};
         std::vector<std::pair<node::TimerId, std::uint32_t>>
             timers{}; ///< sorted; indices into m_timers
-        std::vector<Due> parked{}; ///< events that wait for Resume
+        std::vector<QueueEntry> parked{}; ///< events that wait for Resume
         std::uint32_t boots = 0;
         EventId bootCause{}; ///< it boots next, because this act restarted its region
     };
@@ -253,10 +253,10 @@ private:
     }
 
     // Agenda: world.cpp
-    void perform(const Due&, trace::Sink*);
-    void settle();
+    void perform(const QueueEntry&, trace::Sink*);
+    void skipStaleEntries();
     void reseed(std::uint64_t seed);
-    bool confirmTop();
+    bool validateTop();
     std::uint64_t nextOrder() { return ++m_order; }
 
     // Members: world_members.cpp
@@ -270,56 +270,56 @@ private:
     void resume(Slot, EventId cause, trace::Sink*);
     void performEffects(Slot, EventId step, trace::Sink*);
     [[nodiscard]] std::uint64_t barrierOf(const Machine&) const;
-    void performSend(Slot, Packet, EventId step, Barrier, trace::Sink*);
+    void performSend(Slot, Packet, EventId step, WriteBarrier, trace::Sink*);
     bool performWrite(Slot, const node::Write&, EventId step, trace::Sink*);
     void planSync(Slot);
     void finishSync(Slot, trace::Sink*);
-    void arm(Slot, node::TimerId, Duration after, EventId cause);
-    void disarm(Slot, node::TimerId);
+    void armTimer(Slot, node::TimerId, Duration after, EventId cause);
+    void disarmTimer(Slot, node::TimerId);
     void fireTimer(std::uint32_t timer, trace::Sink*);
     void setClock(const SetClock&, EventId cause, trace::Sink*);
     [[nodiscard]] std::uint32_t takeTimerSlot();
     [[nodiscard]] std::optional<std::uint32_t> findTimer(NodeId, node::TimerId) const;
 
     // Messages: world_messages.cpp
-    EventId leave(Packet, EventId cause, trace::Sink*);
-    void launch(Packet);
+    EventId sendPacket(Packet, EventId cause, trace::Sink*);
+    void addInFlight(Packet);
     void schedule(std::uint32_t slot, Instant due);
     void deliver(std::uint32_t slot, trace::Sink*);
     void drop(std::uint32_t slot, trace::DropReason, trace::Sink*);
     void duplicate(const Packet&, trace::Sink*);
-    Packet take(std::uint32_t slot);
-    void release(std::uint32_t rule);
+    Packet takePacket(std::uint32_t slot);
+    void releaseHeldPackets(std::uint32_t rule);
     [[nodiscard]] std::optional<std::uint32_t> findPacket(EventId name) const;
 
     // Queues and connections: world_links.cpp
     faults::network::DeliveryOutcome transmit(Packet&);
-    void occupy(Slot from, Slot to, Instant until);
+    void markLinkBusy(Slot from, Slot to, Instant until);
     void dropUnsent(Slot, trace::Sink*);
     [[nodiscard]] std::vector<std::uint32_t> packetsOn(Slot from, Slot to) const;
     void requeue();
-    void close(Slot from, Slot to, EventId cause, trace::Sink*);
-    void hintIfLeader(Slot, NodeId lost, EventId cause);
+    void closeConnection(Slot from, Slot to, EventId cause, trace::Sink*);
+    void notifyLeaderLost(Slot, NodeId lost, EventId cause);
 
     // Processors, and the marks of all queues: world_limits.cpp
     void addProcessors();
     void setCpu(const SetCpu&);
-    [[nodiscard]] bool needsCpu(Slot, const Due&) const;
-    [[nodiscard]] bool sheds(const Due& message) const;
-    bool dropOverflow(const Due& message, trace::Sink*);
-    [[nodiscard]] bool isStillDue(const Due&) const;
+    [[nodiscard]] bool needsCpu(Slot, const QueueEntry&) const;
+    [[nodiscard]] bool shouldShed(const QueueEntry& message) const;
+    bool dropOverflow(const QueueEntry& message, trace::Sink*);
+    [[nodiscard]] bool isStillDue(const QueueEntry&) const;
     bool enqueue(Slot);
     void returnFutureArrivals();
     void planCpu(Slot);
     void restartCpu(Slot, trace::Sink*);
-    bool confirmCpu();
+    bool validateCpuEntry();
     void finishCpu(Slot, trace::Sink*);
     void markWaits(const Packet&, EventId, trace::Sink&) const;
     void startReports();
     void reportUtilisation(trace::Sink*);
 
     // Actions: world_acts.h
-    struct Checking;
+    struct ActionValidator;
     struct ActionHandler;
 
     [[nodiscard]] trace::NodeState conditionOf(const Machine&) const;
@@ -329,14 +329,14 @@ private:
     [[nodiscard]] bool isMember(Slot place) const { return place < m_machines.size(); }
     [[nodiscard]] Slot slotCount() const;
 
-    std::shared_ptr<const Plan> m_plan;
+    std::shared_ptr<const Config> m_config;
     Instant m_instant{};
     EventId m_last{};
     std::uint64_t m_order = 0;
-    Agenda m_agenda;
+    EventQueue m_eventQueue;
     std::vector<Machine> m_machines;
     Clients m_clients;
-    Loads m_loads;
+    LoadGenerator m_loads;
     faults::network::Network m_network;
     std::vector<Packet> m_packets;
     std::vector<std::uint32_t> m_freePackets;
@@ -349,7 +349,7 @@ private:
     Instant m_nextReport = Instant::max(); ///< of utilisation
 
     // The last step, and buffers that are reused.
-    struct Step
+    struct LastStep
     {
         EventId event{};
         Slot slot = 0;
@@ -357,7 +357,7 @@ private:
         Instant at{};
         std::optional<node::TimerId> timer{};
     };
-    std::optional<Step> m_step;
+    std::optional<LastStep> m_step;
     std::optional<trace::QueueWait> m_cpuWait; ///< only during a step that a processor has served
     node::Effects m_effects;
 };

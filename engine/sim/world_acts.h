@@ -10,16 +10,16 @@
 /// Part of World: for each action, a function that checks it and one that applies it.
 namespace lightcone::sim {
 
-struct World::Checking
+struct Simulation::ActionValidator
 {
-    const World& world;
+    const Simulation& simulation;
 
     using Reason = std::optional<std::string>;
     Reason operator()(const Request&) const;
     Reason operator()(const Load&) const;
     Reason operator()(const StopLoad&) const { return std::nullopt; }
     Reason operator()(const Reseed&) const { return std::nullopt; }
-    Reason operator()(const OnRegion&) const;
+    Reason operator()(const RegionAction&) const;
     Reason operator()(const Crash&) const;
     Reason operator()(const Restart&) const;
     Reason operator()(const StartNode&) const;
@@ -27,7 +27,7 @@ struct World::Checking
     Reason operator()(const Resume&) const;
     Reason operator()(const Cut&) const;
     Reason operator()(const Heal&) const;
-    Reason operator()(const Close&) const;
+    Reason operator()(const CloseConnection&) const;
     Reason operator()(const Partition&) const;
     Reason operator()(const Isolate&) const;
     Reason operator()(const Rejoin&) const;
@@ -52,41 +52,41 @@ struct World::Checking
     Reason operator()(const FireTimer&) const;
     Reason operator()(const FinishSync&) const;
     Reason operator()(const WakeClient&) const;
-    Reason operator()(const Arrive&) const;
+    Reason operator()(const StartArrival&) const;
     Reason operator()(const Annotation&) const;
 
 private:
-    friend class World;
-    [[nodiscard]] Reason member(NodeId) const;
+    friend class Simulation;
+    [[nodiscard]] Reason checkMember(NodeId) const;
     [[nodiscard]] Reason checkNodeExists(NodeId) const;
-    [[nodiscard]] Reason client(NodeId) const;
-    [[nodiscard]] Reason body(const node::PayloadPtr&) const;
-    [[nodiscard]] Reason life(NodeId, std::initializer_list<trace::Life> allowed,
+    [[nodiscard]] Reason checkClient(NodeId) const;
+    [[nodiscard]] Reason checkRequestBody(const node::PayloadPtr&) const;
+    [[nodiscard]] Reason checkLife(NodeId, std::initializer_list<trace::Life> allowed,
                               std::string_view otherwise) const;
-    [[nodiscard]] bool waits(NodeId) const;
-    [[nodiscard]] Reason ends(NodeId from, NodeId to) const;
-    [[nodiscard]] Reason message(EventId name) const;
+    [[nodiscard]] bool isWaitingToBoot(NodeId) const;
+    [[nodiscard]] Reason checkEndpoints(NodeId from, NodeId to) const;
+    [[nodiscard]] Reason checkMessage(EventId name) const;
 };
 
 /// Applies an action that Checking has accepted.
-struct World::ActionHandler
+struct Simulation::ActionHandler
 {
-    World& world;
+    Simulation& simulation;
     EventId act; ///< the cause of the consequences; none for an Annotation
     trace::Sink* sink;
 
     void operator()(const Request&) const;
     void operator()(const Load&) const;
     void operator()(const StopLoad&) const;
-    void operator()(const Reseed& again) const { world.reseed(again.seed); }
-    void operator()(const OnRegion&) const;
+    void operator()(const Reseed& again) const { simulation.reseed(again.seed); }
+    void operator()(const RegionAction&) const;
     void operator()(const Crash&) const;
     void operator()(const Restart&) const;
     void operator()(const StartNode&) const;
     void operator()(const Pause&) const;
     void operator()(const Resume&) const;
     void operator()(const faults::network::NetworkFault&) const;
-    void operator()(const Close&) const;
+    void operator()(const CloseConnection&) const;
     void operator()(const SetClock&) const;
     void operator()(const SetDisk&) const;
     void operator()(const SetCpu&) const;
@@ -100,14 +100,14 @@ struct World::ActionHandler
     void operator()(const FireTimer&) const;
     void operator()(const FinishSync&) const;
     void operator()(const WakeClient&) const;
-    void operator()(const Arrive&) const;
+    void operator()(const StartArrival&) const;
     void operator()(const Annotation&) const;
 
 private:
-    friend class World;
-    void come(When, Instant due) const;
+    friend class Simulation;
+    void advanceIfDue(EventTiming, Instant due) const;
     template <class T>
-    void tell(trace::Kind, const T& payload, NodeId node, NodeId peer, std::uint8_t detail) const;
+    void recordEvent(trace::Kind, const T& payload, NodeId node, NodeId peer, std::uint8_t detail) const;
 };
 
 } // namespace lightcone::sim

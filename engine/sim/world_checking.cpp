@@ -42,44 +42,44 @@ Reason whyNotChange(const LinkChange& change)
 
 } // namespace
 
-Reason World::Checking::member(NodeId node) const
+Reason Simulation::ActionValidator::checkMember(NodeId node) const
 {
-    const auto place = world.findSlot(node);
-    if (place && world.isMember(*place)) {
+    const auto place = simulation.findSlot(node);
+    if (place && simulation.isMember(*place)) {
         return std::nullopt;
     }
-    return world.nameOf(node) + " is not a member of this cluster";
+    return simulation.nameOf(node) + " is not a member of this cluster";
 }
 
-Reason World::Checking::checkNodeExists(NodeId node) const
+Reason Simulation::ActionValidator::checkNodeExists(NodeId node) const
 {
-    if (world.findSlot(node)) {
+    if (simulation.findSlot(node)) {
         return std::nullopt;
     }
     return isClient(node)
-        ? fmt::format("there is no client {}: this run has {} (clients={})", world.nameOf(node),
-                      world.m_clients.size(), world.m_clients.size())
-        : member(node);
+        ? fmt::format("there is no client {}: this run has {} (clients={})", simulation.nameOf(node),
+                      simulation.m_clients.size(), simulation.m_clients.size())
+        : checkMember(node);
 }
 
-Reason World::Checking::life(NodeId node, std::initializer_list<Life> allowed,
+Reason Simulation::ActionValidator::checkLife(NodeId node, std::initializer_list<Life> allowed,
                              std::string_view otherwise) const
 {
-    if (auto reason = member(node)) {
+    if (auto reason = checkMember(node)) {
         return reason;
     }
-    const auto now = world.m_machines[world.slotOf(node)].life;
+    const auto now = simulation.m_machines[simulation.slotOf(node)].life;
     return std::find(allowed.begin(), allowed.end(), now) != allowed.end()
         ? std::nullopt
-        : Reason(world.nameOf(node) + " " + std::string(otherwise));
+        : Reason(simulation.nameOf(node) + " " + std::string(otherwise));
 }
 
-bool World::Checking::waits(NodeId node) const
+bool Simulation::ActionValidator::isWaitingToBoot(NodeId node) const
 {
-    return !member(node) && world.m_recovery.waitsToBoot(world.slotOf(node));
+    return !checkMember(node) && simulation.m_recovery.waitsToBoot(simulation.slotOf(node));
 }
 
-Reason World::Checking::ends(NodeId from, NodeId to) const
+Reason Simulation::ActionValidator::checkEndpoints(NodeId from, NodeId to) const
 {
     if (auto reason = checkNodeExists(from)) {
         return reason;
@@ -90,44 +90,44 @@ Reason World::Checking::ends(NodeId from, NodeId to) const
     return from == to ? Reason("expected two different ends of a link") : std::nullopt;
 }
 
-Reason World::Checking::message(EventId name) const
+Reason Simulation::ActionValidator::checkMessage(EventId name) const
 {
-    return world.findPacket(name) ? std::nullopt
+    return simulation.findPacket(name) ? std::nullopt
                                   : Reason(fmt::format("message #{} is not in flight", name.value));
 }
 
-Reason World::Checking::client(NodeId node) const
+Reason Simulation::ActionValidator::checkClient(NodeId node) const
 {
-    return isClient(node) ? checkNodeExists(node) : Reason(world.nameOf(node) + " is not a client");
+    return isClient(node) ? checkNodeExists(node) : Reason(simulation.nameOf(node) + " is not a client");
 }
 
-Reason World::Checking::body(const node::PayloadPtr& asked) const
+Reason Simulation::ActionValidator::checkRequestBody(const node::PayloadPtr& asked) const
 {
-    return asked && asked->shape() == world.m_plan->protocol->card().request
+    return asked && asked->shape() == simulation.m_config->protocol->card().request
         ? std::nullopt
         : Reason("this is not a request of this protocol");
 }
 
-Reason World::Checking::operator()(const Request& act) const
+Reason Simulation::ActionValidator::operator()(const Request& act) const
 {
-    if (auto reason = client(act.client)) {
+    if (auto reason = checkClient(act.client)) {
         return reason;
     }
-    if (auto reason = body(act.body)) {
+    if (auto reason = checkRequestBody(act.body)) {
         return reason;
     }
-    return act.to ? member(act.to) : std::nullopt;
+    return act.to ? checkMember(act.to) : std::nullopt;
 }
 
-Reason World::Checking::operator()(const Load& act) const
+Reason Simulation::ActionValidator::operator()(const Load& act) const
 {
     for (const auto node : act.clients) {
-        if (auto reason = client(node)) {
+        if (auto reason = checkClient(node)) {
             return reason;
         }
     }
     for (const auto& asked : act.bodies) {
-        if (auto reason = body(asked)) {
+        if (auto reason = checkRequestBody(asked)) {
             return reason;
         }
     }
@@ -137,59 +137,59 @@ Reason World::Checking::operator()(const Load& act) const
     if (act.loop != Loop::Closed && act.interval == Duration::zero()) {
         return "an open loop needs an interval";
     }
-    return isTime(act.interval) && isTime(act.lasts) ? std::nullopt
+    return isTime(act.interval) && isTime(act.duration) ? std::nullopt
                                                      : Reason("expected a time from 0 to 24 hours");
 }
 
-Reason World::Checking::operator()(const Crash& act) const
+Reason Simulation::ActionValidator::operator()(const Crash& act) const
 {
-    return waits(act.node) ? std::nullopt : life(act.node, {Life::Up, Life::Paused}, "is not up");
+    return isWaitingToBoot(act.node) ? std::nullopt : checkLife(act.node, {Life::Up, Life::Paused}, "is not up");
 }
 
-Reason World::Checking::operator()(const Restart& act) const
+Reason Simulation::ActionValidator::operator()(const Restart& act) const
 {
-    if (const auto* backups = world.m_recovery.backups(); backups != nullptr && !member(act.node)
-        && !backups->markOf(world.slotOf(act.node)).empty()) {
+    if (const auto* backups = simulation.m_recovery.backups(); backups != nullptr && !checkMember(act.node)
+        && !backups->whyMustNotStart(simulation.slotOf(act.node)).empty()) {
         return fmt::format(
             "{} has marked its disk as unusable and cannot start on it: replace the disk",
-            world.nameOf(act.node));
+            simulation.nameOf(act.node));
     }
-    return waits(act.node)
-        ? world.nameOf(act.node) + " has already been started and is waiting for its peers"
-        : life(act.node, {Life::Crashed}, "has not crashed");
+    return isWaitingToBoot(act.node)
+        ? simulation.nameOf(act.node) + " has already been started and is waiting for its peers"
+        : checkLife(act.node, {Life::Crashed}, "has not crashed");
 }
 
-Reason World::Checking::operator()(const StartNode& act) const
+Reason Simulation::ActionValidator::operator()(const StartNode& act) const
 {
-    return life(act.node, {Life::NotStarted}, "has already been started");
+    return checkLife(act.node, {Life::NotStarted}, "has already been started");
 }
 
-Reason World::Checking::operator()(const Pause& act) const
+Reason Simulation::ActionValidator::operator()(const Pause& act) const
 {
-    return life(act.node, {Life::Up}, "is not running");
+    return checkLife(act.node, {Life::Up}, "is not running");
 }
 
-Reason World::Checking::operator()(const Resume& act) const
+Reason Simulation::ActionValidator::operator()(const Resume& act) const
 {
-    return life(act.node, {Life::Paused}, "is not paused");
+    return checkLife(act.node, {Life::Paused}, "is not paused");
 }
 
-Reason World::Checking::operator()(const Cut& act) const
+Reason Simulation::ActionValidator::operator()(const Cut& act) const
 {
-    return ends(act.from, act.to);
+    return checkEndpoints(act.from, act.to);
 }
 
-Reason World::Checking::operator()(const Heal& act) const
+Reason Simulation::ActionValidator::operator()(const Heal& act) const
 {
-    return ends(act.from, act.to);
+    return checkEndpoints(act.from, act.to);
 }
 
-Reason World::Checking::operator()(const Close& act) const
+Reason Simulation::ActionValidator::operator()(const CloseConnection& act) const
 {
-    return act.to ? ends(act.from, act.to) : checkNodeExists(act.from);
+    return act.to ? checkEndpoints(act.from, act.to) : checkNodeExists(act.from);
 }
 
-Reason World::Checking::operator()(const Partition& act) const
+Reason Simulation::ActionValidator::operator()(const Partition& act) const
 {
     if (act.groups.empty()) {
         return "expected at least one group";
@@ -201,7 +201,7 @@ Reason World::Checking::operator()(const Partition& act) const
                 return reason;
             }
             if (std::find(seen.begin(), seen.end(), node) != seen.end()) {
-                return world.nameOf(node) + " is named twice";
+                return simulation.nameOf(node) + " is named twice";
             }
             seen.push_back(node);
         }
@@ -209,33 +209,33 @@ Reason World::Checking::operator()(const Partition& act) const
     return std::nullopt;
 }
 
-Reason World::Checking::operator()(const Isolate& act) const
+Reason Simulation::ActionValidator::operator()(const Isolate& act) const
 {
-    return member(act.node);
+    return checkMember(act.node);
 }
 
-Reason World::Checking::operator()(const Rejoin& act) const
+Reason Simulation::ActionValidator::operator()(const Rejoin& act) const
 {
     return checkNodeExists(act.node);
 }
 
-Reason World::Checking::operator()(const ChangeNetwork& act) const
+Reason Simulation::ActionValidator::operator()(const ChangeNetwork& act) const
 {
     return whyNotChange(act.change);
 }
 
-Reason World::Checking::operator()(const ChangeLink& act) const
+Reason Simulation::ActionValidator::operator()(const ChangeLink& act) const
 {
-    auto reason = ends(act.from, act.to);
+    auto reason = checkEndpoints(act.from, act.to);
     return reason ? reason : whyNotChange(act.change);
 }
 
-Reason World::Checking::operator()(const ResetLink& act) const
+Reason Simulation::ActionValidator::operator()(const ResetLink& act) const
 {
-    return ends(act.from, act.to);
+    return checkEndpoints(act.from, act.to);
 }
 
-Reason World::Checking::operator()(const AddRule& act) const
+Reason Simulation::ActionValidator::operator()(const AddRule& act) const
 {
     const auto& rule = act.rule;
     for (const auto& end : {rule.from, rule.to}) {
@@ -249,7 +249,7 @@ Reason World::Checking::operator()(const AddRule& act) const
     if (rule.message.empty()) {
         return std::nullopt;
     }
-    const auto& card = world.m_plan->protocol->card();
+    const auto& card = simulation.m_config->protocol->card();
     std::string known;
     for (const auto& shape : {card.message, card.request, card.reply}) {
         std::vector<std::string> names;
@@ -273,19 +273,19 @@ Reason World::Checking::operator()(const AddRule& act) const
                        rule.message, known);
 }
 
-Reason World::Checking::operator()(const RemoveRule& act) const
+Reason Simulation::ActionValidator::operator()(const RemoveRule& act) const
 {
-    const auto count = world.m_network.rules().size();
-    return world.m_network.findRule(act.rule)
+    const auto count = simulation.m_network.rules().size();
+    return simulation.m_network.findRule(act.rule)
         ? std::nullopt
         : Reason(fmt::format("there is no rule '{}': rules are numbered from 1, and there {} {}",
                              act.rule, language::plural(count, "is", "are"), count));
 }
 
-Reason World::Checking::operator()(const SetClock& act) const
+Reason Simulation::ActionValidator::operator()(const SetClock& act) const
 {
     constexpr auto maximum = std::chrono::hours(24);
-    if (auto reason = member(act.node)) {
+    if (auto reason = checkMember(act.node)) {
         return reason;
     }
     if (act.offset && (*act.offset > maximum || *act.offset < -maximum)) {
@@ -297,9 +297,9 @@ Reason World::Checking::operator()(const SetClock& act) const
     return act.offset || act.rate ? std::nullopt : Reason("expected a skew or a drift");
 }
 
-Reason World::Checking::operator()(const SetDisk& act) const
+Reason Simulation::ActionValidator::operator()(const SetDisk& act) const
 {
-    if (auto reason = member(act.node)) {
+    if (auto reason = checkMember(act.node)) {
         return reason;
     }
     const auto& disk = act.condition;
@@ -309,129 +309,129 @@ Reason World::Checking::operator()(const SetDisk& act) const
     return disk.writes <= 100'000 ? std::nullopt : Reason("expected from 0 to 100000 lost writes");
 }
 
-Reason World::Checking::operator()(const SetCpu& act) const
+Reason Simulation::ActionValidator::operator()(const SetCpu& act) const
 {
-    if (auto reason = member(act.node)) {
+    if (auto reason = checkMember(act.node)) {
         return reason;
     }
     const auto& [factor, time] = act.condition;
     if (!(factor >= 1 && factor <= 1e6) || !isTime(time)) {
         return "expected a factor from 1 to 1000000, or a step time from 0 to 24 hours";
     }
-    if (factor != 1 && time == Duration::zero() && world.settings().cpuTime == Duration::zero()) {
+    if (factor != 1 && time == Duration::zero() && simulation.settings().cpuTime == Duration::zero()) {
         return "steps take no time in this cluster: expected a duration such as slow=5ms, or the "
                "setting cpuTime";
     }
     return std::nullopt;
 }
 
-Reason World::Checking::operator()(const ReplaceDisk& act) const
+Reason Simulation::ActionValidator::operator()(const ReplaceDisk& act) const
 {
     if (auto reason =
-            life(act.node, {Life::Up, Life::Paused, Life::Crashed}, "has not started yet")) {
+            checkLife(act.node, {Life::Up, Life::Paused, Life::Crashed}, "has not started yet")) {
         return reason;
     }
-    const auto& rescue = node::rescueOf(world.protocol());
-    const auto [kind, text] = rescue.replacement(*world.setup(), act.node);
+    const auto& rescue = node::rescueOf(simulation.protocol());
+    const auto [kind, text] = rescue.replacement(*simulation.setup(), act.node);
     if (kind == node::Replacement::Kind::Breaks) {
-        return fmt::format("{} cannot be replaced, because it {}", world.nameOf(act.node), text);
+        return fmt::format("{} cannot be replaced, because it {}", simulation.nameOf(act.node), text);
     }
-    return RejoiningMember::canFollow(rescue)
+    return RejoiningMember::supportsRules(rescue)
         ? std::nullopt
         : Reason("a simulation cannot copy this protocol's rules for a replaced disk: expected "
                  "node::Rejoin::clone()");
 }
 
-Reason World::Checking::operator()(const SaveDisk& act) const
+Reason Simulation::ActionValidator::operator()(const SaveDisk& act) const
 {
-    return life(act.node, {Life::Up, Life::Paused, Life::Crashed}, "has not started yet");
+    return checkLife(act.node, {Life::Up, Life::Paused, Life::Crashed}, "has not started yet");
 }
 
-Reason World::Checking::operator()(const RestoreDisk& act) const
+Reason Simulation::ActionValidator::operator()(const RestoreDisk& act) const
 {
-    if (auto reason = member(act.node)) {
+    if (auto reason = checkMember(act.node)) {
         return reason;
     }
-    const auto* backups = world.m_recovery.backups();
-    return backups != nullptr && backups->hasCopy(world.slotOf(act.node))
+    const auto* backups = simulation.m_recovery.backups();
+    return backups != nullptr && backups->hasCopy(simulation.slotOf(act.node))
         ? std::nullopt
-        : Reason(fmt::format("the disk of {} has not been saved", world.nameOf(act.node)));
+        : Reason(fmt::format("the disk of {} has not been saved", simulation.nameOf(act.node)));
 }
 
-Reason World::Checking::operator()(const DeliverMessage& act) const
+Reason Simulation::ActionValidator::operator()(const DeliverMessage& act) const
 {
-    if (auto reason = message(act.message)) {
+    if (auto reason = checkMessage(act.message)) {
         return reason;
     }
-    const auto& packet = world.m_packets[*world.findPacket(act.message)];
+    const auto& packet = simulation.m_packets[*simulation.findPacket(act.message)];
     const bool paused =
-        world.isMember(packet.to) && world.m_machines[packet.to].life == Life::Paused;
-    return paused ? Reason(world.nameOf(world.idOf(packet.to)) + " is paused") : std::nullopt;
+        simulation.isMember(packet.to) && simulation.m_machines[packet.to].life == Life::Paused;
+    return paused ? Reason(simulation.nameOf(simulation.idOf(packet.to)) + " is paused") : std::nullopt;
 }
 
-Reason World::Checking::operator()(const DropMessage& act) const
+Reason Simulation::ActionValidator::operator()(const DropMessage& act) const
 {
-    return message(act.message);
+    return checkMessage(act.message);
 }
 
-Reason World::Checking::operator()(const DuplicateMessage& act) const
+Reason Simulation::ActionValidator::operator()(const DuplicateMessage& act) const
 {
-    return message(act.message);
+    return checkMessage(act.message);
 }
 
-Reason World::Checking::operator()(const DelayMessage& act) const
+Reason Simulation::ActionValidator::operator()(const DelayMessage& act) const
 {
     if (!isTime(act.by)) {
         return "expected a delay from 0 to 24 hours";
     }
-    return message(act.message);
+    return checkMessage(act.message);
 }
 
-Reason World::Checking::operator()(const FireTimer& act) const
+Reason Simulation::ActionValidator::operator()(const FireTimer& act) const
 {
-    if (auto reason = life(act.node, {Life::Up}, "is not running")) {
+    if (auto reason = checkLife(act.node, {Life::Up}, "is not running")) {
         return reason;
     }
-    if (world.findTimer(act.node, act.timer)) {
+    if (simulation.findTimer(act.node, act.timer)) {
         return std::nullopt;
     }
-    const auto& timers = world.m_plan->protocol->card().timers;
-    return fmt::format("{} has no such timer armed: {}", world.nameOf(act.node),
+    const auto& timers = simulation.m_config->protocol->card().timers;
+    return fmt::format("{} has no such timer armed: {}", simulation.nameOf(act.node),
                        act.timer.kind < timers.size() ? timers[act.timer.kind]
                                                       : std::to_string(act.timer.kind));
 }
 
-Reason World::Checking::operator()(const FinishSync& act) const
+Reason Simulation::ActionValidator::operator()(const FinishSync& act) const
 {
-    if (auto reason = life(act.node, {Life::Up}, "is not running")) {
+    if (auto reason = checkLife(act.node, {Life::Up}, "is not running")) {
         return reason;
     }
-    return world.m_machines[world.slotOf(act.node)].storage.syncing()
+    return simulation.m_machines[simulation.slotOf(act.node)].storage.isSyncing()
         ? std::nullopt
-        : Reason("the disk of " + world.nameOf(act.node) + " has no sync in progress");
+        : Reason("the disk of " + simulation.nameOf(act.node) + " has no sync in progress");
 }
 
-Reason World::Checking::operator()(const WakeClient& act) const
+Reason Simulation::ActionValidator::operator()(const WakeClient& act) const
 {
-    if (auto reason = client(act.client)) {
+    if (auto reason = checkClient(act.client)) {
         return reason;
     }
-    return world.m_clients.at(world.slotOf(act.client)).alarm.armed()
+    return simulation.m_clients.at(simulation.slotOf(act.client)).alarm.armed()
         ? std::nullopt
-        : Reason(world.nameOf(act.client) + " has no pending request");
+        : Reason(simulation.nameOf(act.client) + " has no pending request");
 }
 
-Reason World::Checking::operator()(const Arrive& act) const
+Reason Simulation::ActionValidator::operator()(const StartArrival& act) const
 {
-    if (auto reason = client(act.client)) {
+    if (auto reason = checkClient(act.client)) {
         return reason;
     }
-    return world.m_loads.findOpenLoop(world.slotOf(act.client))
+    return simulation.m_loads.findOpenLoop(simulation.slotOf(act.client))
         ? std::nullopt
-        : Reason(world.nameOf(act.client) + " is not part of an open-loop load");
+        : Reason(simulation.nameOf(act.client) + " is not part of an open-loop load");
 }
 
-Reason World::Checking::operator()(const Annotation& act) const
+Reason Simulation::ActionValidator::operator()(const Annotation& act) const
 {
     switch (act.kind) {
     case trace::Kind::Say:
@@ -444,12 +444,12 @@ Reason World::Checking::operator()(const Annotation& act) const
     default:
         return "an annotation cannot be an event with an effect";
     }
-    return act.cause > world.m_last ? Reason("a cause must precede its effect") : std::nullopt;
+    return act.cause > simulation.m_last ? Reason("a cause must precede its effect") : std::nullopt;
 }
 
-std::optional<std::string> World::whyNot(const Action& action) const
+std::optional<std::string> Simulation::whyNot(const Action& action) const
 {
-    return std::visit(Checking{*this}, action);
+    return std::visit(ActionValidator{*this}, action);
 }
 
 } // namespace lightcone::sim

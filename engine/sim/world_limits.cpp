@@ -8,19 +8,19 @@ namespace lightcone::sim {
 using trace::Life;
 using trace::Resource;
 
-void World::addProcessors()
+void Simulation::addProcessors()
 {
     m_processors.resize(m_machines.size(), Processor{.stepTime = settings().cpuTime});
     startReports();
 }
 
-faults::network::CpuCondition World::cpuOf(NodeId member) const
+faults::network::CpuCondition Simulation::cpuOf(NodeId member) const
 {
     return m_processors.empty() ? faults::network::CpuCondition{}
                                 : m_processors[slotOf(member)].condition;
 }
 
-void World::setCpu(const SetCpu& set)
+void Simulation::setCpu(const SetCpu& set)
 {
     addProcessors();
     const auto& [factor, time] = set.condition;
@@ -33,36 +33,36 @@ void World::setCpu(const SetCpu& set)
 }
 
 /// Whether this entry of the agenda has to pass the processor of its owner.
-bool World::needsCpu(Slot owner, const Due& due) const
+bool Simulation::needsCpu(Slot owner, const QueueEntry& due) const
 {
     if (!isMember(owner) || m_machines[owner].life != Life::Up
         || (m_processors[owner].stepTime == Duration::zero()
             && m_processors[owner].queue.empty())) {
         return false;
     }
-    if (due.kind != DueKind::Message) {
-        return due.kind == DueKind::Timer;
+    if (due.kind != EntryKind::Message) {
+        return due.kind == EntryKind::Timer;
     }
-    const auto& packet = m_packets[due.where];
+    const auto& packet = m_packets[due.index];
     return !packet.lost && !m_network.isCut(idOf(packet.from), idOf(owner));
 }
 
 /// A timer can be armed again while it is queued, and a person can take a message away.
-bool World::isStillDue(const Due& due) const
+bool Simulation::isStillDue(const QueueEntry& due) const
 {
     return due.order
-        == (due.kind == DueKind::Timer ? m_timers[due.where].alarm.order
-                                       : m_packets[due.where].order);
+        == (due.kind == EntryKind::Timer ? m_timers[due.index].alarm.order
+                                       : m_packets[due.index].order);
 }
 
 /// Whether the receiver turns this message away, because it is new work for a client that would
 /// stand in a long queue. There it would time out, and its retries would keep the queue full. As in
 /// CoDel, a burst may fill the queue, but a lasting overload keeps it short.
-bool World::sheds(const Due& message) const
+bool Simulation::shouldShed(const QueueEntry& message) const
 {
     constexpr int burstsInTimeout = 4;
     constexpr int shortQueuesInTimeout = 32;
-    const auto& packet = m_packets[message.where];
+    const auto& packet = m_packets[message.index];
     const bool isNewWork =
         packet.channel == trace::Channel::Request || packet.timeLeft > Duration::zero();
     if (!isNewWork || !isMember(packet.to) || packet.lost || m_machines[packet.to].life != Life::Up
@@ -80,33 +80,33 @@ bool World::sheds(const Due& message) const
 }
 
 /// A message that needs the processor is still on the agenda only if enqueue() has refused it.
-bool World::dropOverflow(const Due& message, trace::Sink* sink)
+bool Simulation::dropOverflow(const QueueEntry& message, trace::Sink* sink)
 {
-    const auto to = m_packets[message.where].to;
-    if (sheds(message)) {
+    const auto to = m_packets[message.index].to;
+    if (shouldShed(message)) {
         m_processors[to].overloadedUntil = m_instant + settings().clientTimeout;
     } else if (!needsCpu(to, message)) {
         return false;
     }
-    drop(message.where, static_cast<trace::DropReason>(trace::droppedByOverflow), sink);
+    drop(message.index, static_cast<trace::DropReason>(trace::droppedByOverflow), sink);
     return true;
 }
 
 /// Moves the top of the agenda to the processor's queue. False if there is no room, which never
 /// holds for the member's own timers and messages.
-bool World::enqueue(Slot owner)
+bool Simulation::enqueue(Slot owner)
 {
-    const auto due = m_agenda.top();
+    const auto due = m_eventQueue.top();
     auto& queue = m_processors[owner].queue;
-    if (due.kind == DueKind::Timer) {
-        m_timers[due.where].alarm.lineOrder = 0;
-    } else if ((queue.size() > settings().cpuQueue && m_packets[due.where].from != owner)
-               || sheds(due)) {
+    if (due.kind == EntryKind::Timer) {
+        m_timers[due.index].alarm.entryOrder = 0;
+    } else if ((queue.size() > settings().cpuQueue && m_packets[due.index].from != owner)
+               || shouldShed(due)) {
         return false;
     }
-    m_agenda.pop();
+    m_eventQueue.pop();
     // RecoveryPort::deferDelivery() puts a message back, and it must keep its turn.
-    const auto turnOf = [](const Due& each) { return std::pair(each.at, each.order); };
+    const auto turnOf = [](const QueueEntry& each) { return std::pair(each.at, each.order); };
     queue.insert(std::ranges::upper_bound(queue, turnOf(due), {}, turnOf), due);
     if (queue.front().order == due.order) {
         planCpu(owner);
@@ -116,15 +116,15 @@ bool World::enqueue(Slot owner)
 
 /// An arrival makes no event, so settle() queues all arrivals before the next event in advance. An
 /// act can come before them, and change their fate.
-void World::returnFutureArrivals()
+void Simulation::returnFutureArrivals()
 {
     for (Slot owner = 0; owner < m_processors.size(); ++owner) {
         auto& queue = m_processors[owner].queue;
         for (; !queue.empty() && queue.back().at > m_instant; queue.pop_back()) {
-            if (const auto& due = queue.back(); due.kind == DueKind::Message) {
-                m_agenda.push(due);
+            if (const auto& due = queue.back(); due.kind == EntryKind::Message) {
+                m_eventQueue.push(due);
             } else if (isStillDue(due)) {
-                m_agenda.set(m_timers[due.where].alarm, due);
+                m_eventQueue.setAlarm(m_timers[due.index].alarm, due);
             }
         }
         if (queue.empty()) {
@@ -133,7 +133,7 @@ void World::returnFutureArrivals()
     }
 }
 
-void World::planCpu(Slot owner)
+void Simulation::planCpu(Slot owner)
 {
     auto& cpu = m_processors[owner];
     while (!cpu.queue.empty() && !isStillDue(cpu.queue.front())) {
@@ -141,17 +141,17 @@ void World::planCpu(Slot owner)
     }
     if (cpu.queue.empty() || m_machines[owner].life != Life::Up) {
         cpu.order = 0;
-        cpu.busy.plan(m_instant, m_instant, m_instant);
+        cpu.busy.setBusyInterval(m_instant, m_instant, m_instant);
         return;
     }
     const auto start = std::max(cpu.freeSince, cpu.queue.front().at);
     cpu.order = nextOrder();
-    cpu.busy.plan(m_instant, start, start + cpu.stepTime);
-    m_agenda.push({start + cpu.stepTime, cpu.order, owner, DueKind::Cpu});
+    cpu.busy.setBusyInterval(m_instant, start, start + cpu.stepTime);
+    m_eventQueue.push({start + cpu.stepTime, cpu.order, owner, EntryKind::Cpu});
 }
 
 /// After a crash, a pause or its end. Work that was begun is done again.
-void World::restartCpu(Slot owner, trace::Sink* sink)
+void Simulation::restartCpu(Slot owner, trace::Sink* sink)
 {
     if (m_processors.empty()) {
         return;
@@ -159,8 +159,8 @@ void World::restartCpu(Slot owner, trace::Sink* sink)
     auto& cpu = m_processors[owner];
     if (m_machines[owner].life == Life::Crashed) {
         for (const auto& due : std::exchange(cpu.queue, {})) {
-            if (due.kind == DueKind::Message && isStillDue(due)) {
-                drop(due.where, trace::DropReason::Down, sink);
+            if (due.kind == EntryKind::Message && isStillDue(due)) {
+                drop(due.index, trace::DropReason::Down, sink);
             }
         }
     }
@@ -168,22 +168,22 @@ void World::restartCpu(Slot owner, trace::Sink* sink)
     planCpu(owner);
 }
 
-bool World::confirmCpu()
+bool Simulation::validateCpuEntry()
 {
-    const auto top = m_agenda.top();
-    const auto& cpu = m_processors[top.where];
+    const auto top = m_eventQueue.top();
+    const auto& cpu = m_processors[top.index];
     if (cpu.order == top.order && isStillDue(cpu.queue.front())) {
         return true;
     }
-    m_agenda.pop();
+    m_eventQueue.pop();
     if (cpu.order == top.order) {
-        planCpu(top.where);
+        planCpu(top.index);
     }
     return false;
 }
 
 /// A step happens at the end of its processor time, so nothing that it sends leaves earlier.
-void World::finishCpu(Slot owner, trace::Sink* sink)
+void Simulation::finishCpu(Slot owner, trace::Sink* sink)
 {
     auto& cpu = m_processors[owner];
     // The guard against saved disks may just have stopped the member.
@@ -191,10 +191,10 @@ void World::finishCpu(Slot owner, trace::Sink* sink)
         const auto due = cpu.queue.front();
         cpu.queue.pop_front();
         m_cpuWait = trace::QueueWait{Resource::Cpu, due.at, std::max(cpu.freeSince, due.at)};
-        if (due.kind == DueKind::Message) {
-            deliver(due.where, sink);
+        if (due.kind == EntryKind::Message) {
+            deliver(due.index, sink);
         } else {
-            fireTimer(due.where, sink);
+            fireTimer(due.index, sink);
         }
         m_cpuWait.reset();
     }
@@ -203,7 +203,7 @@ void World::finishCpu(Slot owner, trace::Sink* sink)
 }
 
 /// At the message's Send or Deliver: see trace::queueWaitsOf().
-void World::markWaits(const Packet& packet, EventId event, trace::Sink& sink) const
+void Simulation::markWaits(const Packet& packet, EventId event, trace::Sink& sink) const
 {
     const auto mark = [&](const trace::QueueWait& wait) {
         if (auto* marks = sink.markerOf(event)) {
@@ -213,27 +213,27 @@ void World::markWaits(const Packet& packet, EventId event, trace::Sink& sink) co
     if (packet.bottleneck != Resource::None && packet.firstByte > packet.sent) {
         mark({packet.bottleneck, packet.sent, packet.firstByte});
     }
-    if (event == packet.name && packet.to < m_processors.size() && packet.heldBy == 0
+    if (event == packet.id && packet.to < m_processors.size() && packet.heldBy == 0
         && m_processors[packet.to].stepTime > Duration::zero()) {
         mark({Resource::Cpu, packet.due, Instant::max()});
     }
 }
 
-void World::startReports()
+void Simulation::startReports()
 {
     m_nextReport =
         std::min(m_nextReport, trace::startOfPeriod(m_instant) + trace::utilisationPeriod);
 }
 
 /// Periods without an event are reported together with the one before them.
-void World::reportUtilisation(trace::Sink* sink)
+void Simulation::reportUtilisation(trace::Sink* sink)
 {
     const auto from = m_nextReport - trace::utilisationPeriod;
     const auto end = trace::startOfPeriod(m_instant);
     m_nextReport = end + trace::utilisationPeriod;
     auto* marks = sink != nullptr ? sink->markerOf(m_last) : nullptr;
     const auto report = [&](BusyTime& busy, Resource resource, NodeId node, NodeId peer) {
-        const auto percent = static_cast<std::uint32_t>(busy.take(end) / ((end - from) / 100));
+        const auto percent = static_cast<std::uint32_t>(busy.takeBusyTime(end) / ((end - from) / 100));
         if (marks != nullptr && percent >= trace::busyPercent) {
             trace::markUtilisation(*marks, {resource, node, peer, from, percent});
         }

@@ -9,7 +9,7 @@ namespace lightcone::sim {
 
 /// Sends a message where a bandwidth may apply. Its bytes stream through the sender's uplink and
 /// the link at the same time, so the later of the two decides.
-faults::network::DeliveryOutcome World::transmit(Packet& packet)
+faults::network::DeliveryOutcome Simulation::transmit(Packet& packet)
 {
     const auto from = idOf(packet.from);
     const auto to = idOf(packet.to);
@@ -27,14 +27,14 @@ faults::network::DeliveryOutcome World::transmit(Packet& packet)
         packet.firstByte = std::max(m_instant, m_busyLinks[{packet.from, packet.from}].until());
         const auto waits = static_cast<double>((packet.firstByte - m_instant).count());
         packet.lastByte = packet.uplinkDone = m_instant + faults::network::queueTime(waits + takes);
-        occupy(packet.from, packet.from, packet.lastByte);
+        markLinkBusy(packet.from, packet.from, packet.lastByte);
     }
     const auto linkFree = std::max(m_instant, m_network.queueEndOf(from, to));
     const auto outcome = m_network.send(from, to, packet.payload->name(), m_instant, bytes.size(),
                                      packet.lastByte - m_instant);
     if (isNarrow) {
         const auto linkDone = m_network.queueEndOf(from, to);
-        occupy(packet.from, packet.to, linkDone);
+        markLinkBusy(packet.from, packet.to, linkDone);
         if (linkDone > packet.lastByte) {
             packet.bottleneck = trace::Resource::Link;
             packet.firstByte = linkFree;
@@ -44,24 +44,24 @@ faults::network::DeliveryOutcome World::transmit(Packet& packet)
     return outcome;
 }
 
-void World::occupy(Slot from, Slot to, Instant until)
+void Simulation::markLinkBusy(Slot from, Slot to, Instant until)
 {
     startReports();
-    m_busyLinks[{from, to}].plan(m_instant, m_instant, until);
+    m_busyLinks[{from, to}].setBusyInterval(m_instant, m_instant, until);
 }
 
 /// After a crash. The links are then free for the member's next life.
-void World::dropUnsent(Slot from, trace::Sink* sink)
+void Simulation::dropUnsent(Slot from, trace::Sink* sink)
 {
     std::vector<Instant> lastArrivals(slotCount(), m_instant);
     std::map<EventId, std::uint32_t> unsent;
     for (std::uint32_t slot = 0; slot < m_packets.size(); ++slot) {
         const auto& packet = m_packets[slot];
-        if (!packet.name || packet.from != from) {
+        if (!packet.id || packet.from != from) {
             continue;
         }
         if (packet.lastByte > m_instant) {
-            unsent.emplace(packet.name, slot);
+            unsent.emplace(packet.id, slot);
         } else {
             lastArrivals[packet.to] = std::max(lastArrivals[packet.to], packet.due);
         }
@@ -71,17 +71,17 @@ void World::dropUnsent(Slot from, trace::Sink* sink)
     }
     for (Slot to = 0; to < slotCount(); ++to) {
         m_network.dropQueue(idOf(from), idOf(to), m_instant, lastArrivals[to]);
-        occupy(from, to, m_instant);
+        markLinkBusy(from, to, m_instant);
     }
 }
 
 /// The messages that travel on a link, in the order of their arrival. Held ones do not travel.
-std::vector<std::uint32_t> World::packetsOn(Slot from, Slot to) const
+std::vector<std::uint32_t> Simulation::packetsOn(Slot from, Slot to) const
 {
     std::vector<std::uint32_t> slots;
     for (std::uint32_t slot = 0; slot < m_packets.size(); ++slot) {
         const auto& packet = m_packets[slot];
-        if (packet.name && packet.from == from && packet.to == to && packet.heldBy == 0) {
+        if (packet.id && packet.from == from && packet.to == to && packet.heldBy == 0) {
             slots.push_back(slot);
         }
     }
@@ -91,7 +91,7 @@ std::vector<std::uint32_t> World::packetsOn(Slot from, Slot to) const
     return slots;
 }
 
-void World::requeue()
+void Simulation::requeue()
 {
     for (const auto& link : m_network.requeue(m_instant)) {
         for (const auto slot : packetsOn(slotOf(link.from), slotOf(link.to))) {
@@ -101,14 +101,14 @@ void World::requeue()
                 schedule(slot, std::max(link.moved(packet.due), packet.uplinkDone));
             }
         }
-        occupy(slotOf(link.from), slotOf(link.to), link.end);
+        markLinkBusy(slotOf(link.from), slotOf(link.to), link.end);
     }
 }
 
-void World::close(Slot from, Slot to, EventId cause, trace::Sink* sink)
+void Simulation::closeConnection(Slot from, Slot to, EventId cause, trace::Sink* sink)
 {
     m_network.close(idOf(from), idOf(to), m_instant);
-    occupy(from, to, m_instant);
+    markLinkBusy(from, to, m_instant);
     if (isMember(from) && isMember(to) && m_machines[from].life == trace::Life::Up) {
         const auto noticed = record(sink, [&] {
             trace::Event event{cause, m_instant, idOf(from), idOf(to), trace::Kind::Note};
@@ -116,7 +116,7 @@ void World::close(Slot from, Slot to, EventId cause, trace::Sink* sink)
                 node::Text{fmt::format("loses its connection to {}", nameOf(idOf(to)))});
             return event;
         });
-        hintIfLeader(from, idOf(to), noticed);
+        notifyLeaderLost(from, idOf(to), noticed);
     }
     for (const auto slot : packetsOn(from, to)) {
         drop(slot, trace::DropReason::Loss, sink);
@@ -125,7 +125,7 @@ void World::close(Slot from, Slot to, EventId cause, trace::Sink* sink)
 
 /// As on a real node, a protocol with a timer named "leaderLost" learns that the connection to its
 /// leader has closed.
-void World::hintIfLeader(Slot place, NodeId lost, EventId cause)
+void Simulation::notifyLeaderLost(Slot place, NodeId lost, EventId cause)
 {
     const auto& timers = protocol().card().timers;
     const auto timer = std::ranges::find(timers, "leaderLost");
@@ -134,7 +134,7 @@ void World::hintIfLeader(Slot place, NodeId lost, EventId cause)
     }
     const auto leader = m_sights[place].node->field("leader");
     if (leader.exists() && leader.kind() == describe::ShapeKind::Node && leader.asNode() == lost) {
-        arm(place, {static_cast<std::uint16_t>(timer - timers.begin()), 0}, Duration::zero(),
+        armTimer(place, {static_cast<std::uint16_t>(timer - timers.begin()), 0}, Duration::zero(),
             cause);
     }
 }

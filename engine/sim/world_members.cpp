@@ -12,13 +12,13 @@ using trace::Kind;
 using trace::Life;
 
 template <class Handler>
-void World::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, Handler handler)
+void Simulation::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, Handler handler)
 {
     auto& machine = m_machines[place];
     if (auto* marks = m_cpuWait && sink != nullptr ? sink->markerOf(event) : nullptr) {
         trace::markQueueWait(*marks, *m_cpuWait);
     }
-    auto& node = machine.node.own();
+    auto& node = machine.node.detach();
     m_sights[place].node = &node;
     if (m_recovery.isActive()) {
         m_recovery.beforeNodeStep(place, machine.id);
@@ -28,11 +28,11 @@ void World::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, H
     auto* marks = sink != nullptr ? sink->markerOf(event) : nullptr;
     handler(node, node::Moment{machine.clock.localTime(m_instant), machine.dice, notes, marks});
     machine.lastStep = event;
-    m_step = Step{event, place, boots, m_instant};
+    m_step = LastStep{event, place, boots, m_instant};
     performEffects(place, event, sink);
 }
 
-void World::boot(Slot place, EventId cause, trace::Sink* sink)
+void Simulation::boot(Slot place, EventId cause, trace::Sink* sink)
 {
     auto& machine = m_machines[place];
     if (!m_recovery.admitBoot({*this, sink}, place)) {
@@ -42,7 +42,7 @@ void World::boot(Slot place, EventId cause, trace::Sink* sink)
     const auto kind = first ? Kind::Start : Kind::Restart;
     const auto event = record(sink, [&] { return Event{cause, m_instant, machine.id, {}, kind}; });
     machine.life = Life::Up;
-    machine.node = m_plan->unstarted[place];
+    machine.node = m_config->unstarted[place];
     machine.bootCause = {};
     ++machine.boots;
     m_recovery.onBooted(place);
@@ -52,7 +52,7 @@ void World::boot(Slot place, EventId cause, trace::Sink* sink)
     });
 }
 
-void World::crash(Slot place, trace::CrashReason reason, EventId cause, trace::Sink* sink)
+void Simulation::crash(Slot place, trace::CrashReason reason, EventId cause, trace::Sink* sink)
 {
     auto& machine = m_machines[place];
     record(sink, [&] {
@@ -73,7 +73,7 @@ void World::crash(Slot place, trace::CrashReason reason, EventId cause, trace::S
     machine.timers.clear();
     // Messages that waited for the paused process arrive now, at a crashed node.
     for (const auto& due : machine.parked) {
-        m_agenda.push(due);
+        m_eventQueue.push(due);
     }
     machine.parked.clear();
     restartCpu(place, sink);
@@ -82,7 +82,7 @@ void World::crash(Slot place, trace::CrashReason reason, EventId cause, trace::S
     }
 }
 
-void World::pause(Slot place, EventId cause, trace::Sink* sink)
+void Simulation::pause(Slot place, EventId cause, trace::Sink* sink)
 {
     auto& machine = m_machines[place];
     record(sink, [&] { return Event{cause, m_instant, machine.id, {}, Kind::Pause}; });
@@ -90,20 +90,20 @@ void World::pause(Slot place, EventId cause, trace::Sink* sink)
     restartCpu(place, sink);
 }
 
-void World::resume(Slot place, EventId cause, trace::Sink* sink)
+void Simulation::resume(Slot place, EventId cause, trace::Sink* sink)
 {
     auto& machine = m_machines[place];
     record(sink, [&] { return Event{cause, m_instant, machine.id, {}, Kind::Resume}; });
     machine.life = Life::Up;
     restartCpu(place, sink);
     for (const auto& due : machine.parked) {
-        m_agenda.push(due);
+        m_eventQueue.push(due);
     }
     machine.parked.clear();
 }
 
 /// The durability rule: the write that must be durable before this step's messages may leave.
-std::uint64_t World::barrierOf(const Machine& machine) const
+std::uint64_t Simulation::barrierOf(const Machine& machine) const
 {
     auto barrier = machine.storage.forced();
     auto written = machine.storage.written();
@@ -118,7 +118,7 @@ std::uint64_t World::barrierOf(const Machine& machine) const
     return barrier;
 }
 
-void World::performEffects(Slot place, EventId step, trace::Sink* sink)
+void Simulation::performEffects(Slot place, EventId step, trace::Sink* sink)
 {
     auto& machine = m_machines[place];
     const auto barrier = barrierOf(machine);
@@ -131,16 +131,16 @@ void World::performEffects(Slot place, EventId step, trace::Sink* sink)
             packet.timeLeft = send->timeLeft;
             performSend(place, std::move(packet), step, {barrier, send->leaves}, sink);
         } else if (const auto* set = std::get_if<node::Arm>(&effect)) {
-            arm(place, set->timer, set->after, step);
+            armTimer(place, set->timer, set->after, step);
         } else if (const auto* unset = std::get_if<node::Disarm>(&effect)) {
-            disarm(place, unset->timer);
+            disarmTimer(place, unset->timer);
         } else if (const auto* write = std::get_if<node::Write>(&effect)) {
             if (!performWrite(place, *write, step, sink)) {
                 return;
             }
             wrote = true;
         } else if (const auto* reply = std::get_if<node::Reply>(&effect)) {
-            const auto asker = m_clients.findKnownAs(reply->request.client);
+            const auto asker = m_clients.findByIdAtNodes(reply->request.client);
             if (!asker) {
                 continue; // it asked the real nodes that this simulation continues
             }
@@ -148,7 +148,7 @@ void World::performEffects(Slot place, EventId step, trace::Sink* sink)
             packet.to = *asker;
             packet.channel = trace::Channel::Reply;
             packet.answer = reply->answer;
-            packet.knownAs = reply->request.client;
+            packet.clientIdAtNodes = reply->request.client;
             packet.request = {idOf(*asker), reply->request.sequence};
             packet.payload = reply->body;
             performSend(place, std::move(packet), step, {barrier, reply->leaves}, sink);
@@ -168,20 +168,20 @@ void World::performEffects(Slot place, EventId step, trace::Sink* sink)
     }
 }
 
-void World::performSend(Slot place, Packet packet, EventId step, Barrier barrier, trace::Sink* sink)
+void Simulation::performSend(Slot place, Packet packet, EventId step, WriteBarrier barrier, trace::Sink* sink)
 {
     auto& machine = m_machines[place];
     packet.from = place;
     const bool isFree = machine.outbox.empty() && machine.storage.durable() >= barrier.write;
     if (isFree || barrier.leaves == node::Leaves::AtOnce) {
-        leave(std::move(packet), step, sink);
+        sendPacket(std::move(packet), step, sink);
     } else {
         machine.outbox.push_back({barrier.write, std::move(packet), step});
     }
 }
 
 /// Returns false if the disk is full; the node has then stopped.
-bool World::performWrite(Slot place, const node::Write& write, EventId step, trace::Sink* sink)
+bool Simulation::performWrite(Slot place, const node::Write& write, EventId step, trace::Sink* sink)
 {
     auto& machine = m_machines[place];
     if (machine.storage.condition().kind == DiskKind::Full) {
@@ -199,31 +199,31 @@ bool World::performWrite(Slot place, const node::Write& write, EventId step, tra
     return true;
 }
 
-void World::planSync(Slot place)
+void Simulation::planSync(Slot place)
 {
     auto& storage = m_machines[place].storage;
-    const auto& settings = m_plan->settings;
-    if (const auto due = storage.plan(m_instant, settings.sync, settings.flush)) {
+    const auto& settings = m_config->settings;
+    if (const auto due = storage.planSync(m_instant, settings.sync, settings.flush)) {
         storage.order = nextOrder();
-        m_agenda.push({*due, storage.order, place, DueKind::Sync});
+        m_eventQueue.push({*due, storage.order, place, EntryKind::Sync});
     }
 }
 
-void World::finishSync(Slot place, trace::Sink* sink)
+void Simulation::finishSync(Slot place, trace::Sink* sink)
 {
     auto& machine = m_machines[place];
     machine.storage.order = 0;
     if (m_recovery.isActive()) {
         m_recovery.beforeSync(MemberView(*this), place);
     }
-    const auto cause = machine.storage.finish(m_instant);
+    const auto cause = machine.storage.finishSync(m_instant);
     m_sights[place].disk = &machine.storage.disk();
     record(sink, [&] { return Event{cause, m_instant, machine.id, {}, Kind::Sync}; });
     std::size_t left = 0;
     while (left < machine.outbox.size()
            && machine.outbox[left].barrier <= machine.storage.durable()) {
         auto& outgoing = machine.outbox[left++];
-        leave(std::move(outgoing.packet), outgoing.cause, sink);
+        sendPacket(std::move(outgoing.packet), outgoing.cause, sink);
     }
     machine.outbox.erase(machine.outbox.begin(),
                          machine.outbox.begin() + static_cast<std::ptrdiff_t>(left));
@@ -242,7 +242,7 @@ auto timerLowerBound(Timers& timers, node::TimerId id)
 
 } // namespace
 
-void World::arm(Slot place, node::TimerId id, Duration after, EventId cause)
+void Simulation::armTimer(Slot place, node::TimerId id, Duration after, EventId cause)
 {
     auto& machine = m_machines[place];
     auto found = timerLowerBound(machine.timers, id);
@@ -255,10 +255,10 @@ void World::arm(Slot place, node::TimerId id, Duration after, EventId cause)
     timer.armed = m_instant;
     timer.cause = cause;
     const auto due = m_instant + machine.clock.realDuration(std::max(after, Duration::zero()));
-    m_agenda.set(timer.alarm, {due, nextOrder(), found->second, DueKind::Timer});
+    m_eventQueue.setAlarm(timer.alarm, {due, nextOrder(), found->second, EntryKind::Timer});
 }
 
-void World::disarm(Slot place, node::TimerId id)
+void Simulation::disarmTimer(Slot place, node::TimerId id)
 {
     auto& timers = m_machines[place].timers;
     const auto found = timerLowerBound(timers, id);
@@ -269,12 +269,12 @@ void World::disarm(Slot place, node::TimerId id)
     }
 }
 
-void World::fireTimer(std::uint32_t slot, trace::Sink* sink)
+void Simulation::fireTimer(std::uint32_t slot, trace::Sink* sink)
 {
     const auto id = m_timers[slot].id;
     const auto place = m_timers[slot].owner;
     const auto cause = m_timers[slot].cause;
-    disarm(place, id);
+    disarmTimer(place, id);
     if (m_recovery.isRejoining(place) && m_recovery.holdTimer({*this, sink}, place, id, cause)) {
         return;
     }
@@ -290,7 +290,7 @@ void World::fireTimer(std::uint32_t slot, trace::Sink* sink)
 }
 
 /// Timers run on the node's own clock, so the new rate changes their remaining time.
-void World::setClock(const SetClock& set, EventId cause, trace::Sink* sink)
+void Simulation::setClock(const SetClock& set, EventId cause, trace::Sink* sink)
 {
     const auto place = slotOf(set.node);
     auto& machine = m_machines[place];
@@ -304,7 +304,7 @@ void World::setClock(const SetClock& set, EventId cause, trace::Sink* sink)
             const auto own = static_cast<double>(left.count()) * before.rate;
             const auto due =
                 m_instant + machine.clock.realDuration(Duration(static_cast<std::int64_t>(own)));
-            m_agenda.set(alarm, {due, nextOrder(), slot, DueKind::Timer});
+            m_eventQueue.setAlarm(alarm, {due, nextOrder(), slot, EntryKind::Timer});
         }
     }
     record(sink, [&] {
@@ -314,7 +314,7 @@ void World::setClock(const SetClock& set, EventId cause, trace::Sink* sink)
     });
 }
 
-std::uint32_t World::takeTimerSlot()
+std::uint32_t Simulation::takeTimerSlot()
 {
     if (m_freeTimers.empty()) {
         m_timers.emplace_back();
@@ -325,7 +325,7 @@ std::uint32_t World::takeTimerSlot()
     return slot;
 }
 
-std::optional<std::uint32_t> World::findTimer(NodeId node, node::TimerId id) const
+std::optional<std::uint32_t> Simulation::findTimer(NodeId node, node::TimerId id) const
 {
     const auto place = findSlot(node);
     if (!place || !isMember(*place)) {
@@ -338,7 +338,7 @@ std::optional<std::uint32_t> World::findTimer(NodeId node, node::TimerId id) con
 }
 
 // Called by deliver() in world_messages.cpp.
-void World::stepOnMessage(const Packet& packet, EventId event, trace::Sink* sink)
+void Simulation::stepOnMessage(const Packet& packet, EventId event, trace::Sink* sink)
 {
     const auto place = packet.to;
     const auto from = idOf(packet.from);
@@ -352,7 +352,7 @@ void World::stepOnMessage(const Packet& packet, EventId event, trace::Sink* sink
     });
 }
 
-void World::stepOnRequest(const Packet& packet, EventId event, trace::Sink* sink)
+void Simulation::stepOnRequest(const Packet& packet, EventId event, trace::Sink* sink)
 {
     const auto place = packet.to;
     const auto request = packet.requestAtNodes();

@@ -22,11 +22,11 @@ constexpr std::uint64_t isHeld = 0; // no agenda entry
 } // namespace
 
 /// Sends the message: records its Send and decides its fate.
-EventId World::leave(Packet packet, EventId cause, trace::Sink* sink)
+EventId Simulation::sendPacket(Packet packet, EventId cause, trace::Sink* sink)
 {
     const auto from = idOf(packet.from);
     const auto to = idOf(packet.to);
-    packet.name = record(sink, [&] {
+    packet.id = record(sink, [&] {
         Event event{cause, m_instant, from, to, Kind::Send};
         event.detail = static_cast<std::uint8_t>(packet.channel);
         event.tag = packet.payload->tag();
@@ -34,11 +34,11 @@ EventId World::leave(Packet packet, EventId cause, trace::Sink* sink)
         event.payload = packet.payload;
         return event;
     });
-    const auto name = packet.name;
+    const auto name = packet.id;
     packet.sent = m_instant;
     if (m_recovery.isRejoining(packet.from) && !m_recovery.maySend(packet)) {
         packet.due = m_instant;
-        launch(std::move(packet));
+        addInFlight(std::move(packet));
         drop(*findPacket(name), DropReason::Down, sink);
         return name;
     }
@@ -55,12 +55,12 @@ EventId World::leave(Packet packet, EventId cause, trace::Sink* sink)
     if (outcome.isDuplicated) {
         duplicate(packet, sink);
     }
-    launch(std::move(packet));
+    addInFlight(std::move(packet));
     return name;
 }
 
 /// Stores the message and adds an agenda entry, unless a rule holds it.
-void World::launch(Packet packet)
+void Simulation::addInFlight(Packet packet)
 {
     std::uint32_t slot = 0;
     if (m_freePackets.empty()) {
@@ -79,26 +79,26 @@ void World::launch(Packet packet)
     schedule(slot, placed.due);
 }
 
-void World::schedule(std::uint32_t slot, Instant due)
+void Simulation::schedule(std::uint32_t slot, Instant due)
 {
     auto& packet = m_packets[slot];
     packet.due = due;
     packet.order = nextOrder();
     // A lost message disappears half-way, where it is visible.
     const auto at = packet.lost ? m_instant + (due - m_instant) / 2 : due;
-    m_agenda.push({at, packet.order, slot, DueKind::Message});
+    m_eventQueue.push({at, packet.order, slot, EntryKind::Message});
 }
 
-Packet World::take(std::uint32_t slot)
+Packet Simulation::takePacket(std::uint32_t slot)
 {
     auto packet = std::move(m_packets[slot]);
-    m_packets[slot].name = {};
+    m_packets[slot].id = {};
     m_packets[slot].order = 0;
     m_freePackets.push_back(slot);
     return packet;
 }
 
-void World::deliver(std::uint32_t slot, trace::Sink* sink)
+void Simulation::deliver(std::uint32_t slot, trace::Sink* sink)
 {
     const auto& arrived = m_packets[slot];
     if (arrived.lost) {
@@ -125,10 +125,10 @@ void World::deliver(std::uint32_t slot, trace::Sink* sink)
             return;
         }
     }
-    const auto packet = take(slot);
+    const auto packet = takePacket(slot);
     const auto from = idOf(packet.from);
     const auto event = record(sink, [&] {
-        Event made{packet.name, m_instant, idOf(packet.to), from, Kind::Deliver};
+        Event made{packet.id, m_instant, idOf(packet.to), from, Kind::Deliver};
         made.detail = static_cast<std::uint8_t>(packet.channel);
         made.tag = packet.payload->tag();
         made.request = packet.request;
@@ -147,11 +147,11 @@ void World::deliver(std::uint32_t slot, trace::Sink* sink)
     }
 }
 
-void World::drop(std::uint32_t slot, DropReason reason, trace::Sink* sink)
+void Simulation::drop(std::uint32_t slot, DropReason reason, trace::Sink* sink)
 {
-    const auto packet = take(slot);
+    const auto packet = takePacket(slot);
     record(sink, [&] {
-        Event event{packet.name, m_instant, idOf(packet.from), idOf(packet.to), Kind::Drop};
+        Event event{packet.id, m_instant, idOf(packet.from), idOf(packet.to), Kind::Drop};
         event.detail = static_cast<std::uint8_t>(reason);
         event.tag = packet.payload->tag();
         event.request = packet.request;
@@ -161,14 +161,14 @@ void World::drop(std::uint32_t slot, DropReason reason, trace::Sink* sink)
 }
 
 /// Creates a second copy, which travels independently.
-void World::duplicate(const Packet& packet, trace::Sink* sink)
+void Simulation::duplicate(const Packet& packet, trace::Sink* sink)
 {
     if (packet.channel == Channel::Request) {
         m_clients.onDuplicated(packet);
     }
     auto copy = packet;
-    copy.name = record(sink, [&] {
-        Event event{packet.name, m_instant, idOf(packet.from), idOf(packet.to), Kind::Duplicate};
+    copy.id = record(sink, [&] {
+        Event event{packet.id, m_instant, idOf(packet.from), idOf(packet.to), Kind::Duplicate};
         event.detail = static_cast<std::uint8_t>(packet.channel);
         event.tag = packet.payload->tag();
         event.request = packet.request;
@@ -184,16 +184,16 @@ void World::duplicate(const Packet& packet, trace::Sink* sink)
     const auto made =
         std::max(m_instant, m_network.hasBandwidthLimit(from, to) ? packet.due : packet.uplinkDone);
     copy.due = made + m_network.drawLatency(from, to);
-    launch(std::move(copy));
+    addInFlight(std::move(copy));
 }
 
 /// Releases the messages that a rule held. They take as long as they would have taken.
-void World::release(std::uint32_t rule)
+void Simulation::releaseHeldPackets(std::uint32_t rule)
 {
     std::vector<std::pair<EventId, std::uint32_t>> held;
     for (std::uint32_t slot = 0; slot < m_packets.size(); ++slot) {
-        if (m_packets[slot].name && m_packets[slot].heldBy == rule) {
-            held.emplace_back(m_packets[slot].name, slot);
+        if (m_packets[slot].id && m_packets[slot].heldBy == rule) {
+            held.emplace_back(m_packets[slot].id, slot);
         }
     }
     std::sort(held.begin(), held.end());
@@ -205,10 +205,10 @@ void World::release(std::uint32_t rule)
     }
 }
 
-std::optional<std::uint32_t> World::findPacket(EventId name) const
+std::optional<std::uint32_t> Simulation::findPacket(EventId name) const
 {
     const auto found = std::find_if(m_packets.begin(), m_packets.end(), [&](const Packet& packet) {
-        return name && packet.name == name;
+        return name && packet.id == name;
     });
     return found == m_packets.end()
         ? std::nullopt

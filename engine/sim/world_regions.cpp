@@ -24,7 +24,7 @@ std::optional<Action> partForMember(faults::actions::Verb verb, NodeId node)
     }
 }
 
-void addPartsForLinks(const OnRegion& act, NodeId from, const trace::Region& other,
+void addPartsForLinks(const RegionAction& act, NodeId from, const trace::Region& other,
                       std::vector<Action>& parts)
 {
     for (const auto to : other.nodes) {
@@ -38,16 +38,16 @@ void addPartsForLinks(const OnRegion& act, NodeId from, const trace::Region& oth
 
 } // namespace
 
-std::vector<Action> World::partsOf(const OnRegion& act) const
+std::vector<Action> Simulation::expandRegionAction(const RegionAction& act) const
 {
     std::vector<Action> parts;
-    const auto* region = findRegion(m_plan->regions, act.region);
+    const auto* region = findRegion(m_config->regions, act.region);
     for (const auto node : region != nullptr ? region->nodes : std::vector<NodeId>()) {
         if (auto part = partForMember(act.verb, node)) {
             parts.push_back(std::move(*part));
             continue;
         }
-        for (const auto& other : m_plan->regions) {
+        for (const auto& other : m_config->regions) {
             if (&other != region && (act.other.empty() || act.other == other.name)) {
                 addPartsForLinks(act, node, other, parts);
             }
@@ -57,32 +57,32 @@ std::vector<Action> World::partsOf(const OnRegion& act) const
     return parts;
 }
 
-bool World::restartsRegion() const
+bool Simulation::isRestartingRegion() const
 {
-    return !m_plan->regions.empty() && std::ranges::any_of(m_machines, [this](const Machine& each) {
+    return !m_config->regions.empty() && std::ranges::any_of(m_machines, [this](const Machine& each) {
         return each.bootCause && !isRejoining(each.id);
     });
 }
 
-World::Checking::Reason World::Checking::operator()(const OnRegion& act) const
+Simulation::ActionValidator::Reason Simulation::ActionValidator::operator()(const RegionAction& act) const
 {
-    return world.partsOf(act).empty() ? Reason(fmt::format("{} has nothing to {}", act.region,
+    return simulation.expandRegionAction(act).empty() ? Reason(fmt::format("{} has nothing to {}", act.region,
                                                            faults::actions::cardOf(act.verb).word))
                                       : std::nullopt;
 }
 
-void World::ActionHandler::operator()(const OnRegion& whole) const
+void Simulation::ActionHandler::operator()(const RegionAction& whole) const
 {
-    for (const auto& part : world.partsOf(whole)) {
+    for (const auto& part : simulation.expandRegionAction(whole)) {
         const auto* restart = std::get_if<Restart>(&part);
-        if (restart == nullptr || world.isRejoining(restart->node)) {
+        if (restart == nullptr || simulation.isRejoining(restart->node)) {
             std::visit(*this, part);
             continue;
         }
         // Each boot is a step of its own, so that the invariants see it.
-        const auto place = world.slotOf(restart->node);
-        world.m_machines[place].bootCause = act;
-        world.m_agenda.push({world.m_instant, world.nextOrder(), place, DueKind::Boot});
+        const auto place = simulation.slotOf(restart->node);
+        simulation.m_machines[place].bootCause = act;
+        simulation.m_eventQueue.push({simulation.m_instant, simulation.nextOrder(), place, EntryKind::Boot});
     }
 }
 

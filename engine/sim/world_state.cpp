@@ -13,11 +13,11 @@ using trace::ClusterState;
 using trace::Life;
 using trace::NodeState;
 
-NodeState World::conditionOf(const Machine& machine) const
+NodeState Simulation::conditionOf(const Machine& machine) const
 {
     NodeState state{machine.id};
     state.life = machine.life;
-    const auto& names = m_plan->protocol->card().timers;
+    const auto& names = m_config->protocol->card().timers;
     for (const auto& [id, slot] : machine.timers) {
         const auto& timer = m_timers[slot];
         const auto name = id.kind < names.size() ? names[id.kind] : std::to_string(id.kind);
@@ -32,7 +32,7 @@ NodeState World::conditionOf(const Machine& machine) const
     return state;
 }
 
-NodeState World::conditionOf(NodeId id) const
+NodeState Simulation::conditionOf(NodeId id) const
 {
     if (const auto place = findSlot(id); place && isMember(*place)) {
         return conditionOf(m_machines[*place]);
@@ -42,7 +42,7 @@ NodeState World::conditionOf(NodeId id) const
     return client;
 }
 
-describe::ShapePtr World::encodeState(NodeId id, Bytes& out) const
+describe::ShapePtr Simulation::encodeState(NodeId id, Bytes& out) const
 {
     for (const auto& machine : m_machines) {
         if (machine.id == id && machine.node) {
@@ -60,7 +60,7 @@ describe::ShapePtr World::encodeState(NodeId id, Bytes& out) const
     return nullptr;
 }
 
-ClusterState World::state() const
+ClusterState Simulation::state() const
 {
     auto state = networkState();
     for (const auto& machine : m_machines) {
@@ -78,7 +78,7 @@ ClusterState World::state() const
     return state;
 }
 
-std::vector<NodeId> World::everyone() const
+std::vector<NodeId> Simulation::membersAndClients() const
 {
     std::vector<NodeId> nodes;
     for (Slot place = 0; place < slotCount(); ++place) {
@@ -87,14 +87,14 @@ std::vector<NodeId> World::everyone() const
     return nodes;
 }
 
-ClusterState World::networkState() const
+ClusterState Simulation::networkState() const
 {
     ClusterState state;
     state.event = m_last;
     state.now = m_instant;
     for (const auto& packet : m_packets) {
-        if (packet.name) {
-            state.flights.push_back({packet.name, idOf(packet.from), idOf(packet.to),
+        if (packet.id) {
+            state.flights.push_back({packet.id, idOf(packet.from), idOf(packet.to),
                                      packet.channel, packet.payload, packet.requestAtNodes(),
                                      packet.sent, packet.due, packet.heldBy != 0});
         }
@@ -110,21 +110,21 @@ ClusterState World::networkState() const
     return state;
 }
 
-std::vector<Pending> World::pending() const
+std::vector<PendingEvent> Simulation::pendingEvents() const
 {
-    using Row = std::tuple<bool, Instant, std::uint64_t, Pending>;
+    using Row = std::tuple<bool, Instant, std::uint64_t, PendingEvent>;
     std::vector<Row> rows;
-    const auto add = [&](Pending item, std::uint64_t order) {
+    const auto add = [&](PendingEvent item, std::uint64_t order) {
         const auto place = slotOf(item.node);
         item.waits = isMember(place) && m_machines[place].life == Life::Paused;
         item.due = std::max(item.due, m_instant);
         rows.emplace_back(item.held || item.waits, item.due, order, item);
     };
     for (const auto& packet : m_packets) {
-        if (packet.name) {
-            add({Pending::What::Message,
+        if (packet.id) {
+            add({PendingEvent::Kind::Message,
                  packet.due,
-                 packet.name,
+                 packet.id,
                  idOf(packet.to),
                  idOf(packet.from),
                  {},
@@ -135,59 +135,59 @@ std::vector<Pending> World::pending() const
     for (const auto& machine : m_machines) {
         for (const auto& [id, slot] : machine.timers) {
             const auto& alarm = m_timers[slot].alarm;
-            add({Pending::What::Timer, alarm.due, {}, machine.id, {}, id}, alarm.order);
+            add({PendingEvent::Kind::Timer, alarm.due, {}, machine.id, {}, id}, alarm.order);
         }
-        if (machine.storage.syncing()) {
-            add({Pending::What::Sync, machine.storage.syncDue(), {}, machine.id},
+        if (machine.storage.isSyncing()) {
+            add({PendingEvent::Kind::Sync, machine.storage.syncDue(), {}, machine.id},
                 machine.storage.order);
         }
     }
     for (Slot place = 0; place < m_machines.size(); ++place) {
         const auto& machine = m_machines[place];
-        if ((machine.life == Life::NotStarted && !m_plan->setup->members[place].spare)
+        if ((machine.life == Life::NotStarted && !m_config->setup->members[place].spare)
             || (machine.bootCause && !m_recovery.isRejoining(place))) {
-            add({Pending::What::Boot, m_instant, {}, machine.id}, place);
+            add({PendingEvent::Kind::Boot, m_instant, {}, machine.id}, place);
         } else if (const auto order = m_recovery.scheduledBoot(place)) {
-            add({Pending::What::Boot, m_instant, {}, machine.id}, *order);
+            add({PendingEvent::Kind::Boot, m_instant, {}, machine.id}, *order);
         }
     }
     for (const auto& each : m_clients.all()) {
         if (each.alarm.armed()) {
-            add({Pending::What::Client, each.alarm.due, {}, each.client.self()}, each.alarm.order);
+            add({PendingEvent::Kind::Client, each.alarm.due, {}, each.client.self()}, each.alarm.order);
         }
     }
     for (std::size_t loop = 0; loop < m_loads.openLoopCount(); ++loop) {
         if (const auto& alarm = m_loads.nextArrival(loop); alarm.armed()) {
-            const auto client = m_loads.representativeOf(loop, m_clients, m_plan->regions);
-            add({Pending::What::Arrival, alarm.due, {}, idOf(client)}, alarm.order);
+            const auto client = m_loads.representativeOf(loop, m_clients, m_config->regions);
+            add({PendingEvent::Kind::Arrival, alarm.due, {}, idOf(client)}, alarm.order);
         }
     }
     std::sort(rows.begin(), rows.end(), [](const Row& a, const Row& b) {
         return std::tie(std::get<0>(a), std::get<1>(a), std::get<2>(a))
             < std::tie(std::get<0>(b), std::get<1>(b), std::get<2>(b));
     });
-    std::vector<Pending> result;
+    std::vector<PendingEvent> result;
     for (auto& row : rows) {
         result.push_back(std::get<3>(row));
     }
     return result;
 }
 
-std::vector<Packet> World::packets() const
+std::vector<Packet> Simulation::packets() const
 {
     auto all = m_packets;
-    std::erase_if(all, [](const Packet& packet) { return !packet.name; });
-    std::ranges::sort(all, {}, &Packet::name);
+    std::erase_if(all, [](const Packet& packet) { return !packet.id; });
+    std::ranges::sort(all, {}, &Packet::id);
     return all;
 }
 
-std::size_t World::bytesBesideMembers() const
+std::size_t Simulation::bytesBesideMembers() const
 {
     return m_clients.size() * sizeof(SimulatedClient) + m_packets.size() * sizeof(Packet)
         + m_network.memoryUsage();
 }
 
-bool World::hasLoad() const
+bool Simulation::hasLoad() const
 {
     return m_clients.hasClosedLoop() || m_loads.hasOpenLoop();
 }

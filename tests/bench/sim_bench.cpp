@@ -76,12 +76,12 @@ constexpr Instant at(Duration time)
 }
 
 /// A cluster with a leader, and clients that send the next request after each answer.
-World loadedWorld(trace::Sink* sink, std::uint32_t clients = 16)
+Simulation loadedWorld(trace::Sink* sink, std::uint32_t clients = 16)
 {
     static const auto made = subject();
     Settings settings;
     settings.clients = clients;
-    World world(*made.protocol, made.setup, settings);
+    Simulation world(*made.protocol, made.setup, settings);
     world.advanceTo(at(1s), sink);
     Load load;
     load.clients = world.clients().ids();
@@ -94,7 +94,7 @@ World loadedWorld(trace::Sink* sink, std::uint32_t clients = 16)
 
 constexpr std::uint64_t batch = 200'000;
 
-void runOn(World& world, trace::Sink* sink, std::uint64_t events)
+void runOn(Simulation& world, trace::Sink* sink, std::uint64_t events)
 {
     const EventId end(world.last().value + events);
     while (world.last() < end) {

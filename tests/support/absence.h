@@ -122,7 +122,7 @@ public:
             }
             run(std::chrono::milliseconds(10));
             if (m_plan.closeEvery != Duration::zero() && m_world.instant() >= closesAt) {
-                act(sim::Close{m_away});
+                act(sim::CloseConnection{m_away});
                 closesAt += m_plan.closeEvery;
             }
         }
@@ -145,7 +145,7 @@ private:
     static constexpr std::size_t smallValue = 200;
     static constexpr std::uint64_t nearly = 30; ///< writes that may be on their way
 
-    static sim::World worldOf(const AbsencePlan& plan)
+    static sim::Simulation worldOf(const AbsencePlan& plan)
     {
         const auto& protocol = *node::findProtocol(plan.protocol);
         auto parameters =
@@ -220,7 +220,7 @@ private:
     }
 
     AbsencePlan m_plan;
-    sim::World m_world;
+    sim::Simulation m_world;
     std::vector<std::unique_ptr<node::Invariant>> m_invariants;
     NodeId m_away;
     NodeId m_sender;

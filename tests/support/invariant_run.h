@@ -34,8 +34,8 @@ public:
 
     /// "agreement: in slot 1 …", or empty.
     [[nodiscard]] const std::string& problem() const { return m_problem; }
-    [[nodiscard]] sim::World& world() { return m_world; }
-    [[nodiscard]] const sim::World& world() const { return m_world; }
+    [[nodiscard]] sim::Simulation& world() { return m_world; }
+    [[nodiscard]] const sim::Simulation& world() const { return m_world; }
 
     void act(const sim::Action& action);
     void crash(std::uint32_t number) { act(sim::Crash{NodeId(number)}); }
@@ -69,7 +69,7 @@ private:
 
     void observe();
 
-    sim::World m_world;
+    sim::Simulation m_world;
     std::vector<std::unique_ptr<node::Invariant>> m_invariants;
     std::string m_problem;
     std::map<NodeId, std::uint32_t> m_begun;

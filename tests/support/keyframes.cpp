@@ -6,16 +6,16 @@
 
 namespace lightcone::test {
 
-Keyframes::Keyframes(World begin, std::uint64_t every, std::size_t maximum)
+Keyframes::Keyframes(Simulation begin, std::uint64_t every, std::size_t maximum)
     : m_every(every)
     , m_maximum(maximum)
     , m_next(begin.last().value + every)
 {
     check(every > 0 && maximum > 1, "keyframes at some distance");
-    m_frames.push_back({std::make_shared<const World>(std::move(begin)), 0});
+    m_frames.push_back({std::make_shared<const Simulation>(std::move(begin)), 0});
 }
 
-Result<void> Keyframes::apply(World& world, const Action& action, std::string_view text,
+Result<void> Keyframes::apply(Simulation& world, const Action& action, std::string_view text,
                               trace::Sink* sink)
 {
     Intervention intervention{world.last(), world.instant(), std::string(text), action};
@@ -27,13 +27,13 @@ Result<void> Keyframes::apply(World& world, const Action& action, std::string_vi
     return done;
 }
 
-World Keyframes::at(EventId expected) const
+Simulation Keyframes::at(EventId expected) const
 {
     const auto after = std::upper_bound(
         m_frames.begin(), m_frames.end(), expected,
         [](EventId event, const Frame& frame) { return event < frame.world->last(); });
     const auto& frame = after == m_frames.begin() ? m_frames.front() : *(after - 1);
-    World world = *frame.world;
+    Simulation world = *frame.world;
     auto next = frame.done;
     while (world.last() < expected) {
         if (next < m_interventions.size() && m_interventions[next].after == world.last()) {
@@ -70,9 +70,9 @@ Keyframes Keyframes::upTo(EventId last) const
     return before;
 }
 
-void Keyframes::keep(const World& world)
+void Keyframes::keep(const Simulation& world)
 {
-    m_frames.push_back({std::make_shared<const World>(world), m_interventions.size()});
+    m_frames.push_back({std::make_shared<const Simulation>(world), m_interventions.size()});
     if (m_frames.size() > m_maximum) {
         thin();
     }

@@ -18,7 +18,7 @@
 namespace lightcone::test {
 
 using sim::Action;
-using sim::World;
+using sim::Simulation;
 
 /// An intervention: right after that event, at that time.
 struct Intervention
@@ -36,13 +36,13 @@ class Keyframes
 public:
     /// Begins with a world without interventions since its newest event. Keeps at most `most`
     /// worlds. Above that, it removes every second one and doubles the distance.
-    explicit Keyframes(World begin, std::uint64_t every = 16384, std::size_t maximum = 256);
+    explicit Keyframes(Simulation begin, std::uint64_t every = 16384, std::size_t maximum = 256);
 
     /// Applies an intervention to the run's world and records it.
-    Result<void> apply(World&, const Action&, std::string_view text, trace::Sink*);
+    Result<void> apply(Simulation&, const Action&, std::string_view text, trace::Sink*);
 
     /// Call it after each step (or every few steps).
-    void passed(const World& world)
+    void passed(const Simulation& world)
     {
         if (world.last() >= m_next) {
             keep(world);
@@ -51,7 +51,7 @@ public:
 
     /// The world right after the step or act that made this event; EventId{}: before the first. A
     /// later event than the run has reached gives the world after the last intervention.
-    [[nodiscard]] World at(EventId) const;
+    [[nodiscard]] Simulation at(EventId) const;
 
     /// The cluster like at(), without messages that the step sent after this event.
     [[nodiscard]] trace::ClusterState stateAt(EventId) const;
@@ -65,11 +65,11 @@ public:
 private:
     struct Frame
     {
-        std::shared_ptr<const World> world;
+        std::shared_ptr<const Simulation> world;
         std::size_t done; ///< the number of interventions before it
     };
 
-    void keep(const World&);
+    void keep(const Simulation&);
     void thin();
 
     std::uint64_t m_every;

@@ -55,7 +55,7 @@ inline analysis::history::History keyValueHistory(const History& operations)
 }
 
 /// For SeedPlan::judge. A search that takes too long reports nothing.
-inline std::optional<std::string> isLinearizable(const sim::World& /*world*/,
+inline std::optional<std::string> isLinearizable(const sim::Simulation& /*world*/,
                                                  const History& operations)
 {
     const auto history = keyValueHistory(operations);

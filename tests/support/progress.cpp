@@ -43,7 +43,7 @@ node::PayloadPtr replyIfDone(const trace::Event& end)
 
 /// Asks in a copy of the world, so that the question does not help the run. The client asks twice,
 /// because a node may first send it elsewhere.
-node::PayloadPtr replyToFreshClient(sim::World world, NodeId to, const node::PayloadPtr& request)
+node::PayloadPtr replyToFreshClient(sim::Simulation world, NodeId to, const node::PayloadPtr& request)
 {
     node::PayloadPtr reply;
     int open = 2;
@@ -116,7 +116,7 @@ private:
     /// A client, and the place of a request in the plan.
     using Wanted = std::pair<NodeId, std::size_t>;
 
-    static sim::World makeWorld(const ProgressPlan& plan, std::uint64_t seed)
+    static sim::Simulation makeWorld(const ProgressPlan& plan, std::uint64_t seed)
     {
         const auto& protocol = *plan.protocol;
         const auto usual = protocol.setup(node::Parameters(protocol.card()).value()).value();
@@ -156,10 +156,10 @@ private:
 
     void strikeAtRandom()
     {
-        sim::Chaos chaos(m_plan.chaos, m_dice.fork(1), m_world.instant());
+        sim::FaultGenerator chaos(m_plan.chaos, m_dice.fork(1), m_world.instant());
         while (!m_problem && chaos.due() < Instant(1500ms)) {
             advance(chaos.due() - m_world.instant());
-            apply(chaos.strike(m_world));
+            apply(chaos.nextFault(m_world));
         }
     }
 
@@ -167,7 +167,7 @@ private:
     void leaveFaults()
     {
         const bool startsWhole = m_dice.chance(0.7); // What chaos leaves often lets nobody serve.
-        for (auto act : sim::Chaos::healing(m_world)) {
+        for (auto act : sim::FaultGenerator::repairActions(m_world)) {
             if (auto* clock = std::get_if<sim::SetClock>(&act)) {
                 clock->offset.reset();
             }
@@ -349,7 +349,7 @@ private:
     const ProgressPlan& m_plan;
     ProgressFigures& m_figures;
     Dice m_dice;
-    sim::World m_world;
+    sim::Simulation m_world;
     std::vector<std::unique_ptr<node::Invariant>> m_invariants;
     ReplySink m_sink;
     std::vector<NodeId> m_members;

@@ -21,8 +21,8 @@ namespace lightcone::test {
 /// A cluster some time after a node was restarted.
 struct Rejoin
 {
-    const sim::World& then; ///< right after the restart
-    const sim::World& now;
+    const sim::Simulation& then; ///< right after the restart
+    const sim::Simulation& now;
     NodeId node;
 
     /// What a fresh client that asks only `to` is told now; nullptr unless it is done.

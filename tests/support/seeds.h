@@ -54,11 +54,11 @@ struct SeedPlan
 
     /// Judges the whole run, for example its linearizability. Returns a message if something is
     /// wrong.
-    std::function<std::optional<std::string>(const sim::World&, const History&)> checker{};
+    std::function<std::optional<std::string>(const sim::Simulation&, const History&)> checker{};
 
     /// Other parts of the plan that differ by seed: the operator's acts, parameters of the setup.
     std::function<void(SeedPlan&, Dice&)> vary{};
-    std::function<std::optional<sim::Action>(const sim::World&, Dice&)> extraAct{};
+    std::function<std::optional<sim::Action>(const sim::Simulation&, Dice&)> extraAct{};
 
     /// The number of clients without a load, the last ones, which extraAct uses.
     std::uint32_t operators = 0;
@@ -124,14 +124,14 @@ public:
                 nextExtra += m_dice.exponential(m_plan.extraGap);
             } else {
                 advance(m_chaos.due());
-                apply(m_chaos.strike(m_world));
+                apply(m_chaos.nextFault(m_world));
             }
             if (!m_plan.extraAct) {
                 nextExtra = end;
             }
         }
         advance(end);
-        for (auto act : sim::Chaos::healing(m_world)) {
+        for (auto act : sim::FaultGenerator::repairActions(m_world)) {
             auto* clock = std::get_if<sim::SetClock>(&act);
             if (clock != nullptr && m_plan.chaos.mostSkew == Duration::zero()) {
                 clock->offset.reset(); // If clocks are never set, healing does not set them either.
@@ -148,7 +148,7 @@ public:
     }
 
 private:
-    static sim::World makeWorld(SeedPlan& plan, std::uint64_t seed, Dice& dice)
+    static sim::Simulation makeWorld(SeedPlan& plan, std::uint64_t seed, Dice& dice)
     {
         plan.settings.seed = seed;
         if (plan.vary) {
@@ -257,8 +257,8 @@ private:
 
     SeedPlan m_plan;
     Dice m_dice;
-    sim::World m_world;
-    sim::Chaos m_chaos;
+    sim::Simulation m_world;
+    sim::FaultGenerator m_chaos;
     std::vector<std::unique_ptr<node::Invariant>> m_invariants;
     HistorySink m_sink;
     std::optional<std::string> m_problem;

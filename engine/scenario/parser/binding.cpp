@@ -74,7 +74,7 @@ public:
     sim::Action operator()(const NodeAction& act) const
     {
         if (regionOf(act.node) != nullptr && act.verb != Verb::Start) {
-            return sim::OnRegion{act.verb, act.node.source.text};
+            return sim::RegionAction{act.verb, act.node.source.text};
         }
         const auto fit = act.verb == Verb::Restart ? RequiredLife::Crashed
             : act.verb == Verb::Start              ? RequiredLife::NotStarted
@@ -88,7 +88,7 @@ public:
         const auto* one = regionOf(act.from);
         const auto* other = regionOf(act.to);
         if (one != nullptr && act.verb != Verb::Close && (!act.to || other != nullptr)) {
-            return sim::OnRegion{act.verb, one->name, other != nullptr ? other->name : "",
+            return sim::RegionAction{act.verb, one->name, other != nullptr ? other->name : "",
                                  direction(act.oneWay)};
         }
         if (act.verb == Verb::Heal && !act.to) {
@@ -132,9 +132,9 @@ public:
         const auto message = act.name ? messageOf(*act.name) : act.message;
         switch (act.verb) {
         case Verb::DeliverMessage:
-            return sim::DeliverMessage{message, sim::When::Now};
+            return sim::DeliverMessage{message, sim::EventTiming::Now};
         case Verb::Pick:
-            return sim::DeliverMessage{message, sim::When::Due};
+            return sim::DeliverMessage{message, sim::EventTiming::Due};
         case Verb::DropMessage:
             return sim::DropMessage{message};
         case Verb::DuplicateMessage:
@@ -148,11 +148,11 @@ public:
     sim::Action operator()(const TimerAction& act) const
     {
         const auto node = any(act.node);
-        const auto when = act.picked ? sim::When::Due : sim::When::Now;
+        const auto when = act.picked ? sim::EventTiming::Due : sim::EventTiming::Now;
         const auto found = std::ranges::find(m_card.timers, act.timer);
         if (isClient(node)) {
             if (act.timer == "arrival") {
-                return sim::Arrive{node, when};
+                return sim::StartArrival{node, when};
             }
             if (act.timer != "retry") {
                 wrong(act.timerPosition,
@@ -421,12 +421,12 @@ private:
             wrong({},
                   "only a simulation names a message by its type: expected a number such as #812");
         }
-        const auto everyone = m_world->everyone();
+        const auto everyone = m_world->membersAndClients();
         auto left = name.number;
         for (const auto& packet : m_world->packets()) {
             if (everyone[packet.from] == from && everyone[packet.to] == to
                 && packet.payload->name() == name.type && --left == 0) {
-                return packet.name;
+                return packet.id;
             }
         }
         wrong({}, "no such message is in flight");
@@ -472,7 +472,7 @@ private:
     const node::Card& m_card;
     const std::vector<node::Member>& m_members;
     const analysis::query::ClusterView* m_cluster;
-    const sim::World* m_world;
+    const sim::Simulation* m_world;
     std::span<const NodeId> m_except;
 };
 

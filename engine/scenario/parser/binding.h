@@ -20,7 +20,7 @@ struct BindingContext
 {
     const Plan* plan = nullptr;
     const analysis::query::ClusterView* cluster = nullptr;
-    const sim::World* world = nullptr; ///< for messages that are named by their type
+    const sim::Simulation* world = nullptr; ///< for messages that are named by their type
     std::span<const NodeId> except{}; ///< no role or query selects these
 };
 

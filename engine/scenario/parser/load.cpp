@@ -226,7 +226,7 @@ sim::Load simulated(const LoadSettingsReader& reader, const Dice& dice)
         load.clients.push_back(clientId(i));
     }
     load.workload = reader.workload(dice.fork(0x10AD + model.seed), "k");
-    load.lasts = model.duration;
+    load.duration = model.duration;
     load.loop = reader.loop();
     load.think = model.think.value_or(sim::LatencyModel{});
     // With a think time there is no default rate.

@@ -371,7 +371,7 @@ Result<PlanPtr> preparePlan(Scenario scenario, const std::vector<Setting>& overr
     if (!done) {
         return inFileOf(*plan, done.error());
     }
-    plan->about = sim::World(*plan->protocol, plan->setup, plan->settings).about();
+    plan->about = sim::Simulation(*plan->protocol, plan->setup, plan->settings).about();
     plan->about.scenario = overrides.empty() ? plan->scenario.text : textOf(plan->scenario, true);
     plan->about.origin = "simulated";
     return withPlannedLines(std::move(plan));

@@ -199,7 +199,7 @@ public:
         for (std::uint64_t steps = 1;; ++steps) {
             const auto next = m_run.nextAt(m_output).value_or(Instant::max());
             if (next > at
-                || (next == at && !m_run.simulation().restartsRegion()
+                || (next == at && !m_run.simulation().isRestartingRegion()
                     && positionIn(*m_trace, m_run.last(), at) >= position)) {
                 m_run.waitUntil(at);
                 return {};

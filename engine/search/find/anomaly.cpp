@@ -19,7 +19,7 @@ Result<void> requireCheckable(Anomaly anomaly, const scenario::parser::Plan& pla
     return {};
 }
 
-analysis::checkers::Verdict checkAnomaly(Anomaly anomaly, const sim::World& world,
+analysis::checkers::Verdict checkAnomaly(Anomaly anomaly, const sim::Simulation& world,
                                          const analysis::checkers::InvariantMonitor& monitor,
                                          const trace::TracePtr& trace)
 {

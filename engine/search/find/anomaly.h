@@ -32,7 +32,7 @@ constexpr Anomaly anomalyOf(std::string_view line)
 Result<void> requireCheckable(Anomaly, const scenario::parser::Plan&);
 
 /// Broken if the run so far has the anomaly. Only NotLinearizable needs the trace.
-analysis::checkers::Verdict checkAnomaly(Anomaly, const sim::World&,
+analysis::checkers::Verdict checkAnomaly(Anomaly, const sim::Simulation&,
                                          const analysis::checkers::InvariantMonitor&,
                                          const trace::TracePtr&);
 

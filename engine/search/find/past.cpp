@@ -141,7 +141,7 @@ Result<ScenarioActs> recordActs(const scenario::parser::PlanPtr& plan, const Rec
         }
         for (const auto& packet :
              names.empty() ? std::vector<sim::Packet>{} : run.simulation().packets()) {
-            if (const auto name = names.find(packet.name); name != names.end()) {
+            if (const auto name = names.find(packet.id); name != names.end()) {
                 name->second = nameInScenario(packet, run.simulation());
             }
         }
@@ -170,13 +170,13 @@ Result<ScenarioActs> recordActs(const scenario::parser::PlanPtr& plan, const Rec
     return past;
 }
 
-std::string nameInScenario(const sim::Packet& packet, const sim::World& world)
+std::string nameInScenario(const sim::Packet& packet, const sim::Simulation& world)
 {
     const auto number = std::ranges::count_if(world.packets(), [&](const sim::Packet& each) {
-        return each.name <= packet.name && each.from == packet.from && each.to == packet.to
+        return each.id <= packet.id && each.from == packet.from && each.to == packet.to
             && each.payload->name() == packet.payload->name();
     });
-    const auto everyone = world.everyone();
+    const auto everyone = world.membersAndClients();
     return fmt::format("{} from {} to {} number {}", packet.payload->name(),
                        world.nameOf(everyone[packet.from]), world.nameOf(everyone[packet.to]),
                        number);

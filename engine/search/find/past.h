@@ -40,6 +40,6 @@ struct RecordActsOptions
 Result<ScenarioActs> recordActs(const scenario::parser::PlanPtr&, const RecordActsOptions& = {});
 
 /// The name of a message under way in a scenario: "Prepare from tm1 to p1 number 1".
-std::string nameInScenario(const sim::Packet&, const sim::World&);
+std::string nameInScenario(const sim::Packet&, const sim::Simulation&);
 
 } // namespace lightcone::search::find

@@ -16,7 +16,7 @@ MoveReplayer::MoveReplayer(const StateSpace& space)
         2 * std::chrono::ceil<std::chrono::seconds>(space.context.end.time_since_epoch())
         + std::chrono::seconds(1);
     for (const auto& packet : m_world.packets()) {
-        perform(sim::DelayMessage{packet.name, rest},
+        perform(sim::DelayMessage{packet.id, rest},
                 "delay " + nameInScenario(packet, m_world) + " " + toScenarioText(rest));
     }
     sim::AddRule hold;
@@ -49,13 +49,13 @@ void MoveReplayer::add(const SearchState& before, const Move& move)
     }
     auto packet = *found;
     if (move.kind == Move::Kind::Lose) {
-        return perform(sim::DropMessage{packet.name}, "drop " + nameInScenario(packet, m_world));
+        return perform(sim::DropMessage{packet.id}, "drop " + nameInScenario(packet, m_world));
     }
     if (move.kind == Move::Kind::Duplicate) {
-        perform(sim::DuplicateMessage{packet.name}, "duplicate " + nameInScenario(packet, m_world));
+        perform(sim::DuplicateMessage{packet.id}, "duplicate " + nameInScenario(packet, m_world));
         packet = m_world.packets().back(); // the copy is not held, so it arrives first
     }
-    perform(sim::DeliverMessage{packet.name}, "deliver " + nameInScenario(packet, m_world));
+    perform(sim::DeliverMessage{packet.id}, "deliver " + nameInScenario(packet, m_world));
 }
 
 void MoveReplayer::perform(const sim::Action& action, std::string text)

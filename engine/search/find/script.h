@@ -16,13 +16,13 @@ public:
     void add(const SearchState& before, const Move&);
 
     [[nodiscard]] const std::vector<TimedAct>& acts() const { return m_acts; }
-    [[nodiscard]] const sim::World& world() const { return m_world; }
+    [[nodiscard]] const sim::Simulation& world() const { return m_world; }
 
 private:
     void perform(const sim::Action&, std::string text = {});
 
     const StateSpace& m_space;
-    sim::World m_world;
+    sim::Simulation m_world;
     std::vector<TimedAct> m_acts;
 };
 

@@ -25,10 +25,10 @@ Instant timeOfManualAct(const trace::Trace& trace, const scenario::parser::LineT
     return at;
 }
 
-std::optional<faults::actions::MessageName> nameOfMessage(EventId message, const sim::World& world)
+std::optional<faults::actions::MessageName> nameOfMessage(EventId message, const sim::Simulation& world)
 {
     const auto packets = world.packets();
-    const auto found = std::ranges::find(packets, message, &sim::Packet::name);
+    const auto found = std::ranges::find(packets, message, &sim::Packet::id);
     if (found == packets.end()) {
         return std::nullopt;
     }
@@ -36,7 +36,7 @@ std::optional<faults::actions::MessageName> nameOfMessage(EventId message, const
         return each.from == found->from && each.to == found->to
             && each.payload->name() == found->payload->name();
     });
-    const auto nodes = world.everyone();
+    const auto nodes = world.membersAndClients();
     return faults::actions::MessageName{std::string(found->payload->name()),
                                         {{world.nameOf(nodes[found->from])}},
                                         {{world.nameOf(nodes[found->to])}},

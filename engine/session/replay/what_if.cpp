@@ -44,14 +44,14 @@ bool changesNetwork(const faults::network::Network& network,
 }
 
 /// Whether an action that is possible would find its work done, like `heal` without a cut.
-bool isIdleIn(const sim::World& world, const sim::Action& action)
+bool isIdleIn(const sim::Simulation& world, const sim::Action& action)
 {
     return std::visit(
         [&]<class Action>(const Action& each) {
             if constexpr (std::is_constructible_v<faults::network::NetworkFault, Action>) {
                 return !changesNetwork(world.network(), each);
-            } else if constexpr (std::is_same_v<Action, sim::OnRegion>) {
-                return std::ranges::all_of(world.partsOf(each), [&](const sim::Action& part) {
+            } else if constexpr (std::is_same_v<Action, sim::RegionAction>) {
+                return std::ranges::all_of(world.expandRegionAction(each), [&](const sim::Action& part) {
                     return isIdleIn(world, part);
                 });
             } else if constexpr (std::is_same_v<Action, sim::SetCpu>) {

@@ -64,7 +64,7 @@ private:
 };
 
 /// A copy from before the acknowledgement does not count: to its node, the write may have failed.
-bool wentWithADisk(const analysis::history::Operation& write, const sim::Backups& backups,
+bool wentWithADisk(const analysis::history::Operation& write, const sim::DiskBackups& backups,
                    WriteFinder& finder)
 {
     std::vector<sim::Slot> tooEarly;
@@ -87,7 +87,7 @@ bool wentWithADisk(const analysis::history::Operation& write, const sim::Backups
     return false;
 }
 
-bool isAmongDiscarded(const analysis::history::Operation& write, const sim::World& world)
+bool isAmongDiscarded(const analysis::history::Operation& write, const sim::Simulation& world)
 {
     const auto isSame = [&](const std::string& key, const std::string& value) {
         return analysis::history::SmallText(analysis::history::toDatum(key)) == write.key
@@ -145,7 +145,7 @@ std::set<analysis::history::SmallText> keysOfOtherRequests(const trace::Trace& t
 
 } // namespace
 
-analysis::checkers::Verdict verdictOnErasedWrites(const trace::TracePtr& trace, const sim::World& world)
+analysis::checkers::Verdict verdictOnErasedWrites(const trace::TracePtr& trace, const sim::Simulation& world)
 {
     using analysis::checkers::Verdict;
     if (world.recovery().backups() == nullptr) {

@@ -41,7 +41,7 @@ void addIfAcknowledged(const node::Loss& loss, const std::function<bool(RequestI
     }
 }
 
-LostWrites lostWritesOf(const analysis::checkers::InvariantMonitor& monitor, const sim::World& world)
+LostWrites lostWritesOf(const analysis::checkers::InvariantMonitor& monitor, const sim::Simulation& world)
 {
     const auto wasDone = [&](RequestId request) { return world.clients().wasDone(request); };
     LostWrites found{{},

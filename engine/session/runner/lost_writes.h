@@ -22,6 +22,6 @@ struct LostWrites
 void addIfAcknowledged(const node::Loss&, const std::function<bool(RequestId)>& wasDone,
                        std::vector<trace::Loss>&);
 
-LostWrites lostWritesOf(const analysis::checkers::InvariantMonitor&, const sim::World&);
+LostWrites lostWritesOf(const analysis::checkers::InvariantMonitor&, const sim::Simulation&);
 
 } // namespace lightcone::session

@@ -88,7 +88,7 @@ ScenarioRunner::ScenarioRunner(scenario::parser::PlanPtr plan)
     m_interpreter.completeReadyLines(port);
 }
 
-ScenarioRunner::ScenarioRunner(scenario::parser::PlanPtr plan, sim::World world,
+ScenarioRunner::ScenarioRunner(scenario::parser::PlanPtr plan, sim::Simulation world,
                analysis::checkers::InvariantMonitor monitor)
     : m_plan(std::move(plan))
     , m_simulation(std::move(world))
@@ -172,7 +172,7 @@ ScenarioRunner::NextStep ScenarioRunner::next(const RunOutput& output) const
         }
     }
     if (m_interpreter.dueLine(now()) != nullptr && !(m_awaitsBoots && isBooting())
-        && !m_simulation.restartsRegion()) {
+        && !m_simulation.isRestartingRegion()) {
         offer(NextStep::Kind::Line, now());
     }
     if (const auto due = m_simulation.nextDue()) {

@@ -43,7 +43,7 @@ public:
 
     /// Continues in an existing world, with invariants that have seen its past. The plan has no
     /// lines.
-    ScenarioRunner(scenario::parser::PlanPtr plan, sim::World world, analysis::checkers::InvariantMonitor monitor);
+    ScenarioRunner(scenario::parser::PlanPtr plan, sim::Simulation world, analysis::checkers::InvariantMonitor monitor);
     ~ScenarioRunner() = default;
 
     /// A copy that continues with another plan for the same cluster; nullptr unless that plan is
@@ -55,7 +55,7 @@ public:
 
     [[nodiscard]] const scenario::parser::Plan& plan() const { return *m_plan; }
     [[nodiscard]] const scenario::parser::PlanPtr& planPtr() const { return m_plan; }
-    [[nodiscard]] const sim::World& simulation() const { return m_simulation; }
+    [[nodiscard]] const sim::Simulation& simulation() const { return m_simulation; }
     [[nodiscard]] const analysis::checkers::InvariantMonitor& monitor() const { return m_monitor; }
 
     /// The current nodes, for queries. Valid until the run continues.
@@ -154,7 +154,7 @@ private:
     void performIntervention(const RunOutput&);
 
     scenario::parser::PlanPtr m_plan;
-    sim::World m_simulation;
+    sim::Simulation m_simulation;
     analysis::checkers::InvariantMonitor m_monitor;
 
     scenario::interpreter::Interpreter m_interpreter;

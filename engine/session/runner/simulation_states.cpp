@@ -32,7 +32,7 @@ public:
 
     void everything(const ScenarioRunner& run, EventId at)
     {
-        m_touched = run.simulation().everyone();
+        m_touched = run.simulation().membersAndClients();
         m_network = true;
         tell(run, at, at);
     }

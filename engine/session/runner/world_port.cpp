@@ -14,7 +14,7 @@ namespace lightcone::session {
 namespace {
 
 /// What the disk holds of a node that this action crashes, if that disk forgets.
-std::optional<Bytes> forgettable(const sim::World& world, const sim::Action& action)
+std::optional<Bytes> forgettable(const sim::Simulation& world, const sim::Action& action)
 {
     const auto* crash = std::get_if<sim::Crash>(&action);
     if (crash == nullptr

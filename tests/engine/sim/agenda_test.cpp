@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 
 TEST(Agenda, ordersByInstantThenInsertion)
 {
-    Agenda agenda;
+    EventQueue agenda;
     std::multiset<std::tuple<Instant, std::uint64_t>> expected;
     Dice dice(2);
     std::uint64_t order = 0;
@@ -36,7 +36,7 @@ TEST(Agenda, ordersByInstantThenInsertion)
 TEST(Agenda, movedAlarmsFireInTheRightOrder)
 {
     constexpr std::uint32_t count = 7;
-    Agenda agenda;
+    EventQueue agenda;
     std::vector<Alarm> alarms(count);
     std::vector<std::optional<std::tuple<Instant, std::uint64_t>>> model(count);
     Dice dice(3);
@@ -48,13 +48,13 @@ TEST(Agenda, movedAlarmsFireInTheRightOrder)
         const auto chance = dice.below(10);
         if (chance < 6) {
             const auto due = now + Duration(dice.between(0, 30));
-            agenda.set(alarms[which], {due, ++order, which, DueKind::Timer});
+            agenda.setAlarm(alarms[which], {due, ++order, which, EntryKind::Timer});
             model[which] = {due, order};
         } else if (chance < 7) {
             alarms[which].disarm();
             model[which].reset();
         } else {
-            while (!agenda.empty() && !agenda.confirmTop(alarms[agenda.top().where])) { }
+            while (!agenda.empty() && !agenda.validateTop(alarms[agenda.top().index])) { }
             std::optional<std::tuple<Instant, std::uint64_t>> first;
             for (const auto& each : model) {
                 first = each && (!first || *each < *first) ? each : first;
@@ -64,9 +64,9 @@ TEST(Agenda, movedAlarmsFireInTheRightOrder)
                 const auto top = agenda.top();
                 ASSERT_EQ(std::tuple(top.at, top.order), *first);
                 agenda.pop();
-                alarms[top.where].lineOrder = 0;
-                alarms[top.where].disarm();
-                model[top.where].reset();
+                alarms[top.index].entryOrder = 0;
+                alarms[top.index].disarm();
+                model[top.index].reset();
                 now = top.at;
                 ++rung;
             }

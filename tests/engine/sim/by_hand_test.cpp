@@ -15,21 +15,21 @@ EventId firstMessage(RingRun& run)
 TEST(ByHand, listsPossibleEvents)
 {
     RingRun run;
-    EXPECT_EQ(run.world.pending().size(), 3U);
-    EXPECT_EQ(run.world.pending().front().what, Pending::What::Boot);
+    EXPECT_EQ(run.world.pendingEvents().size(), 3U);
+    EXPECT_EQ(run.world.pendingEvents().front().kind, PendingEvent::Kind::Boot);
     const auto message = firstMessage(run);
-    const auto items = run.world.pending();
+    const auto items = run.world.pendingEvents();
     ASSERT_EQ(items.size(), 2U);
-    EXPECT_EQ(items[0].what, Pending::What::Message);
+    EXPECT_EQ(items[0].kind, PendingEvent::Kind::Message);
     EXPECT_EQ(items[0].message, message);
     EXPECT_EQ(items[0].from, n1);
     EXPECT_EQ(items[0].node, n2);
     EXPECT_EQ(items[0].due, at(3ms));
-    EXPECT_EQ(items[1].what, Pending::What::Timer);
+    EXPECT_EQ(items[1].kind, PendingEvent::Kind::Timer);
     EXPECT_EQ(items[1].node, n1);
     EXPECT_EQ(items[1].due, at(42ms));
     run.act(Pause{n2});
-    EXPECT_TRUE(run.world.pending().back().waits);
+    EXPECT_TRUE(run.world.pendingEvents().back().waits);
 }
 
 TEST(ByHand, deliversNowOrWhenItIsDue)
@@ -42,7 +42,7 @@ TEST(ByHand, deliversNowOrWhenItIsDue)
     EXPECT_EQ(run.trace[now].at, at(2ms));
     EXPECT_EQ(run.trace[now].cause, message);
     EXPECT_TRUE(run.world.observation().has_value());
-    ASSERT_TRUE(other.apply(DeliverMessage{message, When::Due}, "pick", nullptr));
+    ASSERT_TRUE(other.apply(DeliverMessage{message, EventTiming::Due}, "pick", nullptr));
     EXPECT_EQ(other.instant(), at(3ms));
 }
 
@@ -61,7 +61,7 @@ TEST(ByHand, skippedEventsComeLate)
 {
     RingRun run;
     const auto message = firstMessage(run);
-    run.act(FireTimer{n1, {1, 0}, When::Due});
+    run.act(FireTimer{n1, {1, 0}, EventTiming::Due});
     EXPECT_EQ(run.world.instant(), at(42ms));
     EXPECT_EQ(run.trace[run.all(Kind::Timer, n1).back()].at, at(42ms));
     EXPECT_EQ(run.world.nextDue(), at(42ms));
@@ -113,7 +113,7 @@ TEST(ByHand, finishesADiskAndWakesAClient)
     EXPECT_FALSE(run.all(Kind::Send, n2).empty()) << "what waited for the disk has left";
     run.act(Cut{c1, n1});
     run.act(Request{c1, test::ringRequest(test::Look{}), {}});
-    run.act(WakeClient{c1, When::Due});
+    run.act(WakeClient{c1, EventTiming::Due});
     EXPECT_EQ(run.world.instant(), now + 500ms);
     const auto note = run.all(Kind::Note, c1).front();
     EXPECT_EQ(node::payloadAs<node::Text>(*run.trace[note].payload).text,

@@ -34,7 +34,7 @@ node::SetupPtr defaultSetup(const node::Protocol& protocol)
 }
 
 /// The sample requests of the card, with the names of the plan's nodes.
-std::vector<node::PayloadPtr> samples(const World& world)
+std::vector<node::PayloadPtr> samples(const Simulation& world)
 {
     const auto& protocol = world.protocol();
     const auto about = world.about();
@@ -95,17 +95,17 @@ struct Driver
                 world.step(sink);
                 frames.passed(world);
             } else if (world.waitUntil(strikes); strikes == chaos.due()) {
-                ASSERT_TRUE(frames.apply(world, chaos.strike(world), "chaos", sink));
+                ASSERT_TRUE(frames.apply(world, chaos.nextFault(world), "chaos", sink));
             }
         }
     }
 
-    World world;
+    Simulation world;
     test::Keyframes frames;
-    Chaos chaos;
+    FaultGenerator chaos;
 };
 
-Bytes imprint(const World& world)
+Bytes imprint(const Simulation& world)
 {
     Bytes bytes;
     for (const auto& sight : world.sights()) {

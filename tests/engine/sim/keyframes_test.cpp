@@ -8,7 +8,7 @@ namespace {
 using trace::Kind;
 
 /// Fingerprints of a whole world: its members and its messages on their way.
-std::string worldImprint(const World& world)
+std::string worldImprint(const Simulation& world)
 {
     Bytes bytes;
     for (const auto& sight : world.sights()) {
@@ -18,8 +18,8 @@ std::string worldImprint(const World& world)
         sight.disk->encode(bytes);
     }
     auto text = std::to_string(world.last().value) + "\n";
-    for (const auto& item : world.pending()) {
-        text += std::to_string(static_cast<int>(item.what)) + " "
+    for (const auto& item : world.pendingEvents()) {
+        text += std::to_string(static_cast<int>(item.kind)) + " "
             + std::to_string(item.due.time_since_epoch().count()) + " "
             + std::to_string(item.node.value) + " " + std::to_string(item.message.value) + "\n";
     }
@@ -36,7 +36,7 @@ struct Recorded
         note();
         Load load{world.clients().ids(), {test::ringRequest(test::Add{1})}, 10ms, {}};
         act(load);
-        Chaos chaos({}, Dice(3), {});
+        FaultGenerator chaos({}, Dice(3), {});
         while (world.instant() < at(time)) {
             const auto due = world.nextDue();
             if (due && *due <= chaos.due()) {
@@ -45,7 +45,7 @@ struct Recorded
                 note();
             } else {
                 world.waitUntil(chaos.due());
-                act(chaos.strike(world));
+                act(chaos.nextFault(world));
             }
         }
     }
@@ -64,7 +64,7 @@ struct Recorded
     }
     void note() { imprints[world.last()] = worldImprint(world); }
 
-    World world;
+    Simulation world;
     test::Keyframes frames;
     std::map<EventId, std::string> imprints;
 };

@@ -122,7 +122,7 @@ TEST(Limits, aSingleQueueAgreesWithMD1)
         run.act(Load{.clients = run.world.clients().ids(),
                      .bodies = {test::ringRequest(test::Look{})},
                      .interval = interval,
-                     .lasts = 200s,
+                     .duration = 200s,
                      .loop = Loop::Poisson});
         Latencies seen;
         run.world.advanceTo(at(201s), &seen);
@@ -229,7 +229,7 @@ TEST(Limits, holdUnderRandomFaultsWhetherOrNotTheRunIsRecorded)
         RingRun run(settings);
         run.act(Load{run.world.clients().ids(), {test::ringRequest(test::Add{})}});
         auto unrecorded = run.world;
-        Chaos chaos({.gap = 30ms, .bandwidths = true, .closes = true}, Dice(seed), {});
+        FaultGenerator chaos({.gap = 30ms, .bandwidths = true, .closes = true}, Dice(seed), {});
         while (chaos.due() < at(3s)) {
             while (run.world.nextDue().value() <= chaos.due()) {
                 const auto before = run.world.last();
@@ -238,7 +238,7 @@ TEST(Limits, holdUnderRandomFaultsWhetherOrNotTheRunIsRecorded)
             }
             run.world.waitUntil(chaos.due());
             unrecorded.advanceTo(chaos.due(), nullptr);
-            const auto fault = chaos.strike(run.world);
+            const auto fault = chaos.nextFault(run.world);
             run.act(fault);
             ASSERT_TRUE(unrecorded.apply(fault, {}, nullptr));
             ASSERT_EQ(unrecorded.last(), run.world.last());
@@ -249,7 +249,7 @@ TEST(Limits, holdUnderRandomFaultsWhetherOrNotTheRunIsRecorded)
             const bool boots = step.kind == trace::Kind::Start || step.kind == trace::Kind::Restart;
             ASSERT_GE(step.at - std::exchange(lastSteps[step.node], step.at), boots ? 0ms : 2ms);
         }
-        for (const auto& repair : Chaos::healing(run.world)) {
+        for (const auto& repair : FaultGenerator::repairActions(run.world)) {
             run.act(repair);
         }
         run.act(StopLoad{});

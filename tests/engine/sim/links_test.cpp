@@ -97,14 +97,14 @@ TEST(Close, losesWhatIsUnderWay)
     NarrowRun run;
     run.askWithRetries();
     run.until(5ms);
-    const auto act = run.act(Close{c1, n1, trace::Direction::OneWay});
+    const auto act = run.act(CloseConnection{c1, n1, trace::Direction::OneWay});
     EXPECT_EQ(run.all(trace::Kind::Drop, act).size(), 1U);
 }
 
 TEST(Close, losesWhatIsSentUntilItOpensAgain)
 {
     NarrowRun run;
-    const auto act = run.act(Close{c1, n1, trace::Direction::OneWay});
+    const auto act = run.act(CloseConnection{c1, n1, trace::Direction::OneWay});
     const auto takes = run.askWithRetries() * 1ms;
     run.until(400ms);
     EXPECT_FALSE(run.all(trace::Kind::Drop, c1, act).empty());
@@ -116,7 +116,7 @@ TEST(Close, isNoticedByEachSender)
 {
     RingRun run;
     run.until(1ms);
-    const auto noticing = [&](const Close& close) {
+    const auto noticing = [&](const CloseConnection& close) {
         std::multiset<NodeId> nodes;
         for (const auto note : run.all(trace::Kind::Note, run.act(close))) {
             nodes.insert(run.trace[note].node);
@@ -127,17 +127,17 @@ TEST(Close, isNoticedByEachSender)
     EXPECT_THAT(noticing({n1, n2}), testing::ElementsAre(n1, n2));
     run.act(Crash{n1});
     EXPECT_THAT(noticing({n1}), testing::ElementsAre(n2, n3));
-    EXPECT_EQ(run.world.whyNot(Close{n2, n2}), "expected two different ends of a link");
+    EXPECT_EQ(run.world.whyNot(CloseConnection{n2, n2}), "expected two different ends of a link");
 }
 
 TEST(Chaos, narrowsLinksAndClosesConnectionsOnlyIfAsked)
 {
     const RingRun run;
     for (const bool asked : {false, true}) {
-        Chaos chaos({.bandwidths = asked, .closes = asked}, Dice(1), Instant());
+        FaultGenerator chaos({.bandwidths = asked, .closes = asked}, Dice(1), Instant());
         std::string lines;
         for (int i = 0; i < 200; ++i) {
-            lines += toLine(chaos.strike(run.world), describe::plainNames(), {});
+            lines += toLine(chaos.nextFault(run.world), describe::plainNames(), {});
         }
         EXPECT_EQ(lines.find("bandwidth=") != std::string::npos, asked);
         EXPECT_EQ(lines.find("close n") != std::string::npos, asked);

@@ -82,7 +82,7 @@ TEST(OpenLoop, PoissonArrivalsHaveTheGivenRate)
 {
     RingRun run(clients(50));
     auto load = looking(run, Loop::Poisson, 1ms);
-    load.lasts = 4s;
+    load.duration = 4s;
     load.dice = Dice(3);
     run.act(load);
     run.until(5s);
@@ -112,7 +112,7 @@ TEST(OpenLoop, EndsWithStopAndWithAnotherLoadAfterQueuedOperations)
         } else {
             auto next = looking(run, Loop::Closed, 1s);
             next.clients = {c1};
-            next.lasts = 600ms;
+            next.duration = 600ms;
             run.act(next);
         }
         run.until(800ms);
@@ -126,20 +126,20 @@ TEST(OpenLoop, ArrivalsCanBeTriggeredByHand)
 {
     RingRun run(clients(2));
     run.act(looking(run, Loop::Even, 10ms));
-    const auto items = run.world.pending();
-    const auto arrival = std::ranges::find(items, Pending::What::Arrival, &Pending::what);
+    const auto items = run.world.pendingEvents();
+    const auto arrival = std::ranges::find(items, PendingEvent::Kind::Arrival, &PendingEvent::kind);
     ASSERT_NE(arrival, items.end());
     EXPECT_EQ(arrival->due, at(10ms));
     EXPECT_EQ(arrival->node, c1);
-    run.act(Arrive{c1, When::Now});
+    run.act(StartArrival{c1, EventTiming::Now});
     EXPECT_EQ(run.all(Kind::Request).size(), 1U);
-    run.act(Arrive{clientId(2), When::Due});
+    run.act(StartArrival{clientId(2), EventTiming::Due});
     EXPECT_EQ(run.world.instant(), at(20ms));
     EXPECT_EQ(run.all(Kind::Request).size(), 2U);
     EXPECT_EQ(run.trace[run.all(Kind::Request).back()].node, clientId(2)) << "the first is busy";
     run.act(StopLoad{});
-    EXPECT_EQ(run.world.whyNot(Arrive{c1}), "c1 is not part of an open-loop load");
-    EXPECT_EQ(run.world.whyNot(Arrive{n1}), "n1 is not a client");
+    EXPECT_EQ(run.world.whyNot(StartArrival{c1}), "c1 is not part of an open-loop load");
+    EXPECT_EQ(run.world.whyNot(StartArrival{n1}), "n1 is not a client");
 }
 
 TEST(OpenLoop, NeedsAnInterval)

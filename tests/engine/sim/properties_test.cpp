@@ -50,14 +50,14 @@ struct RingDriver
     {
         while (chaos.due() <= at(time)) {
             world.advanceTo(chaos.due(), sink);
-            const auto done = world.apply(chaos.strike(world), "chaos", sink);
+            const auto done = world.apply(chaos.nextFault(world), "chaos", sink);
             ASSERT_TRUE(done) << done.error().message;
         }
         world.advanceTo(at(time), sink);
     }
 
-    World world;
-    Chaos chaos;
+    Simulation world;
+    FaultGenerator chaos;
 };
 
 class Properties : public testing::TestWithParam<std::uint64_t>

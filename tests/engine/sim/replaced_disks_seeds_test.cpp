@@ -27,7 +27,7 @@ std::string proposal(Dice& dice, std::uint32_t number)
     return dice.chance(0.2) ? "inquire" : fmt::format("propose {}", number);
 }
 
-NodeId rejoiningMember(const World& world)
+NodeId rejoiningMember(const Simulation& world)
 {
     const auto& members = world.setup()->members;
     const auto found = std::ranges::find_if(
@@ -37,7 +37,7 @@ NodeId rejoiningMember(const World& world)
 
 /// The last member of a view of replicas may have the only copy of a write. If its disk is
 /// replaced, the cluster rightly waits for an operator.
-bool isLastOfView(const World& world, NodeId member)
+bool isLastOfView(const Simulation& world, NodeId member)
 {
     const auto& monitor = world.sights().back();
     if (world.nameOf(monitor.id) != "monitor") {
@@ -47,7 +47,7 @@ bool isLastOfView(const World& world, NodeId member)
     return view.children().size() == 1 && view.children().front().asNode() == member;
 }
 
-std::optional<Action> anyReplacement(const World& world, Dice& dice)
+std::optional<Action> anyReplacement(const Simulation& world, Dice& dice)
 {
     const auto& members = world.setup()->members;
     const auto member = members[dice.below(members.size())].id;
@@ -57,7 +57,7 @@ std::optional<Action> anyReplacement(const World& world, Dice& dice)
     return ReplaceDisk{member};
 }
 
-std::optional<std::string> whyNotRecovered(World world, const test::History& history,
+std::optional<std::string> whyNotRecovered(Simulation world, const test::History& history,
                                            Instant healed)
 {
     const auto member = rejoiningMember(world);
@@ -107,7 +107,7 @@ void runWithReplacements(const std::string& cluster, Checked checked, std::uint6
     };
     std::uint64_t replaced = 0;
     // The load is an act of this test, because the test also judges which runs must make progress.
-    plan.extraAct = [&](const World& world, Dice& own) -> std::optional<Action> {
+    plan.extraAct = [&](const Simulation& world, Dice& own) -> std::optional<Action> {
         if (!world.hasLoad()) {
             return Load{world.clients().ids(), bodies, 30ms};
         }
@@ -115,7 +115,7 @@ void runWithReplacements(const std::string& cluster, Checked checked, std::uint6
         replaced += act && !world.whyNot(*act) ? 1 : 0;
         return act;
     };
-    plan.checker = [&](const World& world,
+    plan.checker = [&](const Simulation& world,
                      const test::History& history) -> std::optional<std::string> {
         if (auto problem = world.hasLoad()
                 ? whyNotRecovered(world, history, Instant(plan.chaosLasts))

@@ -103,7 +103,7 @@ struct RingRun
         return node::durableOf<test::Ring>(*world.sights()[id.value - 1].disk);
     }
 
-    World world;
+    Simulation world;
     trace::Trace trace;
 };
 

@@ -92,7 +92,7 @@ TEST_F(LostSession, AWriteThatTheNetworkHasCopiedIsNotRepeated)
 {
     otherClientPuts("other");
     run.ask(kv::Put{"x", "2"});
-    run.act(DuplicateMessage{run.world().packets().at(0).name});
+    run.act(DuplicateMessage{run.world().packets().at(0).id});
     EXPECT_EQ(run.answered().answer, Answer::Unknown);
     EXPECT_EQ(stored(), "other");
 }

@@ -79,7 +79,7 @@ Result<void> ClusterMirror::applySettings(Member& member, const std::string& set
         if (!node) {
             return node.error();
         }
-        member.node = sim::Shared<node::Node>(std::move(*node));
+        member.node = sim::CopyOnWrite<node::Node>(std::move(*node));
         m_sights[slotOf(member.id)].node = member.node.get();
     }
     return {};

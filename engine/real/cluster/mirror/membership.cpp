@@ -42,7 +42,7 @@ void ClusterMirror::remove(Member& member, trace::Sink* sink)
     Member gone;
     gone.id = member.id;
     gone.setup = m_plan->setup;
-    gone.disk = sim::Shared<node::Disk>(m_plan->protocol->makeDisk());
+    gone.disk = sim::CopyOnWrite<node::Disk>(m_plan->protocol->makeDisk());
     gone.isRemoved = true;
     gone.anchor = recordNote(member.id, {}, std::string(trace::removalNote), sink);
     member = std::move(gone);

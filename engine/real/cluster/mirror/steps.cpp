@@ -36,7 +36,7 @@ constexpr std::size_t maxFinishedClients = 1 << 20;
 template <class Handler>
 void ClusterMirror::makeStep(Member& member, EventId event, bool boots, trace::Sink* sink, Handler handler)
 {
-    auto& node = member.node.own();
+    auto& node = member.node.detach();
     m_sights[slotOf(member.id)].node = &node;
     m_effects.clear();
     m_timer.reset();
@@ -65,8 +65,8 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::Booted& bo
     });
     member.anchor = event;
     member.life = Life::Up;
-    member.disk = sim::Shared<node::Disk>(std::move(*disk));
-    member.node = sim::Shared<node::Node>(m_plan->protocol->makeNode(member.id, member.setup));
+    member.disk = sim::CopyOnWrite<node::Disk>(std::move(*disk));
+    member.node = sim::CopyOnWrite<node::Node>(m_plan->protocol->makeNode(member.id, member.setup));
     auto& sight = m_sights[slotOf(member.id)];
     sight.disk = member.disk.get();
     sight.up = true;
@@ -296,7 +296,7 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::WritesSync
     EventId cause = member.anchor;
     for (; member.synced < synced.writes; ++member.synced) {
         const auto& writing = member.writing.front();
-        member.disk.own().apply(*writing.record);
+        member.disk.detach().apply(*writing.record);
         cause = writing.event;
         member.writing.pop_front();
     }

@@ -32,7 +32,7 @@ ClusterMirror::ClusterMirror(scenario::parser::PlanPtr plan)
         Member made;
         made.id = member.id;
         made.setup = m_plan->setup;
-        made.disk = sim::Shared<node::Disk>(m_plan->protocol->makeDisk());
+        made.disk = sim::CopyOnWrite<node::Disk>(m_plan->protocol->makeDisk());
         m_sights.push_back({member.id, false, nullptr, made.disk.get()});
         m_members.push_back(std::move(made));
     }
@@ -242,7 +242,7 @@ Result<void> ClusterMirror::restore(Member& member, const cluster::Checkpoint& c
         if (!node) {
             return wrong(node.error());
         }
-        member.node = sim::Shared<node::Node>(std::move(*node));
+        member.node = sim::CopyOnWrite<node::Node>(std::move(*node));
         sight.node = member.node.get();
     }
     if (m_lender == nullptr && !checkpoint.disk.empty()) {
@@ -250,7 +250,7 @@ Result<void> ClusterMirror::restore(Member& member, const cluster::Checkpoint& c
         if (!disk) {
             return wrong(disk.error());
         }
-        member.disk = sim::Shared<node::Disk>(std::move(*disk));
+        member.disk = sim::CopyOnWrite<node::Disk>(std::move(*disk));
         sight.disk = member.disk.get();
     }
     member.writing.clear();

@@ -165,8 +165,8 @@ private:
         trace::Life life = trace::Life::NotStarted;
         bool known = false; ///< its input log is being followed
         bool isRemoved = false;
-        sim::Shared<node::Node> node{};
-        sim::Shared<node::Disk> disk{};
+        sim::CopyOnWrite<node::Node> node{};
+        sim::CopyOnWrite<node::Disk> disk{};
         Dice dice{};
         std::uint64_t incarnation = 0;
         std::uint64_t entry = 0;

@@ -47,7 +47,7 @@ std::vector<sim::ResumedMember> survivorsOf(const mirror::ClusterMirror& world)
 
 /// The live run's invariants, which continue in the simulation. Those that need unknown parts of
 /// the run are not judged, and the run says so.
-analysis::checkers::InvariantMonitor monitorOf(const mirror::ClusterMirror& live, sim::World& world,
+analysis::checkers::InvariantMonitor monitorOf(const mirror::ClusterMirror& live, sim::Simulation& world,
                                       trace::Sink& sink)
 {
     auto monitor = live.monitor();
@@ -69,7 +69,7 @@ analysis::checkers::InvariantMonitor monitorOf(const mirror::ClusterMirror& live
 }
 
 /// A simulation has no real clients, polls no status, and hears each node whose state it has.
-void endWhatWasWatched(const mirror::ClusterMirror& live, sim::World& world, trace::Trace& trace)
+void endWhatWasWatched(const mirror::ClusterMirror& live, sim::Simulation& world, trace::Trace& trace)
 {
     std::vector<trace::Symptom> symptoms;
     std::map<NodeId, trace::Contact> contacts;
@@ -123,13 +123,13 @@ Result<session::Source::Fork> LiveSource::fork(EventId at, const std::string& na
     }
     auto plan = std::make_shared<scenario::parser::Plan>(*m_plan);
     auto about = m_record.mirrored().trace()->about();
-    about.clients = sim::World(*plan->protocol, plan->setup, plan->settings).about().clients;
+    about.clients = sim::Simulation(*plan->protocol, plan->setup, plan->settings).about().clients;
     for (auto number = about.drawn->count(); auto& client : about.clients) {
         client = "c" + std::to_string(++number);
     }
     plan->about.clients = about.clients;
     const scenario::parser::PlanPtr shared = std::move(plan);
-    sim::World world(*shared->protocol, shared->setup, shared->settings, survivorsOf(frame->world),
+    sim::Simulation world(*shared->protocol, shared->setup, shared->settings, survivorsOf(frame->world),
                      frame->world.network(), at, frame->world.now());
     const auto origin = std::string(trace::continuedOrigin) + name;
     about.origin = origin;

@@ -37,8 +37,8 @@ void ClientPool::load(const sim::Load& load, EventId act)
     const auto now = m_recorder->now();
     m_load = load;
     m_loadAct = act;
-    m_loadEnd = load.lasts > Duration::zero()
-        ? now + std::min<Duration>(load.lasts, std::chrono::hours(24 * 365))
+    m_loadEnd = load.duration > Duration::zero()
+        ? now + std::min<Duration>(load.duration, std::chrono::hours(24 * 365))
         : Instant::max();
     const auto count = static_cast<std::int64_t>(load.clients.size());
     std::int64_t place = 0;

@@ -31,7 +31,7 @@ struct SystemRun::ActionApplier
     void operator()(const sim::Request& request) const { run.m_clients->request(request, act); }
     void operator()(const sim::Load& load) const { run.m_clients->load(load, act); }
     void operator()(const sim::StopLoad&) const { run.m_clients->stopLoad(); }
-    void operator()(const sim::Close& close) const { run.m_proxies->reset(close.from, close.to); }
+    void operator()(const sim::CloseConnection& close) const { run.m_proxies->reset(close.from, close.to); }
     void operator()(const sim::Restart& restart) const { run.boot(restart.node, act); }
 
     void operator()(const sim::Crash& crash) const

@@ -26,10 +26,10 @@ const describe::Shape* rolesOf(const node::Card& card)
 
 } // namespace
 
-std::vector<sim::Packet> HeldElectionTactic::messagesOnOpenLinks(const sim::World& world)
+std::vector<sim::Packet> HeldElectionTactic::messagesOnOpenLinks(const sim::Simulation& world)
 {
     auto packets = world.packets();
-    const auto ends = world.everyone();
+    const auto ends = world.membersAndClients();
     std::erase_if(packets, [&](const sim::Packet& packet) {
         return packet.channel != trace::Channel::Message || packet.from == packet.to
             || world.network().isCut(ends[packet.from], ends[packet.to]);
@@ -37,11 +37,11 @@ std::vector<sim::Packet> HeldElectionTactic::messagesOnOpenLinks(const sim::Worl
     return packets;
 }
 
-HeldElectionTactic::Move HeldElectionTactic::deliveryOf(EventId message, const sim::World& world,
+HeldElectionTactic::Move HeldElectionTactic::deliveryOf(EventId message, const sim::Simulation& world,
                                             Duration pause)
 {
     const auto packets = world.packets();
-    const auto packet = std::ranges::find(packets, message, &sim::Packet::name);
+    const auto packet = std::ranges::find(packets, message, &sim::Packet::id);
     if (packet == packets.end()) {
         return {};
     }
@@ -70,7 +70,7 @@ bool HeldElectionTactic::isLeader(const node::Sight& sight) const
     return m_roles->enumerators[role].tone == describe::Tone::Strong;
 }
 
-NodeId HeldElectionTactic::otherLeader(const sim::World& world) const
+NodeId HeldElectionTactic::otherLeader(const sim::Simulation& world) const
 {
     for (const auto& sight : world.sights()) {
         if (sight.id != m_leader && world.lifeOf(sight.id) == trace::Life::Up && isLeader(sight)) {
@@ -116,7 +116,7 @@ bool HeldElectionTactic::awaits(const node::Observation& step)
     }
 }
 
-HeldElectionTactic::Move HeldElectionTactic::next(const sim::World& world, FaultBudget& left, Dice& dice)
+HeldElectionTactic::Move HeldElectionTactic::next(const sim::Simulation& world, FaultBudget& left, Dice& dice)
 {
     switch (m_stage) {
     case Stage::Depose:
@@ -150,7 +150,7 @@ HeldElectionTactic::Move HeldElectionTactic::next(const sim::World& world, Fault
 }
 
 /// Cuts off the leader, with as many others as still leave a majority, or alone.
-HeldElectionTactic::Move HeldElectionTactic::depose(const sim::World& world, FaultBudget& left, Dice& dice)
+HeldElectionTactic::Move HeldElectionTactic::depose(const sim::Simulation& world, FaultBudget& left, Dice& dice)
 {
     const auto leader = m_role ? otherLeader(world) : NodeId{};
     if (left.cuts == 0 || left.late == 0) {
@@ -163,7 +163,7 @@ HeldElectionTactic::Move HeldElectionTactic::depose(const sim::World& world, Fau
     if (const auto packets = messagesOnOpenLinks(world);
         !m_old && !packets.empty() && dice.chance(0.5)) {
         const auto& packet = packets[dice.below(packets.size())];
-        m_old = packet.name;
+        m_old = packet.id;
         return holdBack(packet, world, left);
     }
     m_leader = leader;
@@ -188,15 +188,15 @@ HeldElectionTactic::Move HeldElectionTactic::depose(const sim::World& world, Fau
 }
 
 /// Holds one message of the first step, so that the other receivers answer, and all of later ones.
-HeldElectionTactic::Move HeldElectionTactic::hold(const sim::World& world, FaultBudget& left, Dice& dice)
+HeldElectionTactic::Move HeldElectionTactic::hold(const sim::Simulation& world, FaultBudget& left, Dice& dice)
 {
-    const auto everyone = world.everyone();
+    const auto everyone = world.membersAndClients();
     auto packets = messagesOnOpenLinks(world);
     std::erase_if(packets, [&](const sim::Packet& packet) {
         return everyone[packet.from] != m_sender || packet.sent < m_changed;
     });
     const auto isHeld = [&](const sim::Packet& packet) {
-        return std::ranges::count(m_held, packet.name) > 0;
+        return std::ranges::count(m_held, packet.id) > 0;
     };
     if (packets.empty() && world.instant() < m_changed + 5ms) {
         return {.pause = 1ms}; // The messages may still wait for the disk.
@@ -211,7 +211,7 @@ HeldElectionTactic::Move HeldElectionTactic::hold(const sim::World& world, Fault
     if (!packets.empty() && left.late > 0) {
         const auto& packet = packets[dice.below(packets.size())];
         m_receiver = isFirst ? everyone[packet.to] : m_receiver;
-        m_held.push_back(packet.name);
+        m_held.push_back(packet.id);
         move = holdBack(packet, world, left);
         if (!isFirst && packets.size() > 1) {
             return move;
@@ -222,11 +222,11 @@ HeldElectionTactic::Move HeldElectionTactic::hold(const sim::World& world, Fault
     return move;
 }
 
-HeldElectionTactic::Move HeldElectionTactic::holdBack(const sim::Packet& packet, const sim::World& world,
+HeldElectionTactic::Move HeldElectionTactic::holdBack(const sim::Packet& packet, const sim::Simulation& world,
                                           FaultBudget& left)
 {
     --left.late;
-    return {sim::DelayMessage{packet.name, longestHold},
+    return {sim::DelayMessage{packet.id, longestHold},
             "delay " + nameInScenario(packet, world) + " " + toScenarioText(longestHold)};
 }
 
@@ -253,7 +253,7 @@ HeldElectionTactic::Move HeldElectionTactic::cutAgain(FaultBudget& left, Dice& d
     return {sim::Cut{m_leader, receiver}};
 }
 
-HeldElectionTactic::Move HeldElectionTactic::release(const sim::World& world, Dice& dice)
+HeldElectionTactic::Move HeldElectionTactic::release(const sim::Simulation& world, Dice& dice)
 {
     if (m_held.empty()) {
         m_stage = Stage::Elect;
@@ -266,7 +266,7 @@ HeldElectionTactic::Move HeldElectionTactic::release(const sim::World& world, Di
 }
 
 /// Each request has another client, because the one before may still wait.
-HeldElectionTactic::Move HeldElectionTactic::sendRequest(NodeId node, bool reads, const sim::World& world, FaultBudget& left,
+HeldElectionTactic::Move HeldElectionTactic::sendRequest(NodeId node, bool reads, const sim::Simulation& world, FaultBudget& left,
                                      Dice& dice)
 {
     const auto clients = world.settings().clients;

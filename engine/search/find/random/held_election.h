@@ -40,13 +40,13 @@ public:
     };
 
     /// Charges the move to the budget.
-    Move next(const sim::World&, FaultBudget& left, Dice&);
+    Move next(const sim::Simulation&, FaultBudget& left, Dice&);
     [[nodiscard]] bool isOver() const { return m_stage == Stage::Over; }
 
     /// The messages under way between two members whose link is not cut.
-    static std::vector<sim::Packet> messagesOnOpenLinks(const sim::World&);
-    static Move holdBack(const sim::Packet&, const sim::World&, FaultBudget&);
-    static Move deliveryOf(EventId message, const sim::World&, Duration pause);
+    static std::vector<sim::Packet> messagesOnOpenLinks(const sim::Simulation&);
+    static Move holdBack(const sim::Packet&, const sim::Simulation&, FaultBudget&);
+    static Move deliveryOf(EventId message, const sim::Simulation&, Duration pause);
 
 private:
     enum class Stage : std::uint8_t {
@@ -61,14 +61,14 @@ private:
         Over,
     };
 
-    Move depose(const sim::World&, FaultBudget&, Dice&);
-    Move hold(const sim::World&, FaultBudget&, Dice&);
+    Move depose(const sim::Simulation&, FaultBudget&, Dice&);
+    Move hold(const sim::Simulation&, FaultBudget&, Dice&);
     Move reconnectOldLeader(Dice&);
     Move cutAgain(FaultBudget&, Dice&);
-    Move release(const sim::World&, Dice&);
-    Move sendRequest(NodeId, bool reads, const sim::World&, FaultBudget&, Dice&);
+    Move release(const sim::Simulation&, Dice&);
+    Move sendRequest(NodeId, bool reads, const sim::Simulation&, FaultBudget&, Dice&);
     [[nodiscard]] bool isLeader(const node::Sight&) const;
-    [[nodiscard]] NodeId otherLeader(const sim::World&) const;
+    [[nodiscard]] NodeId otherLeader(const sim::Simulation&) const;
 
     const RequestGenerator* m_requests;
     const describe::Shape* m_roles = nullptr;

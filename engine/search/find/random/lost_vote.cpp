@@ -23,7 +23,7 @@ LostVoteTactic::LostVoteTactic(const scenario::parser::Plan& plan, const Request
     m_votesField = state.fields[state.fieldWith(describe::Facet::Votes).value()].name;
 }
 
-LostVoteTactic::Move LostVoteTactic::next(const sim::World& world, FaultBudget& left, Dice& dice)
+LostVoteTactic::Move LostVoteTactic::next(const sim::Simulation& world, FaultBudget& left, Dice& dice)
 {
     constexpr std::uint32_t maxPolls = 600;
     auto move = moveIfDue(world, left, dice);
@@ -38,7 +38,7 @@ LostVoteTactic::Move LostVoteTactic::next(const sim::World& world, FaultBudget& 
     return std::move(*move);
 }
 
-std::optional<LostVoteTactic::Move> LostVoteTactic::moveIfDue(const sim::World& world, FaultBudget& left, Dice& dice)
+std::optional<LostVoteTactic::Move> LostVoteTactic::moveIfDue(const sim::Simulation& world, FaultBudget& left, Dice& dice)
 {
     switch (m_stage) {
     case Stage::Depose:
@@ -69,7 +69,7 @@ std::optional<LostVoteTactic::Move> LostVoteTactic::moveIfDue(const sim::World& 
     return std::nullopt;
 }
 
-std::optional<LostVoteTactic::Move> LostVoteTactic::depose(const sim::World& world, FaultBudget& left, Dice& dice)
+std::optional<LostVoteTactic::Move> LostVoteTactic::depose(const sim::Simulation& world, FaultBudget& left, Dice& dice)
 {
     m_majority.clear();
     for (const auto& sight : world.sights()) {
@@ -97,7 +97,7 @@ std::optional<LostVoteTactic::Move> LostVoteTactic::depose(const sim::World& wor
 }
 
 /// Holds back one request of the first node that votes for itself in a later epoch.
-std::optional<LostVoteTactic::Move> LostVoteTactic::hold(const sim::World& world, FaultBudget& left, Dice& dice)
+std::optional<LostVoteTactic::Move> LostVoteTactic::hold(const sim::Simulation& world, FaultBudget& left, Dice& dice)
 {
     const auto sights = world.sights();
     auto packets = HeldElectionTactic::messagesOnOpenLinks(world);
@@ -112,11 +112,11 @@ std::optional<LostVoteTactic::Move> LostVoteTactic::hold(const sim::World& world
     }
     const auto& packet = packets[dice.below(packets.size())];
     m_candidate = sights[packet.from].id;
-    m_held = packet.name;
+    m_held = packet.id;
     return HeldElectionTactic::holdBack(packet, world, left);
 }
 
-std::optional<LostVoteTactic::Move> LostVoteTactic::pause(const sim::World& world, FaultBudget& left, Dice& dice)
+std::optional<LostVoteTactic::Move> LostVoteTactic::pause(const sim::Simulation& world, FaultBudget& left, Dice& dice)
 {
     auto voters = votesOf(world, m_candidate);
     std::erase(voters, m_candidate);
@@ -129,7 +129,7 @@ std::optional<LostVoteTactic::Move> LostVoteTactic::pause(const sim::World& worl
 }
 
 /// Each write has another client, because the one before may still wait.
-LostVoteTactic::Move LostVoteTactic::write(NodeId node, const sim::World& world, FaultBudget& left, Dice& dice) const
+LostVoteTactic::Move LostVoteTactic::write(NodeId node, const sim::Simulation& world, FaultBudget& left, Dice& dice) const
 {
     const auto kind = m_requests->firstKind(false);
     Move move{.pause = (15 + dice.below(15)) * 1ms};
@@ -142,7 +142,7 @@ LostVoteTactic::Move LostVoteTactic::write(NodeId node, const sim::World& world,
     return move;
 }
 
-std::vector<NodeId> LostVoteTactic::votesOf(const sim::World& world, NodeId node) const
+std::vector<NodeId> LostVoteTactic::votesOf(const sim::Simulation& world, NodeId node) const
 {
     const auto sights = world.sights();
     const auto field = std::ranges::find(sights, node, &node::Sight::id)->node->field(m_votesField);

@@ -23,7 +23,7 @@ public:
     LostVoteTactic(const scenario::parser::Plan&, const RequestGenerator&);
 
     /// Charges the move to the budget.
-    Move next(const sim::World&, FaultBudget& left, Dice&);
+    Move next(const sim::Simulation&, FaultBudget& left, Dice&);
     [[nodiscard]] bool isOver() const { return m_stage == Stage::Over; }
 
 private:
@@ -40,12 +40,12 @@ private:
         Over,
     };
 
-    std::optional<Move> moveIfDue(const sim::World&, FaultBudget&, Dice&);
-    std::optional<Move> depose(const sim::World&, FaultBudget&, Dice&);
-    std::optional<Move> hold(const sim::World&, FaultBudget&, Dice&);
-    std::optional<Move> pause(const sim::World&, FaultBudget&, Dice&);
-    Move write(NodeId, const sim::World&, FaultBudget&, Dice&) const;
-    [[nodiscard]] std::vector<NodeId> votesOf(const sim::World&, NodeId) const;
+    std::optional<Move> moveIfDue(const sim::Simulation&, FaultBudget&, Dice&);
+    std::optional<Move> depose(const sim::Simulation&, FaultBudget&, Dice&);
+    std::optional<Move> hold(const sim::Simulation&, FaultBudget&, Dice&);
+    std::optional<Move> pause(const sim::Simulation&, FaultBudget&, Dice&);
+    Move write(NodeId, const sim::Simulation&, FaultBudget&, Dice&) const;
+    [[nodiscard]] std::vector<NodeId> votesOf(const sim::Simulation&, NodeId) const;
 
     const RequestGenerator* m_requests;
     const node::Rescue* m_rescue;

@@ -87,7 +87,7 @@ const ActWeight& chooseKind(const SwarmProfile& swarm, const FaultBudget& left, 
 }
 
 /// A scenario names both sides of a partition.
-sim::Action withOtherSide(sim::Partition partition, const sim::World& world)
+sim::Action withOtherSide(sim::Partition partition, const sim::Simulation& world)
 {
     std::vector<NodeId> rest;
     for (const auto& member : world.setup()->members) {
@@ -106,7 +106,7 @@ sim::Action withOtherSide(sim::Partition partition, const sim::World& world)
 class ActFactory
 {
 public:
-    ActFactory(const sim::World& world, Dice& dice)
+    ActFactory(const sim::Simulation& world, Dice& dice)
         : m_world(world)
         , m_dice(dice)
     {
@@ -161,18 +161,18 @@ public:
     }
 
     /// Each direction between two nodes is a connection. It closes at most `most`.
-    std::optional<sim::Close> close(std::uint32_t maximum)
+    std::optional<sim::CloseConnection> close(std::uint32_t maximum)
     {
         const auto from = anyMember();
         const auto to = anyMember();
         if (from == to) {
-            return connectionsOf({from}) <= maximum ? std::optional(sim::Close{from}) : std::nullopt;
+            return connectionsOf({from}) <= maximum ? std::optional(sim::CloseConnection{from}) : std::nullopt;
         }
         const bool oneWay = m_dice.chance(0.5) || maximum < 2;
-        return sim::Close{from, to, oneWay ? trace::Direction::OneWay : trace::Direction::Both};
+        return sim::CloseConnection{from, to, oneWay ? trace::Direction::OneWay : trace::Direction::Both};
     }
 
-    [[nodiscard]] std::uint32_t connectionsOf(const sim::Close& close) const
+    [[nodiscard]] std::uint32_t connectionsOf(const sim::CloseConnection& close) const
     {
         const auto peers = close.to ? 1 : members().size() - 1 + m_world.settings().clients;
         return static_cast<std::uint32_t>(peers)
@@ -267,7 +267,7 @@ private:
                                                           : shape.name;
     }
 
-    const sim::World& m_world;
+    const sim::Simulation& m_world;
     Dice& m_dice;
 };
 
@@ -314,7 +314,7 @@ SwarmProfile ActPicker::randomProfile(Dice& dice) const
     return swarm;
 }
 
-std::optional<sim::Action> ActPicker::pick(const sim::World& world, const RecentFlows& traffic,
+std::optional<sim::Action> ActPicker::pick(const sim::Simulation& world, const RecentFlows& traffic,
                                         const SwarmProfile& swarm, FaultBudget& left, Dice& dice) const
 {
     const auto& chosen = chooseKind(swarm, left, dice);
@@ -404,7 +404,7 @@ std::optional<sim::Action> ActPicker::pick(const sim::World& world, const Recent
     return action;
 }
 
-std::optional<sim::Action> ActPicker::requestTo(NodeId node, const sim::World& world,
+std::optional<sim::Action> ActPicker::requestTo(NodeId node, const sim::Simulation& world,
                                              const SwarmProfile& swarm, FaultBudget& left, Dice& dice) const
 {
     const auto clients = world.settings().clients;
@@ -421,7 +421,7 @@ std::optional<sim::Action> ActPicker::requestTo(NodeId node, const sim::World& w
     return request;
 }
 
-std::optional<sim::Action> ActPicker::faultAt(NodeId node, const sim::World& world, const SwarmProfile& swarm,
+std::optional<sim::Action> ActPicker::faultAt(NodeId node, const sim::Simulation& world, const SwarmProfile& swarm,
                                            FaultBudget& left, Dice& dice)
 {
     if (left.cuts > 0 && (left.crashes == 0 || !dice.chance(swarm.aimedCrash))) {
@@ -440,7 +440,7 @@ std::optional<sim::Action> ActPicker::faultAt(NodeId node, const sim::World& wor
     return sim::Crash{node};
 }
 
-std::vector<sim::Action> repairsFor(const sim::World& world, RepairPolicy which)
+std::vector<sim::Action> repairsFor(const sim::Simulation& world, RepairPolicy which)
 {
     std::vector<sim::Action> repairs;
     if (which == RepairPolicy::None) {

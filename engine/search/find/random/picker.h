@@ -43,15 +43,15 @@ public:
 
     /// Picks an act that is possible now and charges it to the budget. Returns nothing if the
     /// random choice is impossible.
-    std::optional<sim::Action> pick(const sim::World&, const RecentFlows&, const SwarmProfile&, FaultBudget& left,
+    std::optional<sim::Action> pick(const sim::Simulation&, const RecentFlows&, const SwarmProfile&, FaultBudget& left,
                                     Dice&) const;
 
     /// A crash of this node, or a cut around it.
-    static std::optional<sim::Action> faultAt(NodeId, const sim::World&, const SwarmProfile&, FaultBudget& left,
+    static std::optional<sim::Action> faultAt(NodeId, const sim::Simulation&, const SwarmProfile&, FaultBudget& left,
                                               Dice&);
 
     /// A request; without a node, to the one that the client chooses.
-    std::optional<sim::Action> requestTo(NodeId, const sim::World&, const SwarmProfile&, FaultBudget& left,
+    std::optional<sim::Action> requestTo(NodeId, const sim::Simulation&, const SwarmProfile&, FaultBudget& left,
                                          Dice&) const;
 
 private:
@@ -59,6 +59,6 @@ private:
 };
 
 /// What ends all faults: links, rules, disks, clocks, and nodes that are paused or down.
-std::vector<sim::Action> repairsFor(const sim::World&, RepairPolicy = RepairPolicy::All);
+std::vector<sim::Action> repairsFor(const sim::Simulation&, RepairPolicy = RepairPolicy::All);
 
 } // namespace lightcone::search::find

@@ -16,10 +16,10 @@ public:
     using Move = HeldElectionTactic::Move;
 
     /// Its acts lie between these two instants.
-    DiskRollbackTactic(const sim::World&, const RequestGenerator&, const FaultBudget&, Instant from, Instant until, Dice&);
+    DiskRollbackTactic(const sim::Simulation&, const RequestGenerator&, const FaultBudget&, Instant from, Instant until, Dice&);
 
     /// Charges the move to the budget. It leaves out what is impossible or beyond the budget.
-    Move next(const sim::World&, FaultBudget& left, Dice&);
+    Move next(const sim::Simulation&, FaultBudget& left, Dice&);
     [[nodiscard]] bool isOver() const { return m_next == m_acts.size(); }
 
 private:

@@ -55,7 +55,7 @@ StateHash::StateHash(const scenario::parser::Plan& plan)
     }
 }
 
-std::uint64_t StateHash::operator()(const sim::World& world) const
+std::uint64_t StateHash::operator()(const sim::Simulation& world) const
 {
     const auto sights = world.sights();
     boost::container::small_vector<std::uint64_t, 16> nodes(m_members.begin(), m_members.end());

@@ -18,7 +18,7 @@ class StateHash
 public:
     explicit StateHash(const scenario::parser::Plan&);
 
-    [[nodiscard]] std::uint64_t operator()(const sim::World&) const;
+    [[nodiscard]] std::uint64_t operator()(const sim::Simulation&) const;
 
 private:
     struct Field

@@ -82,7 +82,7 @@ struct RunSnapshot
     [[nodiscard]] std::vector<TimedAct> lines() const;
 
     std::shared_ptr<const SeedSetup> origin;
-    sim::World world;
+    sim::Simulation world;
     analysis::checkers::InvariantMonitor monitor;
     kv::Log<ExecutedAct> acts{};
     std::size_t next = 0; ///< the index of the next act in SearchContext::past

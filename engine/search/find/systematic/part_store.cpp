@@ -18,7 +18,7 @@ const Kind* PartStore::internByHash(std::uint64_t hash, Value&& value)
 
 // Each kind of part has a number in its hash.
 
-const SitePart* PartStore::intern(sim::Site site)
+const SitePart* PartStore::intern(sim::DetachedNode site)
 {
     const auto hash = node::fingerprintOf(1, site.fingerprint());
     return internByHash<SitePart>(hash, std::move(site));
@@ -49,7 +49,7 @@ const SiteStep& PartStore::stepOnce(const SitePart& site, Instant now, const Inp
         return step;
     }
     if (auto outcome = m_runner.run(site.site, now, input)) {
-        step = {intern(std::move(outcome->site)),
+        step = {intern(std::move(outcome->detachedNode)),
                 {},
                 std::move(outcome->effects),
                 outcome->restarted,

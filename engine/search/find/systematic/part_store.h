@@ -25,12 +25,12 @@ struct SiteStep
 class PartStore
 {
 public:
-    explicit PartStore(const sim::World& world)
+    explicit PartStore(const sim::Simulation& world)
         : m_runner(world)
     {
     }
 
-    const SitePart* intern(sim::Site);
+    const SitePart* intern(sim::DetachedNode);
     const MessagePart* intern(sim::Packet);
 
     /// Without a hash, the memory is always copied, and its part has the hash 0.
@@ -51,7 +51,7 @@ private:
     template <class Input>
     const SiteStep& stepOnce(const SitePart&, Instant now, const Input&, std::uint64_t key);
 
-    sim::SiteRunner m_runner;
+    sim::DetachedNodeRunner m_runner;
     std::vector<std::unique_ptr<StatePart>> m_parts;
     boost::unordered_flat_map<std::uint64_t, const StatePart*> m_byHash;
     boost::unordered_flat_map<std::uint64_t, SiteStep> m_steps;

@@ -11,14 +11,14 @@ namespace {
 using namespace std::chrono_literals;
 
 /// Nothing for an action that concerns neither one site nor the cuts.
-std::optional<SpaceAct> spaceActOf(const sim::Action& action, const sim::World& world)
+std::optional<SpaceAct> spaceActOf(const sim::Action& action, const sim::Simulation& world)
 {
     if (std::holds_alternative<sim::ReplaceDisk>(action)
         || std::holds_alternative<sim::SaveDisk>(action)
         || std::holds_alternative<sim::RestoreDisk>(action)) {
         return std::nullopt; // The node then depends on the states of its peers.
     }
-    const auto everyone = world.everyone();
+    const auto everyone = world.membersAndClients();
     const auto members = world.sights().size();
     const faults::network::Endpoints ends{std::span(everyone).first(members),
                                      std::span(everyone).subspan(members)};
@@ -125,13 +125,13 @@ void offerRequests(StateSpace& space)
 }
 
 /// What in the world needs the random search; empty if nothing does.
-std::string needOfChance(const sim::World& world)
+std::string needOfChance(const sim::Simulation& world)
 {
-    const auto places = world.everyone().size();
+    const auto places = world.membersAndClients().size();
     if (places > maxSlots) {
         return fmt::format("more than {} nodes and clients", maxSlots);
     }
-    const auto ends = world.everyone();
+    const auto ends = world.membersAndClients();
     for (sim::Slot link = 0; link < places * places; ++link) {
         if (world.network().model(ends[link / places], ends[link % places]).duplicate > 0) {
             return "a network that duplicates messages at random";

@@ -25,19 +25,19 @@ struct StatePart
 
 struct SitePart final : StatePart
 {
-    SitePart(std::uint64_t fingerprint, sim::Site value)
+    SitePart(std::uint64_t fingerprint, sim::DetachedNode value)
         : StatePart(fingerprint)
         , sight(value.sight())
         , life(value.life())
-        , wakes(value.wakes())
+        , wakes(value.localEvents())
         , site(std::move(value))
     {
     }
 
     node::Sight sight;
     trace::Life life;
-    std::vector<sim::Site::Wake> wakes;
-    sim::Site site;
+    std::vector<sim::DetachedNode::LocalEvent> wakes;
+    sim::DetachedNode site;
 };
 
 struct MessagePart final : StatePart

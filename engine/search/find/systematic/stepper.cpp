@@ -36,10 +36,10 @@ SearchState Stepper::start()
 {
     const auto& world = m_space.start.world;
     SearchState state{world.instant(), m_space.context.budget};
-    const auto ends = world.everyone();
+    const auto ends = world.membersAndClients();
     state.cuts.resize(ends.size());
     for (sim::Slot from = 0; from < state.cuts.size(); ++from) {
-        state.sites.push_back(parts.intern(sim::Site(world, from)));
+        state.sites.push_back(parts.intern(sim::DetachedNode(world, from)));
         for (sim::Slot to = 0; to < state.cuts.size(); ++to) {
             state.cuts[from] |= static_cast<SlotMask>(world.network().isCut(ends[from], ends[to]))
                 << to;

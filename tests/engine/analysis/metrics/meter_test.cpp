@@ -171,7 +171,7 @@ TEST(Meter, GrowsWithItsTraceToTheSameNumbers)
     sim::Settings settings;
     settings.clients = 3;
     settings.loss = 0.05;
-    sim::World world(test::ringProtocol(), test::ringSetup(), settings);
+    sim::Simulation world(test::ringProtocol(), test::ringSetup(), settings);
     const auto trace = std::make_shared<trace::Trace>(world.about());
     sim::Load load{world.clients().ids(), {test::ringRequest(test::Add{1})}, 10ms, {}};
     ASSERT_TRUE(world.apply(load, "load", trace.get()));
@@ -197,7 +197,7 @@ TEST(Meter, GrowsWithItsTraceToTheSameNumbers)
 
 TEST(Meter, CountsMessagesBytesWritesAndWork)
 {
-    sim::World world(test::ringProtocol(), test::ringSetup(), {});
+    sim::Simulation world(test::ringProtocol(), test::ringSetup(), {});
     const auto trace = std::make_shared<trace::Trace>(world.about());
     world.advanceTo(Instant(1s), trace.get());
     MetricsCollector meter(trace);

@@ -99,7 +99,7 @@ const MetricsCollector& ringMeter()
     static const auto meter = [] {
         sim::Settings settings;
         settings.clients = 2;
-        sim::World world(test::ringProtocol(), test::ringSetup(), settings);
+        sim::Simulation world(test::ringProtocol(), test::ringSetup(), settings);
         const auto trace = std::make_shared<trace::Trace>(world.about());
         sim::Load load{world.clients().ids(), {test::ringRequest(test::Add{1})}, 10ms, {}};
         EXPECT_TRUE(world.apply(load, "load", trace.get()));

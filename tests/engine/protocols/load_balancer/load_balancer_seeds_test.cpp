@@ -25,7 +25,7 @@ T anyOf(Dice& dice, std::initializer_list<T> values)
 
 /// The operator's requests during faults. The last backend stays unchanged, so that one can serve
 /// at the end.
-std::optional<sim::Action> anyOperation(const sim::World& world, Dice& dice)
+std::optional<sim::Action> anyOperation(const sim::Simulation& world, Dice& dice)
 {
     const auto& parameters = *static_cast<const Parameters*>(world.setup()->typed.get());
     const Topology plan(parameters);
@@ -112,7 +112,7 @@ void varyAll(SeedPlan& plan, Dice& dice)
 
 /// The agent answers every request or reports it as failed, or its client gets no answer until its
 /// timeout. No request stays open, and all balancers have the same configuration.
-std::optional<std::string> everyRequestHasEnded(const sim::World& world,
+std::optional<std::string> everyRequestHasEnded(const sim::Simulation& world,
                                                 const test::History& history)
 {
     for (const auto& each : history) {

@@ -48,7 +48,7 @@ Measured measure(const Parameters& parameters, double perSecond, int requests)
     settings.latency = sim::LatencyModel::constant(0ms);
     settings.clientTimeout = 1h;
     settings.clientPatience = 1h;
-    sim::World world(loadBalancerProtocol(), setupOf(parameters), settings);
+    sim::Simulation world(loadBalancerProtocol(), setupOf(parameters), settings);
     const Topology plan(parameters);
     test::HistorySink sink;
     Dice dice(7);

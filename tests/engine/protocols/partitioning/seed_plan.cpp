@@ -6,14 +6,14 @@ namespace lightcone::protocols::partitioning {
 namespace {
 
 /// No shard moves, is split or merged, or is about to.
-bool settled(const sim::World& world)
+bool settled(const sim::Simulation& world)
 {
     const auto& directory = mapServiceOf(world)->directory();
     return directory.changes.empty() && directory.wishes.empty() && directory.joins.empty();
 }
 
 /// Whether exactly the place's owner claims the shard.
-std::optional<std::string> isOwned(const sim::World& world, const Directory& directory,
+std::optional<std::string> isOwned(const sim::Simulation& world, const Directory& directory,
                                    const Place& place)
 {
     std::size_t owners = 0;
@@ -130,7 +130,7 @@ std::vector<Part> partsOf(const test::History& seen)
 
 } // namespace
 
-std::optional<std::string> movesEnd(sim::World world)
+std::optional<std::string> movesEnd(sim::Simulation world)
 {
     const auto end = world.instant() + 5s;
     if (const auto done = world.apply(sim::StopLoad{}, "load stop", nullptr); !done) {

@@ -57,7 +57,7 @@ inline const Parameters& parametersOf(const node::SetupPtr& setup)
     return *static_cast<const Parameters*>(setup->typed.get());
 }
 
-inline const Partitioning* mapServiceOf(const sim::World& world)
+inline const Partitioning* mapServiceOf(const sim::Simulation& world)
 {
     const auto id = mapId(parametersOf(world.setup()));
     for (const auto& sight : world.sights()) {
@@ -93,7 +93,7 @@ inline node::PayloadPtr anyOrder(Dice& dice, ShardId shard, NodeId store, bool l
 }
 
 /// An operator starts spare nodes and sends any possible request.
-inline std::optional<sim::Action> anyWish(const sim::World& world, Dice& dice, bool loses)
+inline std::optional<sim::Action> anyWish(const sim::Simulation& world, Dice& dice, bool loses)
 {
     const auto stores = storeIds(parametersOf(world.setup()));
     const auto store = stores[dice.below(stores.size())];
@@ -114,7 +114,7 @@ inline std::optional<sim::Action> anyWish(const sim::World& world, Dice& dice, b
 
 /// When clients have stopped, every change must end, and the map must agree with the owners about
 /// every shard.
-std::optional<std::string> movesEnd(sim::World world);
+std::optional<std::string> movesEnd(sim::Simulation world);
 
 /// The clients' observations as a history. A scan counts as a read of each of its keys.
 analysis::history::History historyOf(const test::History& seen);
@@ -129,11 +129,11 @@ inline SeedPlan planOf(const Parameters& parameters, bool loses = false)
     plan.setup = setupOf(parameters);
     plan.settings.clients = 4;
     plan.settings.clientPatience = 1500ms;
-    plan.extraAct = [loses](const sim::World& world, Dice& dice) {
+    plan.extraAct = [loses](const sim::Simulation& world, Dice& dice) {
         return anyWish(world, dice, loses);
     };
     plan.extraGap = 250ms;
-    plan.checker = [loses](const sim::World& world, const test::History& history) {
+    plan.checker = [loses](const sim::Simulation& world, const test::History& history) {
         const auto open = movesEnd(world);
         return open || loses ? open : linearizable(history);
     };

@@ -20,7 +20,7 @@ node::PayloadPtr readOrWrite(Dice& dice, std::uint32_t number)
 }
 
 /// A client asks a node that believes it is the leader, but may not be any more.
-std::optional<sim::Action> askALeader(const sim::World& world, Dice& dice)
+std::optional<sim::Action> askALeader(const sim::Simulation& world, Dice& dice)
 {
     std::vector<NodeId> leaders;
     for (const auto& sight : world.sights()) {
@@ -65,7 +65,7 @@ Comparison compare(Mistake mistake, const std::string& invariant, std::uint64_t 
     plan.chaosLasts = 3s;
     plan.calm = 1s;
     std::string wrong;
-    plan.checker = [&](const sim::World&, const test::History& history) {
+    plan.checker = [&](const sim::Simulation&, const test::History& history) {
         wrong = test::whyStoreIsNotLinearizable(history).value_or("");
         return std::nullopt;
     };

@@ -41,7 +41,7 @@ node::PayloadPtr anyProposal(Dice& dice, std::uint32_t number)
 
 /// An operator's request to one node: to campaign, or a client request, which may belong to the
 /// other mode.
-std::optional<sim::Action> anyOwnAct(const sim::World& world, Dice& dice)
+std::optional<sim::Action> anyOwnAct(const sim::Simulation& world, Dice& dice)
 {
     const auto& members = world.setup()->members;
     const auto clients = world.clients().ids();
@@ -59,7 +59,7 @@ std::optional<sim::Action> anyOwnAct(const sim::World& world, Dice& dice)
 }
 
 /// The clients stop, and a while later all nodes have executed the same commands.
-std::optional<std::string> whyNotAlike(const sim::World& before)
+std::optional<std::string> whyNotAlike(const sim::Simulation& before)
 {
     auto world = before;
     if (!world.apply(sim::StopLoad{}, "load stop", nullptr)) {
@@ -79,14 +79,14 @@ std::optional<std::string> whyNotAlike(const sim::World& before)
     return std::nullopt;
 }
 
-std::optional<std::string> checkLog(const sim::World& world, const test::History& history)
+std::optional<std::string> checkLog(const sim::Simulation& world, const test::History& history)
 {
     const auto problem = test::whyStoreIsNotLinearizable(history);
     return problem ? problem : whyNotAlike(world);
 }
 
 /// A single decree is a register that is written once: a proposer gets its value as the answer.
-std::optional<std::string> checkDecree(const sim::World&, const test::History& operations)
+std::optional<std::string> checkDecree(const sim::Simulation&, const test::History& operations)
 {
     const auto ask = [](const test::Operation& operation) {
         analysis::history::Operation made;

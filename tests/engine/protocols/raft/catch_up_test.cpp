@@ -68,7 +68,7 @@ TEST(ClosedConnection, OfACrashedLeaderShortensTheElection)
         cluster.run(60ms);
         cluster.crash(1);
         if (closes) {
-            cluster.act(sim::Close{NodeId(1)});
+            cluster.act(sim::CloseConnection{NodeId(1)});
         }
         cluster.run(60ms);
         EXPECT_EQ(cluster.at(2).role() == Role::Leader, closes);
@@ -82,7 +82,7 @@ TEST(ClosedConnection, DoesNotDeposeALeaderThatIsAlive)
     ASSERT_TRUE(cluster.elect(1));
     cluster.run(60ms);
     const auto term = cluster.at(1).term();
-    cluster.act(sim::Close{NodeId(1), NodeId(2)});
+    cluster.act(sim::CloseConnection{NodeId(1), NodeId(2)});
     cluster.run(1s);
     EXPECT_TRUE(cluster.noted("n2: suspects n1"));
     EXPECT_FALSE(cluster.noted("n3: suspects n1"));

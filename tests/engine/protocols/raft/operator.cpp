@@ -13,14 +13,14 @@ namespace {
 
 using namespace std::chrono_literals;
 
-NodeId anyMemberOf(const sim::World& world, Dice& dice)
+NodeId anyMemberOf(const sim::Simulation& world, Dice& dice)
 {
     const auto& members = world.setup()->members;
     return members[dice.below(members.size())].id;
 }
 
 /// One of the last clients sends the request, because the others have a load.
-sim::Request asks(const sim::World& world, Dice& dice, Request request, NodeId to = {})
+sim::Request asks(const sim::Simulation& world, Dice& dice, Request request, NodeId to = {})
 {
     const auto clients = world.clients().ids();
     sim::Request action;
@@ -36,7 +36,7 @@ std::string anyKey(Dice& dice)
 }
 
 /// The node that believes it leads the latest term.
-std::optional<NodeId> leaderOf(const sim::World& world)
+std::optional<NodeId> leaderOf(const sim::Simulation& world)
 {
     std::optional<NodeId> leader;
     Term latest = 0;
@@ -52,13 +52,13 @@ std::optional<NodeId> leaderOf(const sim::World& world)
     return leader;
 }
 
-std::optional<sim::Action> startsSpare(const sim::World& world, Dice& dice)
+std::optional<sim::Action> startsSpare(const sim::Simulation& world, Dice& dice)
 {
     const sim::StartNode start{anyMemberOf(world, dice)};
     return world.whyNot(start) ? std::optional<sim::Action>() : start;
 }
 
-Request changeOf(const sim::World& world, Dice& dice)
+Request changeOf(const sim::Simulation& world, Dice& dice)
 {
     switch (dice.below(3)) {
     case 0:
@@ -78,7 +78,7 @@ Request changeOf(const sim::World& world, Dice& dice)
 
 } // namespace
 
-std::optional<sim::Action> anyOperation(const sim::World& world, Dice& dice)
+std::optional<sim::Action> anyOperation(const sim::Simulation& world, Dice& dice)
 {
     const auto& parameters = *static_cast<const Parameters*>(world.setup()->typed.get());
     // Without pre-vote or check-quorum, a server that does not know of its removal keeps deposing
@@ -98,7 +98,7 @@ std::optional<sim::Action> anyOperation(const sim::World& world, Dice& dice)
     }
 }
 
-std::optional<sim::Action> Rebellion::operator()(const sim::World& world, Dice& dice)
+std::optional<sim::Action> Rebellion::operator()(const sim::Simulation& world, Dice& dice)
 {
     if (m_acts.empty()) {
         const auto leader = leaderOf(world);
@@ -112,7 +112,7 @@ std::optional<sim::Action> Rebellion::operator()(const sim::World& world, Dice& 
     return act && world.whyNot(*act) ? std::nullopt : act;
 }
 
-void Rebellion::begin(const sim::World& world, Dice& dice, NodeId leader)
+void Rebellion::begin(const sim::Simulation& world, Dice& dice, NodeId leader)
 {
     auto others =
         node::machineOf<Raft>(*world.sights()[leader.value - 1].node).configuration().voters;
@@ -146,7 +146,7 @@ void Rebellion::begin(const sim::World& world, Dice& dice, NodeId leader)
 }
 
 /// Transfers leadership to another node and back while messages of the first term are delayed.
-void Rebellion::transferAndReturn(const sim::World& world, Dice& dice, NodeId leader, NodeId other)
+void Rebellion::transferAndReturn(const sim::Simulation& world, Dice& dice, NodeId leader, NodeId other)
 {
     sim::Rule late{sim::RuleAction::Delay, dice.chance(0.7) ? "AppendEntries" : "Appended"};
     (late.message == "AppendEntries" ? late.from : late.to) = leader;
@@ -160,7 +160,7 @@ void Rebellion::transferAndReturn(const sim::World& world, Dice& dice, NodeId le
     m_acts.resize(m_acts.size() + dice.below(10));
 }
 
-void Rebellion::provoke(const sim::World& world, Dice& dice, NodeId leader, NodeId rebel)
+void Rebellion::provoke(const sim::Simulation& world, Dice& dice, NodeId leader, NodeId rebel)
 {
     const sim::Isolate isolate{leader};
     const auto campaign = asks(world, dice, Campaign{}, rebel);
@@ -188,7 +188,7 @@ void Rebellion::provoke(const sim::World& world, Dice& dice, NodeId leader, Node
     }
 }
 
-std::optional<sim::Action> anyChangeOfMembers(const sim::World& world, Dice& dice)
+std::optional<sim::Action> anyChangeOfMembers(const sim::Simulation& world, Dice& dice)
 {
     // Changes that still wait when all is healed would go on removing leaders.
     if (world.openRequests() > 2 * operators) {

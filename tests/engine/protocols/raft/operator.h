@@ -15,10 +15,10 @@ namespace lightcone::protocols::raft {
 constexpr std::uint32_t operators = 8;
 
 /// Any request that is not for the store, or the start of a spare; nothing: not now.
-std::optional<sim::Action> anyOperation(const sim::World& world, Dice& dice);
+std::optional<sim::Action> anyOperation(const sim::Simulation& world, Dice& dice);
 
 /// The same, mostly with changes of members.
-std::optional<sim::Action> anyChangeOfMembers(const sim::World& world, Dice& dice);
+std::optional<sim::Action> anyChangeOfMembers(const sim::Simulation& world, Dice& dice);
 
 /// Tries to get a second leader elected while the old one still relies on its followers: cuts it
 /// off, makes a follower campaign, writes there and reads from the old leader. One act at a time,
@@ -26,12 +26,12 @@ std::optional<sim::Action> anyChangeOfMembers(const sim::World& world, Dice& dic
 class Rebellion
 {
 public:
-    std::optional<sim::Action> operator()(const sim::World& world, Dice& dice);
+    std::optional<sim::Action> operator()(const sim::Simulation& world, Dice& dice);
 
 private:
-    void begin(const sim::World& world, Dice& dice, NodeId leader);
-    void transferAndReturn(const sim::World& world, Dice& dice, NodeId leader, NodeId other);
-    void provoke(const sim::World& world, Dice& dice, NodeId leader, NodeId rebel);
+    void begin(const sim::Simulation& world, Dice& dice, NodeId leader);
+    void transferAndReturn(const sim::Simulation& world, Dice& dice, NodeId leader, NodeId other);
+    void provoke(const sim::Simulation& world, Dice& dice, NodeId leader, NodeId rebel);
 
     std::deque<std::optional<sim::Action>> m_acts; ///< the remaining acts; nothing: a pause
 };

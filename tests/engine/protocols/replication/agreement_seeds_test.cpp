@@ -35,7 +35,7 @@ node::PayloadPtr anyOperation(Dice& dice, std::uint32_t number)
 }
 
 /// Reads at any node.
-std::optional<sim::Action> readAnywhere(const sim::World& world, Dice& dice)
+std::optional<sim::Action> readAnywhere(const sim::Simulation& world, Dice& dice)
 {
     const std::string key(1, static_cast<char>('a' + dice.below(3)));
     const auto clients = world.clients().ids();

@@ -208,7 +208,7 @@ Problem whyNotLinearizable(const test::History& operations)
     return worst == nullptr ? Problem() : analysis::checkers::violationText(history, *worst);
 }
 
-Problem acknowledgedWritesStay(const sim::World& world, const test::History& operations)
+Problem acknowledgedWritesStay(const sim::Simulation& world, const test::History& operations)
 {
     const bool byTime = static_cast<const Parameters*>(world.setup()->typed.get())->versions
         == Versioning::LastWriterWins;
@@ -238,7 +238,7 @@ Problem acknowledgedWritesStay(const sim::World& world, const test::History& ope
     return std::nullopt;
 }
 
-Problem keepsSessions(const sim::World& world, const test::History& operations)
+Problem keepsSessions(const sim::Simulation& world, const test::History& operations)
 {
     const auto guarantees = static_cast<const Parameters*>(world.setup()->typed.get())->guarantees;
     for (const auto& operation : operations) {

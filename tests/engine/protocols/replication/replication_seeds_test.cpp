@@ -46,7 +46,7 @@ node::PayloadPtr anyReadOrWrite(Dice& dice, std::uint32_t number)
 }
 
 /// The clients stop, and a while later all nodes have the same data.
-sim::World quiet(const sim::World& world)
+sim::Simulation quiet(const sim::Simulation& world)
 {
     auto copy = world;
     EXPECT_TRUE(copy.apply(sim::StopLoad{}, "load stop", nullptr));
@@ -54,7 +54,7 @@ sim::World quiet(const sim::World& world)
     return copy;
 }
 
-Problem haveOneLog(const sim::World& before, const test::History&)
+Problem haveOneLog(const sim::Simulation& before, const test::History&)
 {
     const auto world = quiet(before);
     const auto sights = world.sights();
@@ -76,7 +76,7 @@ Problem haveOneLog(const sim::World& before, const test::History&)
     return std::nullopt;
 }
 
-Problem haveTheSameVersions(const sim::World& before, const test::History&)
+Problem haveTheSameVersions(const sim::Simulation& before, const test::History&)
 {
     const auto world = quiet(before);
     std::map<std::string, std::pair<NodeId, Siblings>> known;
@@ -108,7 +108,7 @@ Problem haveTheSameVersions(const sim::World& before, const test::History&)
     return std::nullopt;
 }
 
-Problem linearizableAndAlike(const sim::World& world, const test::History& history)
+Problem linearizableAndAlike(const sim::Simulation& world, const test::History& history)
 {
     if (auto problem = whyNotLinearizable(history)) {
         return problem;
@@ -116,7 +116,7 @@ Problem linearizableAndAlike(const sim::World& world, const test::History& histo
     return haveOneLog(world, history);
 }
 
-Problem oneLogAndSessions(const sim::World& world, const test::History& history)
+Problem oneLogAndSessions(const sim::Simulation& world, const test::History& history)
 {
     if (auto problem = keepsSessions(world, history)) {
         return problem;
@@ -124,7 +124,7 @@ Problem oneLogAndSessions(const sim::World& world, const test::History& history)
     return haveOneLog(world, history);
 }
 
-Problem alikeAndNothingIsLost(const sim::World& world, const test::History& history)
+Problem alikeAndNothingIsLost(const sim::Simulation& world, const test::History& history)
 {
     if (auto problem = acknowledgedWritesStay(world, history)) {
         return problem;
@@ -194,13 +194,13 @@ void varyReads(SeedPlan& plan, Dice& dice)
     plan.setup = setupOf(parameters);
 }
 
-const Replication& anyMachine(const sim::World& world, Dice& dice)
+const Replication& anyMachine(const sim::Simulation& world, Dice& dice)
 {
     const auto sights = world.sights();
     return node::machineOf<Replication>(*sights[dice.below(sights.size() - 1)].node);
 }
 
-sim::Request from(const sim::World& world, Dice& dice, Request request)
+sim::Request from(const sim::Simulation& world, Dice& dice, Request request)
 {
     sim::Request ask;
     const auto clients = world.clients().ids();
@@ -210,7 +210,7 @@ sim::Request from(const sim::World& world, Dice& dice, Request request)
 }
 
 /// A session that has seen the state of some node.
-std::optional<sim::Action> anySession(const sim::World& world, Dice& dice)
+std::optional<sim::Action> anySession(const sim::Simulation& world, Dice& dice)
 {
     const auto& machine = anyMachine(world, dice);
     const Token token{machine.epochAt(machine.commitIndex()), machine.commitIndex()};
@@ -219,7 +219,7 @@ std::optional<sim::Action> anySession(const sim::World& world, Dice& dice)
 }
 
 /// Any request, also to the wrong node or for another strategy.
-std::optional<sim::Action> anyRequest(const sim::World& world, Dice& dice)
+std::optional<sim::Action> anyRequest(const sim::Simulation& world, Dice& dice)
 {
     const std::string key(1, static_cast<char>('a' + dice.below(4)));
     const auto value = "extra" + std::to_string(dice.below(1'000'000));
@@ -250,7 +250,7 @@ std::optional<sim::Action> anyRequest(const sim::World& world, Dice& dice)
 }
 
 /// A client that has read the versions of some node, and replaces them.
-std::optional<sim::Action> anyReplacement(const sim::World& world, Dice& dice)
+std::optional<sim::Action> anyReplacement(const sim::Simulation& world, Dice& dice)
 {
     const auto& machine = anyMachine(world, dice);
     const std::string key(1, static_cast<char>('a' + dice.below(4)));

@@ -74,7 +74,7 @@ private:
 };
 
 /// Parked sagas, and the node to which an operator must send the request.
-std::vector<std::pair<NodeId, SagaId>> parkedIn(const sim::World& world)
+std::vector<std::pair<NodeId, SagaId>> parkedIn(const sim::Simulation& world)
 {
     std::vector<std::pair<NodeId, SagaId>> parked;
     for (const auto& sight : world.sights()) {
@@ -93,7 +93,7 @@ std::vector<std::pair<NodeId, SagaId>> parkedIn(const sim::World& world)
     return parked;
 }
 
-bool anyOpen(const sim::World& world)
+bool anyOpen(const sim::Simulation& world)
 {
     return std::ranges::any_of(world.sights(), [](const node::Sight& sight) {
         return std::ranges::any_of(node::machineOf<Saga>(*sight.node).runs(), &Run::isOpen);
@@ -101,7 +101,7 @@ bool anyOpen(const sim::World& world)
 }
 
 /// Clients stop, and an operator resumes parked sagas until all have ended.
-std::optional<std::string> sumsAreRight(sim::World world, Books& books)
+std::optional<std::string> sumsAreRight(sim::Simulation world, Books& books)
 {
     const auto run = [&](Duration duration) {
         const auto end = world.instant() + duration;
@@ -176,7 +176,7 @@ void checkMoney(Mode mode, std::uint64_t first)
             Start{"transfer", {{"amount", std::to_string(1 + dice.below(60))}}});
     };
     plan.extraGap = 200ms;
-    plan.extraAct = [](const sim::World& world, Dice& dice) -> std::optional<sim::Action> {
+    plan.extraAct = [](const sim::Simulation& world, Dice& dice) -> std::optional<sim::Action> {
         const auto parked = parkedIn(world);
         sim::Request ask;
         if (!parked.empty() && dice.chance(0.7)) {
@@ -197,7 +197,7 @@ void checkMoney(Mode mode, std::uint64_t first)
         parameters.versionFile = dice.chance(0.3);
         each.setup = setupOf(parameters);
     };
-    plan.checker = [&](const sim::World& world, const test::History&) {
+    plan.checker = [&](const sim::Simulation& world, const test::History&) {
         return sumsAreRight(world, *books);
     };
     test::runSeeds(plan, 100, first);

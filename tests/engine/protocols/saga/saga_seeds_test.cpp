@@ -47,7 +47,7 @@ node::PayloadPtr anySaga(Dice& dice, std::uint32_t number)
 }
 
 /// An operator handles a saga that may be parked, or cancels one.
-std::optional<sim::Action> anyOperator(const sim::World& world, Dice& dice)
+std::optional<sim::Action> anyOperator(const sim::Simulation& world, Dice& dice)
 {
     std::vector<std::pair<NodeId, SagaId>> parked;
     for (const auto& sight : world.sights()) {
@@ -80,7 +80,7 @@ std::optional<sim::Action> anyOperator(const sim::World& world, Dice& dice)
 }
 
 /// Every saga that was requested long enough before the end has ended or is parked.
-std::optional<std::string> allHaveEnded(const sim::World& world, const test::History& history)
+std::optional<std::string> allHaveEnded(const sim::Simulation& world, const test::History& history)
 {
     const auto last = world.instant() - 3s;
     std::set<SagaId> parked;

@@ -37,7 +37,7 @@ TEST_P(TwoPhaseCommitMistakeSeeds, InvariantsFindEverythingThatClientsNotice)
     plan.chaosLasts = 3s;
     plan.calm = 2s;
     std::string wrong;
-    plan.checker = [&](const sim::World&, const test::History& history) {
+    plan.checker = [&](const sim::Simulation&, const test::History& history) {
         wrong = whatClientsMiss(history).value_or("");
         return std::nullopt;
     };

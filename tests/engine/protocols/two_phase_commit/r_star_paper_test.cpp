@@ -428,7 +428,7 @@ public:
 
 Cost costOf(Variant variant, const Request& request)
 {
-    sim::World world(theProtocol(), setupOf(asInThePaper(variant)), Cluster::steady());
+    sim::Simulation world(theProtocol(), setupOf(asInThePaper(variant)), Cluster::steady());
     world.advanceTo(Instant(100ms), nullptr);
     Counter counter;
     const sim::Request ask{clientId(1), node::makePayload(request), {}};

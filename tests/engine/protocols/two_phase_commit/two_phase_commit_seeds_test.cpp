@@ -17,13 +17,13 @@ namespace {
 using namespace std::chrono_literals;
 using test::SeedPlan;
 
-const TwoPhaseCommit& machineAt(const sim::World& world, std::size_t place)
+const TwoPhaseCommit& machineAt(const sim::Simulation& world, std::size_t place)
 {
     return node::machineOf<TwoPhaseCommit>(*world.sights()[place].node);
 }
 
 /// Waits until the nodes are idle, and returns the data of all of them.
-Result<Values> rest(const sim::World& run)
+Result<Values> rest(const sim::Simulation& run)
 {
     auto world = run;
     if (!world.apply(sim::StopLoad{}, "load stop", nullptr)) {
@@ -54,7 +54,7 @@ Result<Values> rest(const sim::World& run)
     return held;
 }
 
-std::optional<std::string> check(const sim::World& world, const test::History& history)
+std::optional<std::string> check(const sim::Simulation& world, const test::History& history)
 {
     const auto held = rest(world);
     if (!held) {
@@ -91,7 +91,7 @@ std::optional<std::string> check(const sim::World& world, const test::History& h
 
 /// The outcome of a transaction that its coordinator has on disk or has forgotten; nothing while it
 /// is open.
-std::optional<Outcome> decisionOn(const sim::World& world, TransactionId id)
+std::optional<Outcome> decisionOn(const sim::Simulation& world, TransactionId id)
 {
     const auto& any = machineAt(world, 0);
     const auto& sight = world.sights()[any.placement().coordinatorOf(id).value - 1];
@@ -109,7 +109,7 @@ std::optional<Outcome> decisionOn(const sim::World& world, TransactionId id)
 
 /// An operator decides for a participant in doubt, with the real decision, or sends an impossible
 /// request.
-std::optional<sim::Action> anyOwnAct(const sim::World& world, Dice& dice)
+std::optional<sim::Action> anyOwnAct(const sim::Simulation& world, Dice& dice)
 {
     const auto place = dice.below(world.sights().size());
     const auto& machine = machineAt(world, place);
@@ -196,7 +196,7 @@ TEST(TwoPhaseCommitSeeds, PresumedCommitUnderAllFaults)
 }
 
 /// An operator who decides transactions in doubt by guessing.
-std::optional<sim::Action> anyGuess(const sim::World& world, Dice& dice)
+std::optional<sim::Action> anyGuess(const sim::Simulation& world, Dice& dice)
 {
     for (std::size_t place = 0; place < world.sights().size(); ++place) {
         const auto& machine = machineAt(world, place);
@@ -224,7 +224,7 @@ TEST(TwoPhaseCommitSeeds, OperatorsWhoGuessViolateAtomicity)
         auto plan = planOf(variant);
         plan.protocol = &noting;
         plan.extraAct = anyGuess;
-        plan.checker = [](const sim::World& world, const test::History&) {
+        plan.checker = [](const sim::Simulation& world, const test::History&) {
             const auto held = rest(world);
             return held ? std::nullopt : std::optional(held.error().message);
         };

@@ -22,7 +22,7 @@ Duration timeLeftAt(const node::Node& node)
 TEST(Deadlines, TravelFromASimulatedClientThroughItsNode)
 {
     const auto& protocol = test::puppet::protocol();
-    sim::World world(protocol, testing::setupOf(protocol, {}), {});
+    sim::Simulation world(protocol, testing::setupOf(protocol, {}), {});
     world.advanceTo(Instant(std::chrono::milliseconds(100)), nullptr);
     ASSERT_TRUE(world.apply(sim::Request{clientId(1), forwardedRequest(), NodeId(1)}, "", nullptr));
     world.advanceTo(Instant(std::chrono::seconds(1)), nullptr); // after the second attempt

@@ -22,7 +22,7 @@ std::set<std::string> faultsWithin(std::uint32_t FaultBudget::*kind, std::uint32
 {
     const auto plan = planOf("cluster paxos nodes=3 clients=2\n");
     const ActPicker picker(RequestGenerator::make(plan, {}).value());
-    sim::World world(*plan->protocol, plan->setup, plan->settings);
+    sim::Simulation world(*plan->protocol, plan->setup, plan->settings);
     world.advanceTo(Instant(std::chrono::milliseconds(1)), nullptr);
     Dice dice(1);
     std::set<std::string> lines;

@@ -136,7 +136,7 @@ void expectSameAsWorld(const StateSpace& space, Stepper& stepper, Dice& dice)
         ASSERT_EQ(state.flights.size(), script.world().packets().size());
         for (sim::Slot place = 0; place < state.sites.size(); ++place) {
             ASSERT_EQ(state.sites[place]->hash,
-                      stepper.parts.intern(sim::Site(script.world(), place))->hash)
+                      stepper.parts.intern(sim::DetachedNode(script.world(), place))->hash)
                 << script.acts().back().text;
         }
     }

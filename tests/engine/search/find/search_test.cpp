@@ -266,7 +266,7 @@ TEST(Search, PicksOnlyActsThatAScenarioCanSay)
 {
     const auto plan = planOf("cluster raft nodes=3 spares=1\n");
     const ActPicker picker(RequestGenerator::make(plan, {}).value());
-    sim::World world(*plan->protocol, plan->setup, plan->settings);
+    sim::Simulation world(*plan->protocol, plan->setup, plan->settings);
     world.advanceTo(Instant(std::chrono::milliseconds(1)), nullptr);
     Dice dice(1);
     for (int i = 0; i < 3000; ++i) {
@@ -283,7 +283,7 @@ TEST(Search, AimsMostMessageRulesAtTheTraffic)
 {
     const auto plan = planOf("cluster raft nodes=9\n");
     const ActPicker picker(RequestGenerator::make(plan, {}).value());
-    sim::World world(*plan->protocol, plan->setup, plan->settings);
+    sim::Simulation world(*plan->protocol, plan->setup, plan->settings);
     Dice dice(1);
     RecentFlows traffic;
     NodeId sender; // the first node that sends something

@@ -85,7 +85,7 @@ TEST(AsWritten, AMessageWithANumberGetsAName)
     const std::string start = "cluster raft nodes=2\nsay \"One event more.\"\n"
                               "at 5ms fire n1 election\n";
     const auto sent = session::recordScenario(planOf(start)).value().run->simulation().packets().at(0);
-    const auto past = recordActs(planOf(start + "drop #" + std::to_string(sent.name.value))).value();
+    const auto past = recordActs(planOf(start + "drop #" + std::to_string(sent.id.value))).value();
     EXPECT_EQ(past.acts.back().text, "drop RequestPreVote from n1 to n2 number 1");
 }
 

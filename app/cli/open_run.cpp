@@ -29,7 +29,7 @@ std::variant<std::vector<real::logs::InputFile>, session::Recording> logsOrRun(c
         return required(real::logs::readInputs({path}, ProgressLine(path).progress()));
     }
     std::ifstream in(path, std::ios::binary);
-    const auto mark = trace::formats::fileMark;
+    const auto mark = trace::formats::fileMagic;
     std::string bytes(mark.size(), '\0');
     bytes.resize(static_cast<std::size_t>(in.read(bytes.data(), std::ssize(bytes)).gcount()));
     const bool isOurs = mark.starts_with(bytes);

@@ -105,7 +105,7 @@ EventId eventOf(const Options& given, const std::string& option, const trace::Tr
     return EventId(*event);
 }
 
-std::optional<NodeId> nodeNamedIn(const Options& given, const trace::About& about)
+std::optional<NodeId> nodeNamedIn(const Options& given, const trace::RunInfo& about)
 {
     const auto name = given.find("node");
     const auto only = name ? about.names().find(*name) : std::nullopt;

@@ -34,7 +34,7 @@ EventId eventOf(const Options&, const std::string& option, const trace::Trace&,
                 TimeRounding = TimeRounding::LastUpTo);
 
 /// The node or client of --node; nothing without the option.
-std::optional<NodeId> nodeNamedIn(const Options&, const trace::About&);
+std::optional<NodeId> nodeNamedIn(const Options&, const trace::RunInfo&);
 
 /// The word of --request, with the request's name in place of "slowest". Empty without it.
 std::string requestNameOf(const Options&, const session::Recording&);

@@ -12,7 +12,7 @@ namespace lightcone::lessons {
 namespace {
 
 /// All that a pointer can do to links, for the keyboard.
-std::vector<faults::actions::MenuAction> actsOnLinks(const trace::About& about,
+std::vector<faults::actions::MenuAction> actsOnLinks(const trace::RunInfo& about,
                                                      const trace::ClusterState& state, NodeId node,
                                                      const render::Vocabulary& vocabulary)
 {
@@ -49,7 +49,7 @@ bool isCut(const trace::ClusterState& state, NodeId one, NodeId other)
     });
 }
 
-std::vector<MenuGroup> nodeMenuOf(const trace::About& about, const trace::ClusterState& state,
+std::vector<MenuGroup> nodeMenuOf(const trace::RunInfo& about, const trace::ClusterState& state,
                                   NodeId node, const render::Vocabulary& vocabulary)
 {
     using Kind = MenuGroup::Kind;

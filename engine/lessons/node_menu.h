@@ -26,7 +26,7 @@ struct MenuGroup
 
 /// What the window and playable pages offer for a member, in the words of its picture. Whether a
 /// line is possible now, only the session knows.
-std::vector<MenuGroup> nodeMenuOf(const trace::About&, const trace::ClusterState&, NodeId,
+std::vector<MenuGroup> nodeMenuOf(const trace::RunInfo&, const trace::ClusterState&, NodeId,
                                   const render::Vocabulary&);
 
 /// In either direction.

@@ -9,10 +9,10 @@ namespace lightcone::lessons {
 namespace {
 
 /// Whether the card lists the request of this offer as a `repair`.
-bool isRepairOffer(const trace::About& about, const std::string& line)
+bool isRepairOffer(const trace::RunInfo& about, const std::string& line)
 {
     return std::ranges::any_of(about.card.pictures.episodes, [&](const node::EpisodeCard& row) {
-        const std::string request(trace::meaningOf(row, "repair"));
+        const std::string request(trace::fieldPathOf(row, "repair"));
         return !request.empty() && std::ranges::any_of(about.members, [&](const auto& member) {
             const auto offer = "request " + request + " to " + member.name;
             return line == offer
@@ -23,7 +23,7 @@ bool isRepairOffer(const trace::About& about, const std::string& line)
 
 } // namespace
 
-std::vector<std::string> repairLines(const trace::About& about, const trace::ClusterState& state,
+std::vector<std::string> repairLines(const trace::RunInfo& about, const trace::ClusterState& state,
                                      bool isSimulated)
 {
     std::vector<std::string> lines;

@@ -209,7 +209,7 @@ std::optional<ComparedChoices> AttemptFormatter::comparison() const
     return compared;
 }
 
-std::string nodeDisplayName(const trace::About& about, NodeId node, const render::Vocabulary& vocabulary)
+std::string nodeDisplayName(const trace::RunInfo& about, NodeId node, const render::Vocabulary& vocabulary)
 {
     const auto& names = render::stagingOf(vocabulary).nodeNames;
     return names.contains(node) ? names.at(node) : about.nameOf(node);

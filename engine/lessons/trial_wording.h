@@ -11,7 +11,7 @@ std::string translateAndFill(const render::Vocabulary& vocabulary, std::string_v
                     std::initializer_list<std::string_view> values = {});
 
 /// The name that the pictures give a node.
-std::string nodeDisplayName(const trace::About&, NodeId, const render::Vocabulary&);
+std::string nodeDisplayName(const trace::RunInfo&, NodeId, const render::Vocabulary&);
 
 /// One figure of a control's last two choices: the one before, and the present one.
 struct ComparedMetric

@@ -7,7 +7,7 @@
 
 namespace lightcone::render {
 
-StageLayout layOutPictures(const trace::About& about, double width, double height,
+StageLayout layOutPictures(const trace::RunInfo& about, double width, double height,
                           const Staging* staging)
 {
     constexpr double margin = 8;
@@ -31,7 +31,7 @@ StageLayout layOutPictures(const trace::About& about, double width, double heigh
     return {{0, 0, width, nodes}, {margin, nodes, width - 2 * margin, height - nodes - margin}};
 }
 
-StageLayout layOutStage(const trace::About& about, double width, double height,
+StageLayout layOutStage(const trace::RunInfo& about, double width, double height,
                        const Staging* staging)
 {
     const double band = staging != nullptr ? std::min(gaugeBandHeight(*staging), height) : 0;
@@ -42,7 +42,7 @@ StageLayout layOutStage(const trace::About& about, double width, double height,
     return places;
 }
 
-Drawing drawStage(const trace::About& about, const trace::ClusterState& state,
+Drawing drawStage(const trace::RunInfo& about, const trace::ClusterState& state,
               const trace::Trace* trace, const TopologyOptions& options, const TextMeasure& measure)
 {
     const auto places =

@@ -15,7 +15,7 @@ namespace lightcone::sim {
 class ClientPort
 {
 public:
-    ClientPort(Simulation& world, trace::Sink* sink)
+    ClientPort(Simulation& world, trace::EventSink* sink)
         : m_simulation(world)
         , m_sink(sink)
     {
@@ -55,7 +55,7 @@ public:
 
 private:
     Simulation& m_simulation;
-    trace::Sink* m_sink;
+    trace::EventSink* m_sink;
 };
 
 } // namespace lightcone::sim

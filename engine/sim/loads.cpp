@@ -113,7 +113,7 @@ void LoadGenerator::startNextArrival(const ClientPort& port, Clients& clients, s
     const auto note = port.record([&] {
         const auto first = clients.idOf(loop.clients.front());
         trace::Event event{loop.plan.act, port.now(), first, {}, trace::Kind::Note};
-        event.detail = trace::waitsInLine;
+        event.detail = trace::queuedDetail;
         event.tag = body->tag();
         const auto count = loop.clients.size();
         event.payload = node::makePayload(node::Text{

@@ -63,7 +63,7 @@ private:
 class RecoveryPort : public MemberView
 {
 public:
-    RecoveryPort(Simulation& world, trace::Sink* sink)
+    RecoveryPort(Simulation& world, trace::EventSink* sink)
         : MemberView(world)
         , m_simulation(world)
         , m_sink(sink)
@@ -122,7 +122,7 @@ public:
 
 private:
     Simulation& m_simulation;
-    trace::Sink* m_sink;
+    trace::EventSink* m_sink;
 };
 
 } // namespace lightcone::sim

@@ -147,9 +147,9 @@ void Simulation::reseed(std::uint64_t seed)
     m_loads.reseed(seed);
 }
 
-trace::About Simulation::about() const
+trace::RunInfo Simulation::about() const
 {
-    trace::About about;
+    trace::RunInfo about;
     about.card = m_config->protocol->card();
     about.members = m_config->setup->members;
     for (std::size_t i = 1; i <= m_clients.size(); ++i) {
@@ -172,7 +172,7 @@ std::string Simulation::nameOf(NodeId id) const
                         : "n" + std::to_string(id.value);
 }
 
-bool Simulation::step(trace::Sink* sink)
+bool Simulation::step(trace::EventSink* sink)
 {
     m_step.reset();
     if (m_eventQueue.empty()) {
@@ -192,7 +192,7 @@ bool Simulation::step(trace::Sink* sink)
     return true;
 }
 
-void Simulation::advanceTo(Instant instant, trace::Sink* sink)
+void Simulation::advanceTo(Instant instant, trace::EventSink* sink)
 {
     while (!m_eventQueue.empty() && m_eventQueue.top().at <= instant) {
         step(sink);
@@ -205,7 +205,7 @@ void Simulation::waitUntil(Instant instant)
     m_instant = std::max(m_instant, instant);
 }
 
-void Simulation::perform(const QueueEntry& due, trace::Sink* sink)
+void Simulation::perform(const QueueEntry& due, trace::EventSink* sink)
 {
     switch (due.kind) {
     case EntryKind::Boot: {

@@ -87,7 +87,7 @@ public:
     [[nodiscard]] const DiskRecovery& recovery() const { return m_recovery; }
 
     /// The description for a trace of this world. The caller adds scenario and origin.
-    [[nodiscard]] trace::About about() const;
+    [[nodiscard]] trace::RunInfo about() const;
     [[nodiscard]] std::string nameOf(NodeId) const;
 
     /// The current instant.
@@ -106,10 +106,10 @@ public:
 
     /// Executes the next event with its immediate consequences, which makes at least one trace
     /// event. False if nothing is left.
-    bool step(trace::Sink*);
+    bool step(trace::EventSink*);
 
     /// Executes everything that is due up to that instant, and advances to it.
-    void advanceTo(Instant, trace::Sink*);
+    void advanceTo(Instant, trace::EventSink*);
 
     /// Advances to that instant without executing anything. Events that were due earlier then come
     /// late.
@@ -120,7 +120,7 @@ public:
 
     /// Records an Act with that text (a scenario line) and applies the action; an Annotation gets
     /// no Act. The error is that of whyNot(); then nothing has changed.
-    Result<void> apply(const Action&, std::string_view text, trace::Sink*);
+    Result<void> apply(const Action&, std::string_view text, trace::EventSink*);
 
     /// Whether members of a restarted region have yet to boot, at this instant.
     [[nodiscard]] bool isRestartingRegion() const;
@@ -240,7 +240,7 @@ private:
     };
 
     template <class Make>
-    EventId record(trace::Sink* sink, Make make)
+    EventId record(trace::EventSink* sink, Make make)
     {
         ++m_last.value;
         if (sink != nullptr) {
@@ -253,7 +253,7 @@ private:
     }
 
     // Agenda: world.cpp
-    void perform(const QueueEntry&, trace::Sink*);
+    void perform(const QueueEntry&, trace::EventSink*);
     void skipStaleEntries();
     void reseed(std::uint64_t seed);
     bool validateTop();
@@ -261,33 +261,33 @@ private:
 
     // Members: world_members.cpp
     template <class Handler>
-    void makeStep(Slot, EventId event, bool boots, trace::Sink*, Handler);
-    void stepOnMessage(const Packet&, EventId, trace::Sink*);
-    void stepOnRequest(const Packet&, EventId, trace::Sink*);
-    void boot(Slot, EventId cause, trace::Sink*);
-    void crash(Slot, trace::CrashReason, EventId cause, trace::Sink*);
-    void pause(Slot, EventId cause, trace::Sink*);
-    void resume(Slot, EventId cause, trace::Sink*);
-    void performEffects(Slot, EventId step, trace::Sink*);
+    void makeStep(Slot, EventId event, bool boots, trace::EventSink*, Handler);
+    void stepOnMessage(const Packet&, EventId, trace::EventSink*);
+    void stepOnRequest(const Packet&, EventId, trace::EventSink*);
+    void boot(Slot, EventId cause, trace::EventSink*);
+    void crash(Slot, trace::CrashReason, EventId cause, trace::EventSink*);
+    void pause(Slot, EventId cause, trace::EventSink*);
+    void resume(Slot, EventId cause, trace::EventSink*);
+    void performEffects(Slot, EventId step, trace::EventSink*);
     [[nodiscard]] std::uint64_t barrierOf(const Machine&) const;
-    void performSend(Slot, Packet, EventId step, WriteBarrier, trace::Sink*);
-    bool performWrite(Slot, const node::Write&, EventId step, trace::Sink*);
+    void performSend(Slot, Packet, EventId step, WriteBarrier, trace::EventSink*);
+    bool performWrite(Slot, const node::Write&, EventId step, trace::EventSink*);
     void planSync(Slot);
-    void finishSync(Slot, trace::Sink*);
+    void finishSync(Slot, trace::EventSink*);
     void armTimer(Slot, node::TimerId, Duration after, EventId cause);
     void disarmTimer(Slot, node::TimerId);
-    void fireTimer(std::uint32_t timer, trace::Sink*);
-    void setClock(const SetClock&, EventId cause, trace::Sink*);
+    void fireTimer(std::uint32_t timer, trace::EventSink*);
+    void setClock(const SetClock&, EventId cause, trace::EventSink*);
     [[nodiscard]] std::uint32_t takeTimerSlot();
     [[nodiscard]] std::optional<std::uint32_t> findTimer(NodeId, node::TimerId) const;
 
     // Messages: world_messages.cpp
-    EventId sendPacket(Packet, EventId cause, trace::Sink*);
+    EventId sendPacket(Packet, EventId cause, trace::EventSink*);
     void addInFlight(Packet);
     void schedule(std::uint32_t slot, Instant due);
-    void deliver(std::uint32_t slot, trace::Sink*);
-    void drop(std::uint32_t slot, trace::DropReason, trace::Sink*);
-    void duplicate(const Packet&, trace::Sink*);
+    void deliver(std::uint32_t slot, trace::EventSink*);
+    void drop(std::uint32_t slot, trace::DropReason, trace::EventSink*);
+    void duplicate(const Packet&, trace::EventSink*);
     Packet takePacket(std::uint32_t slot);
     void releaseHeldPackets(std::uint32_t rule);
     [[nodiscard]] std::optional<std::uint32_t> findPacket(EventId name) const;
@@ -295,10 +295,10 @@ private:
     // Queues and connections: world_links.cpp
     faults::network::DeliveryOutcome transmit(Packet&);
     void markLinkBusy(Slot from, Slot to, Instant until);
-    void dropUnsent(Slot, trace::Sink*);
+    void dropUnsent(Slot, trace::EventSink*);
     [[nodiscard]] std::vector<std::uint32_t> packetsOn(Slot from, Slot to) const;
     void requeue();
-    void closeConnection(Slot from, Slot to, EventId cause, trace::Sink*);
+    void closeConnection(Slot from, Slot to, EventId cause, trace::EventSink*);
     void notifyLeaderLost(Slot, NodeId lost, EventId cause);
 
     // Processors, and the marks of all queues: world_limits.cpp
@@ -306,17 +306,17 @@ private:
     void setCpu(const SetCpu&);
     [[nodiscard]] bool needsCpu(Slot, const QueueEntry&) const;
     [[nodiscard]] bool shouldShed(const QueueEntry& message) const;
-    bool dropOverflow(const QueueEntry& message, trace::Sink*);
+    bool dropOverflow(const QueueEntry& message, trace::EventSink*);
     [[nodiscard]] bool isStillDue(const QueueEntry&) const;
     bool enqueue(Slot);
     void returnFutureArrivals();
     void planCpu(Slot);
-    void restartCpu(Slot, trace::Sink*);
+    void restartCpu(Slot, trace::EventSink*);
     bool validateCpuEntry();
-    void finishCpu(Slot, trace::Sink*);
-    void markWaits(const Packet&, EventId, trace::Sink&) const;
+    void finishCpu(Slot, trace::EventSink*);
+    void markWaits(const Packet&, EventId, trace::EventSink&) const;
     void startReports();
-    void reportUtilisation(trace::Sink*);
+    void reportUtilisation(trace::EventSink*);
 
     // Actions: world_acts.h
     struct ActionValidator;

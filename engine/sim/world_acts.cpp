@@ -15,7 +15,7 @@ using trace::Direction;
 using trace::Event;
 using trace::Kind;
 
-Result<void> Simulation::apply(const Action& action, std::string_view text, trace::Sink* sink)
+Result<void> Simulation::apply(const Action& action, std::string_view text, trace::EventSink* sink)
 {
     m_step.reset(); // even if the action is refused, because no node has made a new step
     if (const auto reason = whyNot(action)) {

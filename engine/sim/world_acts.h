@@ -73,7 +73,7 @@ struct Simulation::ActionHandler
 {
     Simulation& simulation;
     EventId act; ///< the cause of the consequences; none for an Annotation
-    trace::Sink* sink;
+    trace::EventSink* sink;
 
     void operator()(const Request&) const;
     void operator()(const Load&) const;

@@ -80,7 +80,7 @@ bool Simulation::shouldShed(const QueueEntry& message) const
 }
 
 /// A message that needs the processor is still on the agenda only if enqueue() has refused it.
-bool Simulation::dropOverflow(const QueueEntry& message, trace::Sink* sink)
+bool Simulation::dropOverflow(const QueueEntry& message, trace::EventSink* sink)
 {
     const auto to = m_packets[message.index].to;
     if (shouldShed(message)) {
@@ -151,7 +151,7 @@ void Simulation::planCpu(Slot owner)
 }
 
 /// After a crash, a pause or its end. Work that was begun is done again.
-void Simulation::restartCpu(Slot owner, trace::Sink* sink)
+void Simulation::restartCpu(Slot owner, trace::EventSink* sink)
 {
     if (m_processors.empty()) {
         return;
@@ -183,7 +183,7 @@ bool Simulation::validateCpuEntry()
 }
 
 /// A step happens at the end of its processor time, so nothing that it sends leaves earlier.
-void Simulation::finishCpu(Slot owner, trace::Sink* sink)
+void Simulation::finishCpu(Slot owner, trace::EventSink* sink)
 {
     auto& cpu = m_processors[owner];
     // The guard against saved disks may just have stopped the member.
@@ -203,7 +203,7 @@ void Simulation::finishCpu(Slot owner, trace::Sink* sink)
 }
 
 /// At the message's Send or Deliver: see trace::queueWaitsOf().
-void Simulation::markWaits(const Packet& packet, EventId event, trace::Sink& sink) const
+void Simulation::markWaits(const Packet& packet, EventId event, trace::EventSink& sink) const
 {
     const auto mark = [&](const trace::QueueWait& wait) {
         if (auto* marks = sink.markerOf(event)) {
@@ -226,7 +226,7 @@ void Simulation::startReports()
 }
 
 /// Periods without an event are reported together with the one before them.
-void Simulation::reportUtilisation(trace::Sink* sink)
+void Simulation::reportUtilisation(trace::EventSink* sink)
 {
     const auto from = m_nextReport - trace::utilisationPeriod;
     const auto end = trace::startOfPeriod(m_instant);

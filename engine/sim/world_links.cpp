@@ -51,7 +51,7 @@ void Simulation::markLinkBusy(Slot from, Slot to, Instant until)
 }
 
 /// After a crash. The links are then free for the member's next life.
-void Simulation::dropUnsent(Slot from, trace::Sink* sink)
+void Simulation::dropUnsent(Slot from, trace::EventSink* sink)
 {
     std::vector<Instant> lastArrivals(slotCount(), m_instant);
     std::map<EventId, std::uint32_t> unsent;
@@ -105,7 +105,7 @@ void Simulation::requeue()
     }
 }
 
-void Simulation::closeConnection(Slot from, Slot to, EventId cause, trace::Sink* sink)
+void Simulation::closeConnection(Slot from, Slot to, EventId cause, trace::EventSink* sink)
 {
     m_network.close(idOf(from), idOf(to), m_instant);
     markLinkBusy(from, to, m_instant);

@@ -12,7 +12,7 @@ using trace::Kind;
 using trace::Life;
 
 template <class Handler>
-void Simulation::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, Handler handler)
+void Simulation::makeStep(Slot place, EventId event, bool boots, trace::EventSink* sink, Handler handler)
 {
     auto& machine = m_machines[place];
     if (auto* marks = m_cpuWait && sink != nullptr ? sink->markerOf(event) : nullptr) {
@@ -32,7 +32,7 @@ void Simulation::makeStep(Slot place, EventId event, bool boots, trace::Sink* si
     performEffects(place, event, sink);
 }
 
-void Simulation::boot(Slot place, EventId cause, trace::Sink* sink)
+void Simulation::boot(Slot place, EventId cause, trace::EventSink* sink)
 {
     auto& machine = m_machines[place];
     if (!m_recovery.admitBoot({*this, sink}, place)) {
@@ -52,7 +52,7 @@ void Simulation::boot(Slot place, EventId cause, trace::Sink* sink)
     });
 }
 
-void Simulation::crash(Slot place, trace::CrashReason reason, EventId cause, trace::Sink* sink)
+void Simulation::crash(Slot place, trace::CrashReason reason, EventId cause, trace::EventSink* sink)
 {
     auto& machine = m_machines[place];
     record(sink, [&] {
@@ -82,7 +82,7 @@ void Simulation::crash(Slot place, trace::CrashReason reason, EventId cause, tra
     }
 }
 
-void Simulation::pause(Slot place, EventId cause, trace::Sink* sink)
+void Simulation::pause(Slot place, EventId cause, trace::EventSink* sink)
 {
     auto& machine = m_machines[place];
     record(sink, [&] { return Event{cause, m_instant, machine.id, {}, Kind::Pause}; });
@@ -90,7 +90,7 @@ void Simulation::pause(Slot place, EventId cause, trace::Sink* sink)
     restartCpu(place, sink);
 }
 
-void Simulation::resume(Slot place, EventId cause, trace::Sink* sink)
+void Simulation::resume(Slot place, EventId cause, trace::EventSink* sink)
 {
     auto& machine = m_machines[place];
     record(sink, [&] { return Event{cause, m_instant, machine.id, {}, Kind::Resume}; });
@@ -118,7 +118,7 @@ std::uint64_t Simulation::barrierOf(const Machine& machine) const
     return barrier;
 }
 
-void Simulation::performEffects(Slot place, EventId step, trace::Sink* sink)
+void Simulation::performEffects(Slot place, EventId step, trace::EventSink* sink)
 {
     auto& machine = m_machines[place];
     const auto barrier = barrierOf(machine);
@@ -160,7 +160,7 @@ void Simulation::performEffects(Slot place, EventId step, trace::Sink* sink)
             });
         } else if (const auto* reason = std::get_if<node::Reason>(&effect);
                    reason != nullptr && sink != nullptr) {
-            sink->explain(step, *reason);
+            sink->recordReason(step, *reason);
         }
     }
     if (wrote) {
@@ -168,7 +168,7 @@ void Simulation::performEffects(Slot place, EventId step, trace::Sink* sink)
     }
 }
 
-void Simulation::performSend(Slot place, Packet packet, EventId step, WriteBarrier barrier, trace::Sink* sink)
+void Simulation::performSend(Slot place, Packet packet, EventId step, WriteBarrier barrier, trace::EventSink* sink)
 {
     auto& machine = m_machines[place];
     packet.from = place;
@@ -181,7 +181,7 @@ void Simulation::performSend(Slot place, Packet packet, EventId step, WriteBarri
 }
 
 /// Returns false if the disk is full; the node has then stopped.
-bool Simulation::performWrite(Slot place, const node::Write& write, EventId step, trace::Sink* sink)
+bool Simulation::performWrite(Slot place, const node::Write& write, EventId step, trace::EventSink* sink)
 {
     auto& machine = m_machines[place];
     if (machine.storage.condition().kind == DiskKind::Full) {
@@ -209,7 +209,7 @@ void Simulation::planSync(Slot place)
     }
 }
 
-void Simulation::finishSync(Slot place, trace::Sink* sink)
+void Simulation::finishSync(Slot place, trace::EventSink* sink)
 {
     auto& machine = m_machines[place];
     machine.storage.order = 0;
@@ -269,7 +269,7 @@ void Simulation::disarmTimer(Slot place, node::TimerId id)
     }
 }
 
-void Simulation::fireTimer(std::uint32_t slot, trace::Sink* sink)
+void Simulation::fireTimer(std::uint32_t slot, trace::EventSink* sink)
 {
     const auto id = m_timers[slot].id;
     const auto place = m_timers[slot].owner;
@@ -290,7 +290,7 @@ void Simulation::fireTimer(std::uint32_t slot, trace::Sink* sink)
 }
 
 /// Timers run on the node's own clock, so the new rate changes their remaining time.
-void Simulation::setClock(const SetClock& set, EventId cause, trace::Sink* sink)
+void Simulation::setClock(const SetClock& set, EventId cause, trace::EventSink* sink)
 {
     const auto place = slotOf(set.node);
     auto& machine = m_machines[place];
@@ -338,7 +338,7 @@ std::optional<std::uint32_t> Simulation::findTimer(NodeId node, node::TimerId id
 }
 
 // Called by deliver() in world_messages.cpp.
-void Simulation::stepOnMessage(const Packet& packet, EventId event, trace::Sink* sink)
+void Simulation::stepOnMessage(const Packet& packet, EventId event, trace::EventSink* sink)
 {
     const auto place = packet.to;
     const auto from = idOf(packet.from);
@@ -352,7 +352,7 @@ void Simulation::stepOnMessage(const Packet& packet, EventId event, trace::Sink*
     });
 }
 
-void Simulation::stepOnRequest(const Packet& packet, EventId event, trace::Sink* sink)
+void Simulation::stepOnRequest(const Packet& packet, EventId event, trace::EventSink* sink)
 {
     const auto place = packet.to;
     const auto request = packet.requestAtNodes();

@@ -22,7 +22,7 @@ constexpr std::uint64_t isHeld = 0; // no agenda entry
 } // namespace
 
 /// Sends the message: records its Send and decides its fate.
-EventId Simulation::sendPacket(Packet packet, EventId cause, trace::Sink* sink)
+EventId Simulation::sendPacket(Packet packet, EventId cause, trace::EventSink* sink)
 {
     const auto from = idOf(packet.from);
     const auto to = idOf(packet.to);
@@ -98,7 +98,7 @@ Packet Simulation::takePacket(std::uint32_t slot)
     return packet;
 }
 
-void Simulation::deliver(std::uint32_t slot, trace::Sink* sink)
+void Simulation::deliver(std::uint32_t slot, trace::EventSink* sink)
 {
     const auto& arrived = m_packets[slot];
     if (arrived.lost) {
@@ -147,7 +147,7 @@ void Simulation::deliver(std::uint32_t slot, trace::Sink* sink)
     }
 }
 
-void Simulation::drop(std::uint32_t slot, DropReason reason, trace::Sink* sink)
+void Simulation::drop(std::uint32_t slot, DropReason reason, trace::EventSink* sink)
 {
     const auto packet = takePacket(slot);
     record(sink, [&] {
@@ -161,7 +161,7 @@ void Simulation::drop(std::uint32_t slot, DropReason reason, trace::Sink* sink)
 }
 
 /// Creates a second copy, which travels independently.
-void Simulation::duplicate(const Packet& packet, trace::Sink* sink)
+void Simulation::duplicate(const Packet& packet, trace::EventSink* sink)
 {
     if (packet.channel == Channel::Request) {
         m_clients.onDuplicated(packet);

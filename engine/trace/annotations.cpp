@@ -18,7 +18,7 @@ std::vector<Annotation> Annotations::upTo(EventId last) const
 
 bool Annotations::put(Annotation annotation)
 {
-    if (!annotation.event || annotation.text.size() > longestText) {
+    if (!annotation.event || annotation.text.size() > maxTextSize) {
         return false;
     }
     annotation.text = describe::asUtf8(annotation.text);

@@ -24,7 +24,7 @@ class Annotations
 {
 public:
     static constexpr std::size_t maxCount = 10'000;
-    static constexpr std::size_t longestText = 4'000; ///< bytes
+    static constexpr std::size_t maxTextSize = 4'000; ///< bytes
 
     /// Those that name no later event than `last`, ordered by event.
     [[nodiscard]] std::vector<Annotation> upTo(EventId last) const;

@@ -5,7 +5,7 @@
 
 namespace lightcone::trace {
 
-Capabilities capabilitiesOf(const About& about)
+Capabilities capabilitiesOf(const RunInfo& about)
 {
     const std::string_view origin = about.origin;
     if (origin == realNodesOrigin || origin.starts_with(continuedOrigin)) {
@@ -41,7 +41,7 @@ std::string pollNoteText(std::string_view found)
     return std::string(pollNotePrefix).append(found);
 }
 
-bool isPollNote(const About& about, const Event& event)
+bool isPollNote(const RunInfo& about, const Event& event)
 {
     return event.kind == Kind::Note && !capabilitiesOf(about).seesEachState
         && textOf(event).starts_with(pollNotePrefix);

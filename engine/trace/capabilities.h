@@ -23,7 +23,7 @@ struct Capabilities
     bool othersMayWrite = false; ///< clients that are not in the trace can reach the nodes
 };
 
-Capabilities capabilitiesOf(const About&);
+Capabilities capabilitiesOf(const RunInfo&);
 
 /// The detail of an Act that a test's nemesis has chosen at random, and no person or line.
 constexpr std::uint8_t actOfNemesis = 1;
@@ -33,6 +33,6 @@ constexpr std::uint8_t actOfOperator = 2;
 
 /// A note that says what a poll of a member has found. Files keep only its text.
 std::string pollNoteText(std::string_view found);
-bool isPollNote(const About&, const Event&);
+bool isPollNote(const RunInfo&, const Event&);
 
 } // namespace lightcone::trace

@@ -8,7 +8,7 @@
 namespace lightcone::trace {
 
 /// The row's value for a meaning; empty if it has none.
-inline std::string_view meaningOf(const node::EpisodeCard& row, std::string_view meaning)
+inline std::string_view fieldPathOf(const node::EpisodeCard& row, std::string_view meaning)
 {
     const auto found = std::ranges::find(row.fields, meaning, &node::FieldCard::meaning);
     return found != row.fields.end() ? std::string_view(found->path) : std::string_view();

@@ -70,7 +70,7 @@ const Value::List& elementsOf(const Value* value)
     return value != nullptr && value->held().exists() ? value->held().children() : none;
 }
 
-CardScope::CardScope(const About& about, const Value* value, NodeId node)
+CardEvaluator::CardEvaluator(const RunInfo& about, const Value* value, NodeId node)
     : m_about(&about)
     , m_value(value != nullptr && value->exists() ? value : nullptr)
 {
@@ -80,12 +80,12 @@ CardScope::CardScope(const About& about, const Value* value, NodeId node)
     }
 }
 
-CardScope::CardScope(const About& about, const NodeState& node)
-    : CardScope(about, &node.state, node.id)
+CardEvaluator::CardEvaluator(const RunInfo& about, const NodeState& node)
+    : CardEvaluator(about, &node.state, node.id)
 {
 }
 
-const Value* CardScope::find(std::string_view path) const
+const Value* CardEvaluator::find(std::string_view path) const
 {
     const auto* value = m_value;
     if (path.starts_with("parameters.")) {
@@ -101,7 +101,7 @@ const Value* CardScope::find(std::string_view path) const
     return value;
 }
 
-std::optional<std::string> CardScope::word(std::string_view path) const
+std::optional<std::string> CardEvaluator::textAt(std::string_view path) const
 {
     if (path == "member") {
         return std::string(m_member);
@@ -122,7 +122,7 @@ std::optional<std::string> CardScope::word(std::string_view path) const
     return counted != nullptr ? std::optional(std::to_string(countOf(*counted))) : std::nullopt;
 }
 
-bool CardScope::holdsTerm(std::string_view term) const
+bool CardEvaluator::holdsTerm(std::string_view term) const
 {
     const auto equals = term.find('=');
     if (equals == std::string_view::npos) {
@@ -130,7 +130,7 @@ bool CardScope::holdsTerm(std::string_view term) const
         return isSet(find(term.substr(negated ? 1 : 0))) != negated;
     }
     const bool negated = equals > 0 && term[equals - 1] == '!';
-    const auto found = word(term.substr(0, equals - (negated ? 1 : 0)));
+    const auto found = textAt(term.substr(0, equals - (negated ? 1 : 0)));
     for (auto choices = term.substr(equals + 1); !choices.empty();) {
         if (found == takeUpTo(choices, "|")) {
             return !negated;
@@ -139,7 +139,7 @@ bool CardScope::holdsTerm(std::string_view term) const
     return negated;
 }
 
-bool CardScope::holds(std::string_view condition) const
+bool CardEvaluator::holds(std::string_view condition) const
 {
     bool isMet = condition.empty();
     while (!isMet && !condition.empty()) {
@@ -151,7 +151,7 @@ bool CardScope::holds(std::string_view condition) const
     return isMet;
 }
 
-bool CardScope::holdsAbout(std::string_view condition, NodeId node) const
+bool CardEvaluator::holdsForNode(std::string_view condition, NodeId node) const
 {
     constexpr std::string_view membership = ".{node}";
     const auto isNode = [&](const Value& each) {
@@ -180,7 +180,7 @@ bool CardScope::holdsAbout(std::string_view condition, NodeId node) const
     return true;
 }
 
-const node::WordsCard* CardScope::choose(std::span<const node::WordsCard> cards,
+const node::WordsCard* CardEvaluator::firstMatching(std::span<const node::WordsCard> cards,
                                          std::string_view name) const
 {
     for (const auto& card : cards) {

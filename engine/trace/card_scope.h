@@ -20,34 +20,34 @@ std::string_view takeUpTo(std::string_view& text, std::string_view separator);
 const describe::Value::List& elementsOf(const describe::Value*);
 
 /// What paths begin at: a node's state or a message.
-class CardScope
+class CardEvaluator
 {
 public:
     /// `value` may be nullptr. `node` is the member whose fixed role the path "member" gives.
-    CardScope(const About&, const describe::Value* value, NodeId node = {});
-    CardScope(const About&, const NodeState&);
+    CardEvaluator(const RunInfo&, const describe::Value* value, NodeId node = {});
+    CardEvaluator(const RunInfo&, const NodeState&);
 
-    [[nodiscard]] const About& about() const { return *m_about; }
+    [[nodiscard]] const RunInfo& about() const { return *m_about; }
 
     /// nullptr if there is no such field.
     [[nodiscard]] const describe::Value* find(std::string_view path) const;
 
     /// The value as a query writes it; nothing if it is unknown.
-    [[nodiscard]] std::optional<std::string> word(std::string_view path) const;
+    [[nodiscard]] std::optional<std::string> textAt(std::string_view path) const;
 
     [[nodiscard]] bool holds(std::string_view condition) const;
 
     /// Also knows the term "PATH.{node}": the field at that path is that node, or contains it.
-    [[nodiscard]] bool holdsAbout(std::string_view condition, NodeId) const;
+    [[nodiscard]] bool holdsForNode(std::string_view condition, NodeId) const;
 
     /// The first of the cards that has this name or none, and whose condition holds.
-    [[nodiscard]] const node::WordsCard* choose(std::span<const node::WordsCard>,
+    [[nodiscard]] const node::WordsCard* firstMatching(std::span<const node::WordsCard>,
                                                 std::string_view name) const;
 
 private:
     [[nodiscard]] bool holdsTerm(std::string_view term) const;
 
-    const About* m_about;
+    const RunInfo* m_about;
     const describe::Value* m_value;
     std::string_view m_member;
 };

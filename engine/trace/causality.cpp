@@ -7,20 +7,20 @@
 
 namespace lightcone::trace {
 
-Cone::Cone(EventId first, EventId last)
+EventSet::EventSet(EventId first, EventId last)
     : m_first(first)
     , m_last(last)
     , m_bits(last >= first ? (last.value - first.value) / 64 + 1 : 0)
 {
 }
 
-void Cone::insert(EventId id)
+void EventSet::insert(EventId id)
 {
     const auto place = id.value - m_first.value;
     m_bits[place / 64] |= std::uint64_t{1} << (place % 64);
 }
 
-std::uint64_t Cone::count() const
+std::uint64_t EventSet::count() const
 {
     std::uint64_t count = 0;
     for (const auto bits : m_bits) {
@@ -35,20 +35,20 @@ Causality::Causality(TracePtr trace)
 {
 }
 
-ClockWalk Causality::walkFrom(std::uint64_t checkpoint)
+VectorClockTracker Causality::walkFrom(std::uint64_t checkpoint)
 {
-    ClockWalk walk(
+    VectorClockTracker walk(
         m_processes, [this](EventId id) -> const Event& { return (*m_trace)[id]; },
-        [this](EventId id) { return elsewhere(id); });
+        [this](EventId id) { return cachedClockOf(id); });
     if (checkpoint > 0) {
         walk.restore(m_checkpoints[checkpoint - 1]);
     }
     return walk;
 }
 
-void Causality::take(EventId id, const Event& event)
+void Causality::addEvent(EventId id, const Event& event)
 {
-    m_walk.take(id, event);
+    m_walk.advance(id, event);
     auto lamport = event.cause ? m_lamport[event.cause.value - 1] : 0;
     std::uint32_t position = 0;
     if (isLocal(event)) {
@@ -71,18 +71,18 @@ void Causality::take(EventId id, const Event& event)
     }
 }
 
-void Causality::growTo(std::uint64_t size)
+void Causality::readUpTo(std::uint64_t size)
 {
     check(size <= m_trace->size(), "an event that there is");
     const auto first = EventId(m_lamport.size() + 1);
     forEach(*m_trace, first, EventId(size),
-            [this](EventId id, const Event& event) { take(id, event); });
+            [this](EventId id, const Event& event) { addEvent(id, event); });
 }
 
-void Causality::grow()
+void Causality::readEvents()
 {
     const std::lock_guard lock(m_mutex);
-    growTo(m_trace->size());
+    readUpTo(m_trace->size());
 }
 
 EventId Causality::localCause(EventId id) const
@@ -97,21 +97,21 @@ ClockPtr Causality::clockOf(EventId id)
 {
     id = localCause(id);
     if (!id) {
-        return std::make_shared<const Clock>();
+        return std::make_shared<const VectorClock>();
     }
     const auto checkpoint = (id.value - 1) / stride;
     auto walk = walkFrom(checkpoint);
     ClockPtr found;
     forEach(*m_trace, EventId(checkpoint * stride + 1), id, [&](EventId at, const Event& event) {
-        const auto* clock = walk.take(at, event);
+        const auto* clock = walk.advance(at, event);
         if (at == id) {
-            found = std::make_shared<const Clock>(*clock);
+            found = std::make_shared<const VectorClock>(*clock);
         }
     });
     return found;
 }
 
-ClockPtr Causality::elsewhere(EventId id)
+ClockPtr Causality::cachedClockOf(EventId id)
 {
     const auto known = m_crossing.find(id.value);
     if (known != m_crossing.end()) {
@@ -122,7 +122,7 @@ ClockPtr Causality::elsewhere(EventId id)
     return clock;
 }
 
-std::vector<std::pair<NodeId, std::uint32_t>> Causality::named(const Clock& clock) const
+std::vector<std::pair<NodeId, std::uint32_t>> Causality::clockEntries(const VectorClock& clock) const
 {
     std::vector<std::pair<NodeId, std::uint32_t>> entries;
     for (std::size_t slot = 0; slot < clock.size(); ++slot) {
@@ -137,15 +137,15 @@ std::vector<std::pair<NodeId, std::uint32_t>> Causality::named(const Clock& cloc
 std::uint32_t Causality::lamport(EventId id)
 {
     const std::lock_guard lock(m_mutex);
-    growTo(id.value);
+    readUpTo(id.value);
     return m_lamport[id.value - 1];
 }
 
 std::vector<std::pair<NodeId, std::uint32_t>> Causality::vectorClock(EventId id)
 {
     const std::lock_guard lock(m_mutex);
-    growTo(id.value);
-    return named(*clockOf(id));
+    readUpTo(id.value);
+    return clockEntries(*clockOf(id));
 }
 
 bool Causality::happenedBefore(EventId id, EventId later)
@@ -165,7 +165,7 @@ bool Causality::happenedBefore(EventId id, EventId later)
 Order Causality::order(EventId id, EventId other)
 {
     const std::lock_guard lock(m_mutex);
-    growTo(std::max(id, other).value);
+    readUpTo(std::max(id, other).value);
     if (id == other) {
         return Order::Same;
     }
@@ -175,9 +175,9 @@ Order Causality::order(EventId id, EventId other)
     return happenedBefore(other, id) ? Order::After : Order::Concurrent;
 }
 
-Cone Causality::pastOf(EventId id, EventId first) const
+EventSet Causality::pastOf(EventId id, EventId first) const
 {
-    Cone cone(first, id);
+    EventSet cone(first, id);
     // If the past contains an event of a node, it contains all earlier ones of that node.
     std::vector<bool> reached(m_processes.nodes().size());
     const auto expand = [&](const Event& event) {
@@ -200,13 +200,13 @@ Cone Causality::pastOf(EventId id, EventId first) const
     return cone;
 }
 
-Cone Causality::futureOf(EventId id, EventId last) const
+EventSet Causality::futureOf(EventId id, EventId last) const
 {
-    Cone cone(id, last);
+    EventSet cone(id, last);
     std::vector<bool> reached(m_processes.nodes().size());
     forEach(*m_trace, id, last, [&](EventId at, const Event& event) {
         const bool local = isLocal(event);
-        const auto slot = local ? m_processes.find(event.node) : Processes::none;
+        const auto slot = local ? m_processes.find(event.node) : ProcessSlots::none;
         if (at == id || cone.contains(event.cause) || event.cause == id
             || (local && reached[slot])) {
             if (at != id) {
@@ -220,27 +220,27 @@ Cone Causality::futureOf(EventId id, EventId last) const
     return cone;
 }
 
-Cone Causality::past(EventId id, EventId first)
+EventSet Causality::past(EventId id, EventId first)
 {
     const std::lock_guard lock(m_mutex);
-    growTo(id.value);
+    readUpTo(id.value);
     return pastOf(id, first);
 }
 
-Cone Causality::future(EventId id, EventId last)
+EventSet Causality::future(EventId id, EventId last)
 {
     const std::lock_guard lock(m_mutex);
-    growTo(std::max(id, last).value);
+    readUpTo(std::max(id, last).value);
     return futureOf(id, last);
 }
 
-Cone Causality::concurrent(EventId id, EventId first, EventId last)
+EventSet Causality::concurrent(EventId id, EventId first, EventId last)
 {
     const std::lock_guard lock(m_mutex);
-    growTo(std::max(id, last).value);
+    readUpTo(std::max(id, last).value);
     const auto before = pastOf(id, first);
     const auto after = futureOf(id, last);
-    Cone cone(first, last);
+    EventSet cone(first, last);
     for (auto number = first.value; number <= last.value; ++number) {
         const EventId other(number);
         if (other != id && !before.contains(other) && !after.contains(other)) {
@@ -250,10 +250,10 @@ Cone Causality::concurrent(EventId id, EventId first, EventId last)
     return cone;
 }
 
-void Causality::walk(EventId first, EventId last, const Visit& visit)
+void Causality::forEachClock(EventId first, EventId last, const ClockVisitor& visit)
 {
     const std::lock_guard lock(m_mutex);
-    growTo(last.value);
+    readUpTo(last.value);
     if (first > last) {
         return;
     }
@@ -261,10 +261,10 @@ void Causality::walk(EventId first, EventId last, const Visit& visit)
     auto walk = walkFrom(checkpoint);
     forEach(*m_trace, EventId(checkpoint * stride + 1), last, [&](EventId at, const Event& event) {
         const bool requested = at >= first;
-        const auto known = requested && !isLocal(event) ? walk.knownThrough(event.cause) : nullptr;
-        const auto* clock = walk.take(at, event);
+        const auto known = requested && !isLocal(event) ? walk.inheritedClock(event.cause) : nullptr;
+        const auto* clock = walk.advance(at, event);
         if (requested) {
-            visit(at, named(clock != nullptr ? *clock : known ? *known : Clock{}));
+            visit(at, clockEntries(clock != nullptr ? *clock : known ? *known : VectorClock{}));
         }
     });
 }

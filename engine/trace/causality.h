@@ -19,11 +19,11 @@ enum class Order : std::uint8_t { Same, Before, After, Concurrent };
 BOOST_DESCRIBE_ENUM(Order, Same, Before, After, Concurrent)
 
 /// A set of events of one trace.
-class Cone
+class EventSet
 {
 public:
-    Cone() = default;
-    Cone(EventId first, EventId last);
+    EventSet() = default;
+    EventSet(EventId first, EventId last);
 
     [[nodiscard]] bool contains(EventId id) const
     {
@@ -54,7 +54,7 @@ public:
     [[nodiscard]] const TracePtr& trace() const { return m_trace; }
 
     /// Processes newly published events, to make later questions faster.
-    void grow();
+    void readEvents();
 
     /// The Lamport clock: larger than that of every earlier event in the causal order.
     [[nodiscard]] std::uint32_t lamport(EventId);
@@ -67,37 +67,37 @@ public:
     [[nodiscard]] Order order(EventId, EventId other);
 
     /// The causal past of the event from `first` on, without itself.
-    [[nodiscard]] Cone past(EventId, EventId first = EventId(1));
+    [[nodiscard]] EventSet past(EventId, EventId first = EventId(1));
 
     /// The causal future of the event up to `last`, without itself.
-    [[nodiscard]] Cone future(EventId, EventId last);
+    [[nodiscard]] EventSet future(EventId, EventId last);
 
     /// The events of that range that are in neither its past nor its future, without itself.
-    [[nodiscard]] Cone concurrent(EventId, EventId first, EventId last);
+    [[nodiscard]] EventSet concurrent(EventId, EventId first, EventId last);
 
     /// Visits the vector clocks of first … last in order.
-    using Visit =
+    using ClockVisitor =
         std::function<void(EventId, const std::vector<std::pair<NodeId, std::uint32_t>>&)>;
-    void walk(EventId first, EventId last, const Visit&);
+    void forEachClock(EventId first, EventId last, const ClockVisitor&);
 
     static constexpr std::uint64_t stride = 2048;
 
 private:
-    [[nodiscard]] ClockWalk walkFrom(std::uint64_t checkpoint);
+    [[nodiscard]] VectorClockTracker walkFrom(std::uint64_t checkpoint);
     [[nodiscard]] ClockPtr clockOf(EventId);
-    [[nodiscard]] ClockPtr elsewhere(EventId);
+    [[nodiscard]] ClockPtr cachedClockOf(EventId);
     [[nodiscard]] EventId localCause(EventId) const;
-    void growTo(std::uint64_t);
-    void take(EventId, const Event&);
-    [[nodiscard]] std::vector<std::pair<NodeId, std::uint32_t>> named(const Clock&) const;
+    void readUpTo(std::uint64_t);
+    void addEvent(EventId, const Event&);
+    [[nodiscard]] std::vector<std::pair<NodeId, std::uint32_t>> clockEntries(const VectorClock&) const;
     [[nodiscard]] bool happenedBefore(EventId, EventId later);
-    [[nodiscard]] Cone pastOf(EventId, EventId first) const;
-    [[nodiscard]] Cone futureOf(EventId, EventId last) const;
+    [[nodiscard]] EventSet pastOf(EventId, EventId first) const;
+    [[nodiscard]] EventSet futureOf(EventId, EventId last) const;
 
     TracePtr m_trace;
     std::mutex m_mutex;
-    Processes m_processes;
-    ClockWalk m_walk;
+    ProcessSlots m_processes;
+    VectorClockTracker m_walk;
     std::vector<std::uint32_t> m_lamport; ///< by event number - 1
     std::vector<std::uint32_t> m_position; ///< for local events: their index on their node, from 1
     std::vector<std::uint32_t> m_newestLamport; ///< by slot

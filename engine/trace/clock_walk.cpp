@@ -24,7 +24,7 @@ bool isLocal(const Event& event)
     }
 }
 
-std::uint32_t Processes::find(NodeId node) const
+std::uint32_t ProcessSlots::find(NodeId node) const
 {
     const auto& near = isClient(node) ? m_clients : m_members;
     const auto place = isClient(node) ? node.value - firstClient : node.value;
@@ -35,7 +35,7 @@ std::uint32_t Processes::find(NodeId node) const
     return found != m_others.end() ? found->second : none;
 }
 
-std::uint32_t Processes::add(NodeId node)
+std::uint32_t ProcessSlots::add(NodeId node)
 {
     const auto known = find(node);
     if (known != none) {
@@ -55,14 +55,14 @@ std::uint32_t Processes::add(NodeId node)
     return slot;
 }
 
-ClockWalk::ClockWalk(Processes& processes, Lookup lookup, Elsewhere elsewhere)
+VectorClockTracker::VectorClockTracker(ProcessSlots& processes, EventLookup lookup, ClockLookup elsewhere)
     : m_processes(&processes)
     , m_lookup(std::move(lookup))
-    , m_elsewhere(std::move(elsewhere))
+    , m_clockLookup(std::move(elsewhere))
 {
 }
 
-void ClockWalk::restore(const std::vector<ClockPtr>& clocks)
+void VectorClockTracker::restore(const std::vector<ClockPtr>& clocks)
 {
     m_snapshot = clocks;
     m_clocks.clear();
@@ -74,7 +74,7 @@ void ClockWalk::restore(const std::vector<ClockPtr>& clocks)
     m_sent.clear();
 }
 
-ClockPtr ClockWalk::clockOfCause(EventId cause, NodeId here) const
+ClockPtr VectorClockTracker::clockOfCause(EventId cause, NodeId here) const
 {
     while (cause) {
         if (const auto found = m_flights.find(cause.value); found != m_flights.end()) {
@@ -83,17 +83,17 @@ ClockPtr ClockWalk::clockOfCause(EventId cause, NodeId here) const
         const auto& event = m_lookup(cause);
         if (isLocal(event)) {
             // The clock of the same process already includes this.
-            return event.node == here ? nullptr : m_elsewhere(cause);
+            return event.node == here ? nullptr : m_clockLookup(cause);
         }
         if (event.kind == Kind::Duplicate) {
-            return m_elsewhere(cause);
+            return m_clockLookup(cause);
         }
         cause = event.cause;
     }
     return nullptr;
 }
 
-void ClockWalk::merge(Clock& into, EventId cause, NodeId here) const
+void VectorClockTracker::merge(VectorClock& into, EventId cause, NodeId here) const
 {
     const auto known = clockOfCause(cause, here);
     if (!known) {
@@ -107,12 +107,12 @@ void ClockWalk::merge(Clock& into, EventId cause, NodeId here) const
     }
 }
 
-const Clock* ClockWalk::take(EventId id, const Event& event)
+const VectorClock* VectorClockTracker::advance(EventId id, const Event& event)
 {
     if (!isLocal(event)) {
         if (event.kind == Kind::Duplicate) {
             auto copy = clockOfCause(event.cause, {});
-            m_flights[id.value] = copy ? std::move(copy) : std::make_shared<const Clock>();
+            m_flights[id.value] = copy ? std::move(copy) : std::make_shared<const VectorClock>();
             m_sent.push_back(id);
         } else if (event.kind == Kind::Drop) {
             m_flights.erase(event.cause.value);
@@ -134,25 +134,25 @@ const Clock* ClockWalk::take(EventId id, const Event& event)
     if (event.kind == Kind::Deliver) {
         m_flights.erase(event.cause.value);
     } else if (event.kind == Kind::Send) {
-        m_flights[id.value] = std::make_shared<const Clock>(clock);
+        m_flights[id.value] = std::make_shared<const VectorClock>(clock);
         m_sent.push_back(id);
     }
     return &clock;
 }
 
-const std::vector<ClockPtr>& ClockWalk::snapshot()
+const std::vector<ClockPtr>& VectorClockTracker::snapshot()
 {
     m_snapshot.resize(m_clocks.size());
     for (std::size_t i = 0; i < m_clocks.size(); ++i) {
         if (m_changed[i] || !m_snapshot[i]) {
-            m_snapshot[i] = std::make_shared<const Clock>(m_clocks[i]);
+            m_snapshot[i] = std::make_shared<const VectorClock>(m_clocks[i]);
             m_changed[i] = false;
         }
     }
     return m_snapshot;
 }
 
-std::vector<std::pair<EventId, ClockPtr>> ClockWalk::newFlights()
+std::vector<std::pair<EventId, ClockPtr>> VectorClockTracker::newFlights()
 {
     std::vector<std::pair<EventId, ClockPtr>> flights;
     for (const auto sent : m_sent) {

@@ -18,11 +18,11 @@ bool isLocal(const Event&);
 
 /// How many events of each process an event knows. Indexed by slot (see Processes); missing slots
 /// count as zero. Mattern 1989, Fidge 1988.
-using Clock = std::vector<std::uint32_t>;
-using ClockPtr = std::shared_ptr<const Clock>;
+using VectorClock = std::vector<std::uint32_t>;
+using ClockPtr = std::shared_ptr<const VectorClock>;
 
 /// Numbers the nodes from 0 in the order of their first event.
-class Processes
+class ProcessSlots
 {
 public:
     static constexpr std::uint32_t none = 0xFFFFFFFF;
@@ -40,26 +40,26 @@ private:
 };
 
 /// Walks through a trace and maintains the vector clock of each process.
-class ClockWalk
+class VectorClockTracker
 {
 public:
-    using Lookup = std::function<const Event&(EventId)>;
+    using EventLookup = std::function<const Event&(EventId)>;
 
     /// Finds the clock of an event or message that the walk no longer holds.
-    using Elsewhere = std::function<ClockPtr(EventId)>;
+    using ClockLookup = std::function<ClockPtr(EventId)>;
 
-    ClockWalk(Processes& processes, Lookup, Elsewhere);
+    VectorClockTracker(ProcessSlots& processes, EventLookup, ClockLookup);
 
     /// Starts after some event, with the clocks of that moment.
     void restore(const std::vector<ClockPtr>& clocks);
 
     /// Processes the next event. Its clock is valid until the next call; nullptr for an event that
     /// is not local: it has its cause's clock.
-    const Clock* take(EventId, const Event&);
+    const VectorClock* advance(EventId, const Event&);
 
     /// The clock of an event that belongs to no node: its cause's clock. Call this before take()
     /// for that event. nullptr: none.
-    [[nodiscard]] ClockPtr knownThrough(EventId cause) const { return clockOfCause(cause, {}); }
+    [[nodiscard]] ClockPtr inheritedClock(EventId cause) const { return clockOfCause(cause, {}); }
 
     /// The current clocks by slot. Clocks that have not changed since the last call are shared.
     const std::vector<ClockPtr>& snapshot();
@@ -69,12 +69,12 @@ public:
 
 private:
     [[nodiscard]] ClockPtr clockOfCause(EventId cause, NodeId here) const;
-    void merge(Clock& into, EventId cause, NodeId here) const;
+    void merge(VectorClock& into, EventId cause, NodeId here) const;
 
-    Processes* m_processes;
-    Lookup m_lookup;
-    Elsewhere m_elsewhere;
-    std::vector<Clock> m_clocks;
+    ProcessSlots* m_processes;
+    EventLookup m_lookup;
+    ClockLookup m_clockLookup;
+    std::vector<VectorClock> m_clocks;
     std::vector<bool> m_changed;
     std::vector<ClockPtr> m_snapshot;
     std::unordered_map<std::uint64_t, ClockPtr> m_flights; ///< by Send or Duplicate

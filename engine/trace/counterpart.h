@@ -11,8 +11,8 @@ namespace lightcone::trace {
 /// What must be added to an instant of `before` to get the same time of day in `after`.
 inline Duration shiftBetween(const Trace& before, const Trace& after)
 {
-    const auto then = beginningOf(before);
-    const auto now = beginningOf(after);
+    const auto then = startTimeOf(before);
+    const auto now = startTimeOf(after);
     return then && now ? Duration(*then - *now) : Duration::zero();
 }
 

@@ -13,7 +13,7 @@ bool isRemovalReason(std::string_view why)
     return why.find(removalReasonPrefix) != std::string_view::npos;
 }
 
-bool isRemoval(const About& about, const Event& event)
+bool isRemoval(const RunInfo& about, const Event& event)
 {
     return event.kind == Kind::Note && event.node && !event.cause
         && !capabilitiesOf(about).seesStart && textOf(event) == removalNote;
@@ -22,7 +22,7 @@ bool isRemoval(const About& about, const Event& event)
 bool isRemoved(const Trace& trace, NodeId node, EventId now)
 {
     const auto& lanes = trace.lanes();
-    for (auto count = capabilitiesOf(trace.about()).seesStart ? 0 : lanes.after(now); count > 0;
+    for (auto count = capabilitiesOf(trace.about()).seesStart ? 0 : lanes.firstIndexAfter(now); count > 0;
          --count) {
         if (const auto& change = lanes[count - 1]; change.node == node && change.event) {
             return isRemoval(trace.about(), trace[change.event]);
@@ -31,14 +31,14 @@ bool isRemoved(const Trace& trace, NodeId node, EventId now)
     return false;
 }
 
-Coverage::Coverage(const About& about)
+StepCoverage::StepCoverage(const RunInfo& about)
     : m_about(&about)
     , m_seesStart(capabilitiesOf(about).seesStart)
     , m_isOfRealNodes(about.origin == realNodesOrigin)
 {
 }
 
-void Coverage::see(EventId id, const Event& event)
+void StepCoverage::observe(EventId id, const Event& event)
 {
     if (m_seesStart && !m_missesSteps && event.kind != Kind::Gap) {
         return;
@@ -56,14 +56,14 @@ void Coverage::see(EventId id, const Event& event)
     }
 }
 
-bool Coverage::update(const Event& event)
+bool StepCoverage::update(const Event& event)
 {
     if (event.kind == Kind::Gap || (!m_seesStart && isOfUnrecordedNode(event))) {
         m_members[event.node].isInGap = true;
     } else if (event.kind == Kind::Crash || isRemoval(*m_about, event)) {
         m_members[event.node] = {.isDown = true};
     } else if (const auto contact = contactOf(*m_about, event)) {
-        m_members[event.node].isSilent = contact == Contact::Closed || contact == Contact::Silent;
+        m_members[event.node].isSilent = contact == ContactState::Closed || contact == ContactState::Silent;
     } else if (const auto known = isStep(event) ? m_members.find(event.node) : m_members.end();
                known != m_members.end()) {
         known->second.isInGap = known->second.isDown = false;

@@ -17,18 +17,18 @@ constexpr std::string_view removalReasonPrefix = "an operator has removed ";
 /// Whether a node that stops for this reason was removed. It may quote a peer.
 bool isRemovalReason(std::string_view);
 
-bool isRemoval(const About&, const Event&);
+bool isRemoval(const RunInfo&, const Event&);
 
 /// Whether the member had been removed at that event.
 bool isRemoved(const Trace&, NodeId, EventId now);
 
 /// Follows the events of a run, and knows when some member may have taken steps that it lacks.
-class Coverage
+class StepCoverage
 {
 public:
-    explicit Coverage(const About&);
+    explicit StepCoverage(const RunInfo&);
 
-    void see(EventId, const Event&);
+    void observe(EventId, const Event&);
 
     /// Whether no step is missing from that event on.
     [[nodiscard]] bool isCompleteSince(EventId id) const { return m_lastIncomplete < id; }
@@ -44,7 +44,7 @@ private:
     /// Returns whether the event says something about what is seen of its node.
     bool update(const Event&);
 
-    const About* m_about;
+    const RunInfo* m_about;
     bool m_seesStart;
     bool m_isOfRealNodes;
     bool m_missesSteps = false;

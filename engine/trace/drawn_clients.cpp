@@ -2,7 +2,7 @@
 
 namespace lightcone::trace {
 
-void DrawnClients::add(NodeId client)
+void ClientNumbering::add(NodeId client)
 {
     const std::lock_guard lock(m_mutex);
     if (m_numbers.emplace(client, m_clients.size() + 1).second) {
@@ -10,20 +10,20 @@ void DrawnClients::add(NodeId client)
     }
 }
 
-std::uint32_t DrawnClients::numberOf(NodeId client) const
+std::uint32_t ClientNumbering::numberOf(NodeId client) const
 {
     const std::lock_guard lock(m_mutex);
     const auto found = m_numbers.find(client);
     return found == m_numbers.end() ? 0 : found->second;
 }
 
-NodeId DrawnClients::at(std::uint32_t place) const
+NodeId ClientNumbering::at(std::uint32_t place) const
 {
     const std::lock_guard lock(m_mutex);
     return place == 0 || place > m_clients.size() ? NodeId() : m_clients[place - 1];
 }
 
-std::uint32_t DrawnClients::count() const
+std::uint32_t ClientNumbering::count() const
 {
     const std::lock_guard lock(m_mutex);
     return static_cast<std::uint32_t>(m_clients.size());

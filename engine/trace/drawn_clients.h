@@ -13,14 +13,14 @@ namespace lightcone::trace {
 /// limit.
 constexpr std::uint32_t maxPlannedClients = 4096;
 
-constexpr bool isDrawn(NodeId client)
+constexpr bool hasRandomId(NodeId client)
 {
     return client.value > firstClient + maxPlannedClients;
 }
 
 /// The clients of real nodes in the order of their first event; users see them as c1, c2, … Thread-
 /// safe.
-class DrawnClients
+class ClientNumbering
 {
 public:
     void add(NodeId);

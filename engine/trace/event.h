@@ -73,7 +73,7 @@ BOOST_DESCRIBE_ENUM(Direction, Both, OneWay)
 
 /// Detail of a client's Note: an operation, whose kind is in `tag`, waits for a free client. The
 /// Note becomes the cause of its Request.
-constexpr std::uint8_t waitsInLine = 1;
+constexpr std::uint8_t queuedDetail = 1;
 
 /// Detail of a Note without a node: the invariant with index `tag` is no longer judged, because
 /// part of the run is unknown. payload: the reason.

@@ -8,10 +8,10 @@
 namespace lightcone::trace {
 
 /// A StateRecorder that is also this may get large states as records of only the fields it wants.
-class FieldChooser
+class FieldFilter
 {
 public:
-    virtual ~FieldChooser() = default;
+    virtual ~FieldFilter() = default;
     [[nodiscard]] virtual bool wants(const describe::FieldShape&) const = 0;
 };
 

@@ -15,13 +15,13 @@ namespace lightcone::trace {
 /// An append-only array. One thread appends; any thread reads the published elements without a
 /// lock. Elements never move: each chunk is twice as long as the previous one.
 template <class T>
-class Growing
+class AppendOnlyArray
 {
 public:
-    Growing() = default;
-    Growing(const Growing&) = delete;
-    Growing& operator=(const Growing&) = delete;
-    ~Growing()
+    AppendOnlyArray() = default;
+    AppendOnlyArray(const AppendOnlyArray&) = delete;
+    AppendOnlyArray& operator=(const AppendOnlyArray&) = delete;
+    ~AppendOnlyArray()
     {
         for (auto& chunk : m_chunks) {
             delete[] chunk.load(std::memory_order_relaxed);

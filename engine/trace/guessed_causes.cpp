@@ -9,7 +9,7 @@ namespace lightcone::trace {
 namespace {
 
 /// Services are ours, so their causes are known.
-bool isHostedProgram(const About& about, NodeId node)
+bool isHostedProgram(const RunInfo& about, NodeId node)
 {
     const auto member = std::ranges::find(about.members, node, &node::Member::id);
     return member != about.members.end() && member->role != "service";
@@ -34,7 +34,7 @@ bool answersByItsId(const Event& answer, const Event& asked)
 
 } // namespace
 
-bool guessesCauses(const About& about)
+bool guessesCauses(const RunInfo& about)
 {
     const auto can = capabilitiesOf(about);
     return !can.seesCauses && !can.readsLines;

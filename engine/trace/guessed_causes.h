@@ -5,7 +5,7 @@
 namespace lightcone::trace {
 
 /// Whether the run's nodes were programs, of which only the lines are known.
-bool guessesCauses(const About&);
+bool guessesCauses(const RunInfo&);
 
 /// Whether the event's cause is only a guess. A program does not say why it writes a line, so the
 /// newest message that it received stands in. Only an answer names its cause, by `in_reply_to`.

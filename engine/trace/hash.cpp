@@ -10,7 +10,7 @@ std::uint64_t TraceHasher::hashOf(const node::PayloadPtr& payload)
         return 0;
     }
     // The address only decides where the hash is cached, never its value.
-    auto& known = m_known[(reinterpret_cast<std::uintptr_t>(payload.get()) >> 4) % m_known.size()];
+    auto& known = m_cache[(reinterpret_cast<std::uintptr_t>(payload.get()) >> 4) % m_cache.size()];
     if (known.payload != payload) {
         m_bytes.clear();
         payload->encode(m_bytes);

@@ -21,14 +21,14 @@ private:
     [[nodiscard]] std::uint64_t hashOf(const node::PayloadPtr&);
 
     /// A message's payload occurs again when it is delivered, so recent ones are cached.
-    struct Known
+    struct CachedHash
     {
         node::PayloadPtr payload;
         std::uint64_t hash = 0;
     };
 
     Hasher m_hasher;
-    std::array<Known, 256> m_known;
+    std::array<CachedHash, 256> m_cache;
     Bytes m_bytes;
 };
 

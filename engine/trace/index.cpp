@@ -5,21 +5,21 @@
 
 namespace lightcone::trace {
 
-Index::Index(TracePtr trace)
+EventIndex::EventIndex(TracePtr trace)
     : m_trace(std::move(trace))
 {
 }
 
-Index::~Index() = default;
+EventIndex::~EventIndex() = default;
 
-const Index::Lane* Index::find(NodeId node) const
+const EventIndex::Lane* EventIndex::find(NodeId node) const
 {
     const std::shared_lock lock(m_lanesMutex);
     const auto found = m_lanes.find(node);
     return found != m_lanes.end() ? found->second.get() : nullptr;
 }
 
-Index::Lane& Index::lane(NodeId node)
+EventIndex::Lane& EventIndex::lane(NodeId node)
 {
     // Only this thread adds lanes, so it may read them without the lock.
     if (node.value < m_nearLanes.size() && m_nearLanes[node.value] != nullptr) {
@@ -36,7 +36,7 @@ Index::Lane& Index::lane(NodeId node)
     return *found->second;
 }
 
-void Index::grow(EventId last)
+void EventIndex::readEvents(EventId last)
 {
     const auto known = m_size.load(std::memory_order_relaxed);
     const auto published = std::max(known, std::min(m_trace->size(), last.value));
@@ -57,7 +57,7 @@ void Index::grow(EventId last)
     m_size.store(published, std::memory_order_release);
 }
 
-std::vector<NodeId> Index::nodes() const
+std::vector<NodeId> EventIndex::nodes() const
 {
     const std::shared_lock lock(m_lanesMutex);
     std::vector<NodeId> all;
@@ -68,19 +68,19 @@ std::vector<NodeId> Index::nodes() const
     return all;
 }
 
-std::uint64_t Index::countOf(NodeId node) const
+std::uint64_t EventIndex::countOf(NodeId node) const
 {
     const auto* lane = find(node);
     return lane != nullptr ? lane->size() : 0;
 }
 
-EventId Index::eventOf(NodeId node, std::uint64_t position) const
+EventId EventIndex::eventOf(NodeId node, std::uint64_t position) const
 {
     const auto* lane = find(node);
     return lane != nullptr && position < lane->size() ? EventId((*lane)[position]) : EventId{};
 }
 
-std::uint64_t Index::positionOf(NodeId node, EventId event) const
+std::uint64_t EventIndex::positionOf(NodeId node, EventId event) const
 {
     const auto* lane = find(node);
     if (lane == nullptr) {
@@ -99,7 +99,7 @@ std::uint64_t Index::positionOf(NodeId node, EventId event) const
     return low;
 }
 
-std::vector<std::uint64_t> Index::positionsOf(NodeId node, std::span<const EventId> sorted) const
+std::vector<std::uint64_t> EventIndex::positionsOf(NodeId node, std::span<const EventId> sorted) const
 {
     std::vector<std::uint64_t> positions(sorted.size());
     const auto* lane = find(node);
@@ -130,18 +130,18 @@ std::vector<std::uint64_t> Index::positionsOf(NodeId node, std::span<const Event
     return positions;
 }
 
-EventId Index::nextOf(NodeId node, EventId after) const
+EventId EventIndex::nextOf(NodeId node, EventId after) const
 {
     return eventOf(node, positionOf(node, EventId(after.value + 1)));
 }
 
-EventId Index::previousOf(NodeId node, EventId before) const
+EventId EventIndex::previousOf(NodeId node, EventId before) const
 {
     const auto position = positionOf(node, before);
     return position > 0 ? eventOf(node, position - 1) : EventId{};
 }
 
-std::vector<EventId> Index::effectsOf(EventId cause) const
+std::vector<EventId> EventIndex::effectsOf(EventId cause) const
 {
     std::vector<EventId> effects;
     if (!cause || cause.value > size()) {
@@ -155,7 +155,7 @@ std::vector<EventId> Index::effectsOf(EventId cause) const
     return effects;
 }
 
-EventId Index::endOf(EventId message) const
+EventId EventIndex::endOf(EventId message) const
 {
     EventId end;
     if (!message || message.value > size()) {
@@ -171,7 +171,7 @@ EventId Index::endOf(EventId message) const
     return end;
 }
 
-EventId Index::sendOf(EventId id) const
+EventId EventIndex::sendOf(EventId id) const
 {
     while (id && id.value <= size()) {
         const auto& event = (*m_trace)[id];

@@ -22,16 +22,16 @@ constexpr EventId newestEvent(~std::uint64_t{0});
 /// An index of a trace: the events of a node, the effects of a cause, the end of a message. One
 /// thread calls grow(); any thread may ask about indexed events at the same time. Takes 12 bytes
 /// per event.
-class Index
+class EventIndex
 {
 public:
-    explicit Index(TracePtr);
-    ~Index();
+    explicit EventIndex(TracePtr);
+    ~EventIndex();
 
     [[nodiscard]] const TracePtr& trace() const { return m_trace; }
 
     /// Indexes newly published events, at most up to `last`. One thread at a time.
-    void grow(EventId last = newestEvent);
+    void readEvents(EventId last = newestEvent);
 
     /// The number of indexed events; answers are about 1 … size().
     [[nodiscard]] std::uint64_t size() const { return m_size.load(std::memory_order_acquire); }
@@ -66,15 +66,15 @@ public:
     [[nodiscard]] EventId sendOf(EventId) const;
 
 private:
-    using Lane = Growing<std::uint32_t>; ///< the numbers of a node's events
+    using Lane = AppendOnlyArray<std::uint32_t>; ///< the numbers of a node's events
 
     [[nodiscard]] const Lane* find(NodeId) const;
     Lane& lane(NodeId);
 
     TracePtr m_trace;
     std::atomic<std::uint64_t> m_size{0};
-    Growing<std::atomic<std::uint32_t>> m_newestEffect; ///< by cause - 1; 0: none
-    Growing<std::uint32_t> m_olderEffect; ///< by effect - 1: the previous effect of the same cause
+    AppendOnlyArray<std::atomic<std::uint32_t>> m_newestEffect; ///< by cause - 1; 0: none
+    AppendOnlyArray<std::uint32_t> m_olderEffect; ///< by effect - 1: the previous effect of the same cause
     mutable std::shared_mutex m_lanesMutex;
     std::map<NodeId, std::unique_ptr<Lane>> m_lanes;
     std::array<Lane*, 64> m_nearLanes{}; ///< the writing thread's cache for small node numbers

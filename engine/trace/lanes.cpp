@@ -11,7 +11,7 @@ LaneTrack::LaneTrack()
 {
 }
 
-std::uint64_t LaneTrack::after(EventId event) const
+std::uint64_t LaneTrack::firstIndexAfter(EventId event) const
 {
     std::uint64_t low = 0;
     std::uint64_t high = size();
@@ -44,7 +44,7 @@ void LaneTrack::append(const LaneChange& change)
 
 void LaneTrack::copy(const LaneTrack& from, EventId last)
 {
-    const auto end = from.after(last);
+    const auto end = from.firstIndexAfter(last);
     for (std::uint64_t i = 0; i < end; ++i) {
         append(from[i]);
     }
@@ -83,7 +83,7 @@ void LaneRecorder::put(const LaneChange& change)
     }
 }
 
-void LaneRecorder::stepped(EventId event, NodeId node, const describe::Value& role,
+void LaneRecorder::recordStep(EventId event, NodeId node, const describe::Value& role,
                            const describe::Value& epoch)
 {
     const auto known = m_newest.find(node);
@@ -108,12 +108,12 @@ void LaneRecorder::stepped(EventId event, NodeId node, const describe::Value& ro
     put(change);
 }
 
-void LaneRecorder::removed(EventId event, NodeId node)
+void LaneRecorder::recordRemoval(EventId event, NodeId node)
 {
     put({event, node, Life::NotStarted});
 }
 
-void LaneRecorder::lived(EventId event, NodeId node, Kind kind)
+void LaneRecorder::recordLifeChange(EventId event, NodeId node, Kind kind)
 {
     const auto known = m_newest.find(node);
     auto change = known != m_newest.end() ? known->second : LaneChange{};

@@ -54,7 +54,7 @@ public:
     }
 
     /// The first index whose event is after `event`.
-    [[nodiscard]] std::uint64_t after(EventId event) const;
+    [[nodiscard]] std::uint64_t firstIndexAfter(EventId event) const;
 
     /// Events must not decrease. Changes beyond mostChanges are dropped.
     void append(const LaneChange& change);
@@ -89,14 +89,14 @@ public:
     [[nodiscard]] const std::string& epochField() const { return m_epochField; }
 
     /// Call this after a step of the node. Values that do not exist change nothing.
-    void stepped(EventId event, NodeId node, const describe::Value& role,
+    void recordStep(EventId event, NodeId node, const describe::Value& role,
                  const describe::Value& epoch);
 
     /// Call this after Start, Crash, Restart, Pause and Resume; other kinds change nothing.
-    void lived(EventId event, NodeId node, Kind kind);
+    void recordLifeChange(EventId event, NodeId node, Kind kind);
 
     /// Call this after the note of a removal, also if the node has no lane yet.
-    void removed(EventId event, NodeId node);
+    void recordRemoval(EventId event, NodeId node);
 
 private:
     void put(const LaneChange& change);

@@ -30,7 +30,7 @@ bool carriesLogged(const describe::Shape& shape)
         && shape.fields.back().shape->name == describe::shapeOf<Logged>()->name;
 }
 
-std::optional<Logged> loggedOf(const Event& event)
+std::optional<Logged> logSourceOf(const Event& event)
 {
     if (!event.payload || !carriesLogged(*event.payload->shape())) {
         return std::nullopt;
@@ -57,7 +57,7 @@ bool isInferred(const Trace& trace, EventId id)
         // The shape says it, because a picture asks this of each arrow in each frame.
         return event.payload->shape()->fields.back().shape->tone == inferredTone;
     }
-    const auto logged = loggedOf(event);
+    const auto logged = logSourceOf(event);
     return logged && logged->inferred;
 }
 
@@ -75,7 +75,7 @@ node::PayloadPtr reportPayload(const std::string& text, const ImportReport& repo
         .value();
 }
 
-std::optional<ImportReport> reportOf(const Trace& trace)
+std::optional<ImportReport> importReportOf(const Trace& trace)
 {
     if (!capabilitiesOf(trace.about()).readsLines || trace.size() == 0
         || !trace[EventId(1)].payload) {

@@ -35,7 +35,7 @@ constexpr describe::Tone inferredTone = describe::Tone::Busy;
 bool carriesLogged(const describe::Shape&);
 
 /// Nothing for events that no file gave.
-std::optional<Logged> loggedOf(const Event&);
+std::optional<Logged> logSourceOf(const Event&);
 
 /// Whether the link from this event's cause to it is a guess; for a Send or a Deliver, whether the
 /// message's arrow is.
@@ -89,6 +89,6 @@ constexpr std::string_view importedFamily = "Imported";
 node::PayloadPtr reportPayload(const std::string& text, const ImportReport&);
 
 /// Nothing if the run was not imported. It is decoded at each call.
-std::optional<ImportReport> reportOf(const Trace&);
+std::optional<ImportReport> importReportOf(const Trace&);
 
 } // namespace lightcone::trace

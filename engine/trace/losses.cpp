@@ -5,22 +5,22 @@
 
 namespace lightcone::trace {
 
-void Losses::assign(std::vector<Loss> losses)
+void WriteLosses::assign(std::vector<WriteLoss> losses)
 {
     const std::lock_guard lock(m_mutex);
     m_all = std::move(losses);
 }
 
-std::vector<Loss> Losses::upTo(EventId last) const
+std::vector<WriteLoss> WriteLosses::upTo(EventId last) const
 {
     const std::lock_guard lock(m_mutex);
-    std::vector<Loss> found;
+    std::vector<WriteLoss> found;
     std::ranges::copy_if(m_all, std::back_inserter(found),
-                         [&](const Loss& each) { return each.at && each.at <= last; });
+                         [&](const WriteLoss& each) { return each.at && each.at <= last; });
     return found;
 }
 
-Bytes Losses::encode(EventId last) const
+Bytes WriteLosses::encode(EventId last) const
 {
     Bytes bytes;
     ByteWriter writer(bytes);
@@ -36,13 +36,13 @@ Bytes Losses::encode(EventId last) const
     return bytes;
 }
 
-bool Losses::decode(BytesView bytes)
+bool WriteLosses::decode(BytesView bytes)
 {
     constexpr std::size_t maximum = 1 << 16;
     ByteReader reader(bytes);
-    std::vector<Loss> losses;
+    std::vector<WriteLoss> losses;
     while (reader.ok() && !reader.atEnd() && losses.size() < maximum) {
-        Loss loss{EventId(reader.varint()), std::string(reader.text())};
+        WriteLoss loss{EventId(reader.varint()), std::string(reader.text())};
         loss.writes.resize(reader.count(2));
         for (auto& write : loss.writes) {
             write = {NodeId(static_cast<std::uint32_t>(reader.varint())),

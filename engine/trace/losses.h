@@ -10,23 +10,23 @@
 namespace lightcone::trace {
 
 /// Writes that are gone, although their clients were told that they are done.
-struct Loss
+struct WriteLoss
 {
     EventId at{}; ///< the step that made it final
     std::string text{}; ///< the sentence that `run` reports
     std::vector<RequestId> writes{}; ///< with the ids that the nodes know; empty: not known
 
-    friend bool operator==(const Loss&, const Loss&) = default;
+    friend bool operator==(const WriteLoss&, const WriteLoss&) = default;
 };
 
 /// What the invariants of a run know of lost writes. It stands beside the events, and the trace's
 /// hash leaves it out. Thread-safe.
-class Losses
+class WriteLosses
 {
 public:
     /// Replaces all, because a later step can bring a write back.
-    void assign(std::vector<Loss>);
-    [[nodiscard]] std::vector<Loss> upTo(EventId last) const;
+    void assign(std::vector<WriteLoss>);
+    [[nodiscard]] std::vector<WriteLoss> upTo(EventId last) const;
 
     /// No bytes if there are none.
     [[nodiscard]] Bytes encode(EventId last) const;
@@ -36,7 +36,7 @@ public:
 
 private:
     mutable std::mutex m_mutex;
-    std::vector<Loss> m_all;
+    std::vector<WriteLoss> m_all;
 };
 
 } // namespace lightcone::trace

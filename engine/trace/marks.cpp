@@ -5,13 +5,13 @@
 
 namespace lightcone::trace {
 
-Marks::Marks()
+MarkLog::MarkLog()
 {
     m_names.push({});
     m_groups.push({});
 }
 
-std::uint8_t Marks::numberOf(std::string_view word)
+std::uint8_t MarkLog::numberOf(std::string_view word)
 {
     if (word.empty()) {
         return 0;
@@ -22,20 +22,20 @@ std::uint8_t Marks::numberOf(std::string_view word)
     if (recent.first == word) {
         return recent.second;
     }
-    auto known = m_wordNumbers.find(word);
-    if (known == m_wordNumbers.end()) {
+    auto known = m_nameNumbers.find(word);
+    if (known == m_nameNumbers.end()) {
         const auto number = m_names.size();
         if (number == maxNames) {
             return 0;
         }
         m_names.push(std::string(word));
-        known = m_wordNumbers.emplace(m_names[number], static_cast<std::uint8_t>(number)).first;
+        known = m_nameNumbers.emplace(m_names[number], static_cast<std::uint8_t>(number)).first;
     }
     recent = *known;
     return recent.second;
 }
 
-std::uint32_t Marks::numberOf(std::span<const NodeId> peers)
+std::uint32_t MarkLog::numberOf(std::span<const NodeId> peers)
 {
     if (peers.empty()) {
         return 0;
@@ -61,7 +61,7 @@ std::uint32_t Marks::numberOf(std::span<const NodeId> peers)
     return recent;
 }
 
-void Marks::push(const Entry& entry)
+void MarkLog::push(const Entry& entry)
 {
     const auto count = size();
     if (count < maxCount && entry.step > 0 && (count == 0 || m_entries[count - 1].step <= entry.step)) {
@@ -69,7 +69,7 @@ void Marks::push(const Entry& entry)
     }
 }
 
-void Marks::add(const node::Mark& mark)
+void MarkLog::add(const node::Mark& mark)
 {
     const bool isSilence = mark.kind == node::MarkKind::Misses;
     push({mark.subject.number,
@@ -79,7 +79,7 @@ void Marks::add(const node::Mark& mark)
           numberOf(mark.other.name), numberOf(mark.what), mark.kind});
 }
 
-void Marks::copy(const Marks& from, EventId last)
+void MarkLog::copy(const MarkLog& from, EventId last)
 {
     m_rules.copy(from.m_rules, last);
     const auto count = from.size();
@@ -94,7 +94,7 @@ void Marks::copy(const Marks& from, EventId last)
     }
 }
 
-Bytes Marks::encoded(std::uint64_t first, std::uint64_t end) const
+Bytes MarkLog::encoded(std::uint64_t first, std::uint64_t end) const
 {
     std::uint8_t words = 0;
     for (auto i = first; i < end; ++i) {
@@ -127,7 +127,7 @@ Bytes Marks::encoded(std::uint64_t first, std::uint64_t end) const
     return bytes;
 }
 
-void Marks::encode(EventId last, const std::function<void(BytesView)>& block) const
+void MarkLog::encode(EventId last, const std::function<void(BytesView)>& block) const
 {
     constexpr std::uint64_t inBlock = 1 << 16;
     auto count = size();
@@ -139,7 +139,7 @@ void Marks::encode(EventId last, const std::function<void(BytesView)>& block) co
     }
 }
 
-bool Marks::decode(BytesView bytes)
+bool MarkLog::decode(BytesView bytes)
 {
     constexpr std::size_t maxPeers = 1024;
     ByteReader reader(bytes);

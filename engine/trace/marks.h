@@ -15,7 +15,7 @@ namespace lightcone::trace {
 
 /// What steps waited for and believed: see node::Marker. Marks stand beside the events, and the
 /// trace's hash leaves them out. One thread adds; any thread may read at the same time.
-class Marks final : public node::MarkSink
+class MarkLog final : public node::MarkSink
 {
 public:
     /// A node::Mark with numbers for its words and peers. The number 0 is the empty one.
@@ -32,10 +32,10 @@ public:
         node::MarkKind kind = node::MarkKind::Ends;
     };
 
-    Marks();
+    MarkLog();
 
     /// The marks that follow are of this step. Steps must not decrease.
-    Marks& at(EventId step)
+    MarkLog& forStep(EventId step)
     {
         m_step = step;
         return *this;
@@ -53,14 +53,14 @@ public:
     /// In the order of their steps.
     [[nodiscard]] std::uint64_t size() const { return m_entries.size(); }
     [[nodiscard]] const Entry& operator[](std::uint64_t index) const { return m_entries[index]; }
-    [[nodiscard]] const std::string& word(std::uint8_t number) const { return m_names[number]; }
+    [[nodiscard]] const std::string& nameAt(std::uint8_t number) const { return m_names[number]; }
     [[nodiscard]] const std::vector<NodeId>& peersOf(const Entry& entry) const
     {
         return m_groups[entry.peers];
     }
 
     /// Copies the marks of `from` up to and including `last` to this empty list.
-    void copy(const Marks& from, EventId last);
+    void copy(const MarkLog& from, EventId last);
 
     /// Gives the marks up to and including `last` in blocks, each of which can be decoded alone.
     void encode(EventId last, const std::function<void(BytesView)>& block) const;
@@ -79,14 +79,14 @@ private:
     std::uint32_t numberOf(std::span<const NodeId> peers);
     [[nodiscard]] Bytes encoded(std::uint64_t first, std::uint64_t end) const;
 
-    Growing<Entry> m_entries;
-    Growing<std::string> m_names;
-    Growing<std::vector<NodeId>> m_groups;
+    AppendOnlyArray<Entry> m_entries;
+    AppendOnlyArray<std::string> m_names;
+    AppendOnlyArray<std::vector<NodeId>> m_groups;
     RuleMarks m_rules;
 
     // For the adding thread. The arrays remember recent answers of the maps, by a hash.
     EventId m_step{};
-    std::map<std::string_view, std::uint8_t> m_wordNumbers;
+    std::map<std::string_view, std::uint8_t> m_nameNumbers;
     std::map<std::vector<NodeId>, std::uint32_t> m_groupNumbers;
     std::array<std::pair<std::string_view, std::uint8_t>, 128> m_recentNames{};
     std::array<std::uint32_t, 128> m_recentGroups{};

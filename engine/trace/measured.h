@@ -11,11 +11,11 @@
 namespace lightcone::trace {
 
 /// The detail of a Pause that nobody has injected: the node found afterwards that it had not run.
-constexpr std::uint8_t standstill = 1;
+constexpr std::uint8_t measuredPause = 1;
 
-constexpr bool isStandstill(const Event& event)
+constexpr bool isMeasuredPause(const Event& event)
 {
-    return event.kind == Kind::Pause && event.detail == standstill;
+    return event.kind == Kind::Pause && event.detail == measuredPause;
 }
 
 constexpr std::string_view agePrefix = "began this request ";

@@ -12,13 +12,13 @@ constexpr std::string_view utilisationSubject = "machine.busy";
 
 /// Leaves out what only a damaged file has.
 template <class Take>
-void forEachQueueMark(const Marks& marks, EventId event, std::string_view subject, Take take)
+void forEachQueueMark(const MarkLog& marks, EventId event, std::string_view subject, Take take)
 {
     for (auto i = firstMarkOfEvent(marks, event); i < marks.size() && marks[i].step == event.value;
          ++i) {
         const auto& mark = marks[i];
         const Instant from{Duration(static_cast<Duration::rep>(mark.subject))};
-        if (marks.word(mark.subjectName) == subject && from >= Instant{} && mark.needed > 0
+        if (marks.nameAt(mark.subjectName) == subject && from >= Instant{} && mark.needed > 0
             && mark.needed <= static_cast<std::uint16_t>(Resource::Link)) {
             take(static_cast<Resource>(mark.needed), from, mark);
         }
@@ -50,14 +50,14 @@ void markUtilisation(node::MarkSink& marks, const Utilisation& busy)
                .needed = static_cast<std::size_t>(busy.resource)});
 }
 
-bool isQueueMark(const Marks& marks, const Marks::Entry& mark)
+bool isQueueMark(const MarkLog& marks, const MarkLog::Entry& mark)
 {
     return mark.kind == node::MarkKind::Works
-        && (marks.word(mark.subjectName) == queueWaitSubject
-            || marks.word(mark.subjectName) == utilisationSubject);
+        && (marks.nameAt(mark.subjectName) == queueWaitSubject
+            || marks.nameAt(mark.subjectName) == utilisationSubject);
 }
 
-std::uint64_t firstMarkOfEvent(const Marks& marks, EventId event)
+std::uint64_t firstMarkOfEvent(const MarkLog& marks, EventId event)
 {
     std::uint64_t first = 0;
     for (auto end = marks.size(); first < end;) {
@@ -76,7 +76,7 @@ std::vector<QueueWait> queueWaitsOf(const Trace& trace, EventId event)
     std::vector<QueueWait> waits;
     forEachQueueMark(
         trace.marks(), event, queueWaitSubject,
-        [&](Resource resource, Instant from, const Marks::Entry& mark) {
+        [&](Resource resource, Instant from, const MarkLog::Entry& mark) {
             const auto length = std::min(mark.other, storedNanoseconds(Instant::max() - from));
             waits.push_back({resource, from, from + Duration(static_cast<Duration::rep>(length))});
         });
@@ -92,7 +92,7 @@ std::vector<Utilisation> utilisationAt(const Trace& trace, EventId event)
     const EventId first(eventAt(trace, end - Duration(1)).value + 1);
     std::vector<Utilisation> all;
     forEachQueueMark(trace.marks(), first, utilisationSubject,
-                     [&](Resource resource, Instant from, const Marks::Entry& mark) {
+                     [&](Resource resource, Instant from, const MarkLog::Entry& mark) {
                          const auto& ends = trace.marks().peersOf(mark);
                          if (ends.size() == 2 && from < end && mark.other <= 100) {
                              all.push_back({resource, ends[0], ends[1], from,

@@ -55,10 +55,10 @@ void markQueueWait(node::MarkSink&, const QueueWait&);
 void markUtilisation(node::MarkSink&, const Utilisation&);
 
 /// Whether one of these two functions has made it.
-bool isQueueMark(const Marks&, const Marks::Entry&);
+bool isQueueMark(const MarkLog&, const MarkLog::Entry&);
 
 /// The index of the first mark of this event, or of a later one.
-std::uint64_t firstMarkOfEvent(const Marks&, EventId);
+std::uint64_t firstMarkOfEvent(const MarkLog&, EventId);
 
 /// A Deliver or Timer has the waits that are over, in order. The Send of a request or reply has
 /// the expected ones, because its client may give up before it is delivered.

@@ -4,7 +4,7 @@
 
 namespace lightcone::trace {
 
-void Reasons::add(EventId step, const node::Reason& reason)
+void RefusalReasons::add(EventId step, const node::Reason& reason)
 {
     const auto count = m_entries.size();
     if (count == maxCount || (count > 0 && m_entries[count - 1].step >= step)) {
@@ -22,7 +22,7 @@ void Reasons::add(EventId step, const node::Reason& reason)
     m_entries.push({step, known->second, reason.kind});
 }
 
-std::uint64_t Reasons::before(EventId step) const
+std::uint64_t RefusalReasons::countBefore(EventId step) const
 {
     std::uint64_t low = 0;
     std::uint64_t high = m_entries.size();
@@ -37,29 +37,29 @@ std::uint64_t Reasons::before(EventId step) const
     return low;
 }
 
-std::optional<node::Reason> Reasons::of(EventId step) const
+std::optional<node::Reason> RefusalReasons::find(EventId step) const
 {
-    const auto place = before(step);
+    const auto place = countBefore(step);
     if (place == m_entries.size() || m_entries[place].step != step) {
         return std::nullopt;
     }
     return node::Reason{m_entries[place].kind, m_texts[m_entries[place].text]};
 }
 
-void Reasons::copy(const Reasons& from, EventId last)
+void RefusalReasons::copy(const RefusalReasons& from, EventId last)
 {
-    const auto count = from.before(EventId(last.value + 1));
+    const auto count = from.countBefore(EventId(last.value + 1));
     for (std::uint64_t i = 0; i < count; ++i) {
         const auto& entry = from.m_entries[i];
         add(entry.step, {entry.kind, from.m_texts[entry.text]});
     }
 }
 
-Bytes Reasons::encode(EventId last) const
+Bytes RefusalReasons::encode(EventId last) const
 {
     Bytes bytes;
     ByteWriter writer(bytes);
-    const auto count = before(EventId(last.value + 1));
+    const auto count = countBefore(EventId(last.value + 1));
     EventId previous;
     for (std::uint64_t i = 0; i < count; ++i) {
         const auto& entry = m_entries[i];
@@ -71,7 +71,7 @@ Bytes Reasons::encode(EventId last) const
     return bytes;
 }
 
-bool Reasons::decode(BytesView bytes)
+bool RefusalReasons::decode(BytesView bytes)
 {
     ByteReader reader(bytes);
     std::uint64_t step = 0;

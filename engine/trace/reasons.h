@@ -15,16 +15,16 @@ namespace lightcone::trace {
 
 /// Why steps refused or ignored something. Reasons stand beside the events: they have no number,
 /// and the trace's hash leaves them out. One thread adds; any thread may read at the same time.
-class Reasons
+class RefusalReasons
 {
 public:
     /// Steps must increase: a step keeps its first reason. Reasons past the limits are dropped.
     void add(EventId step, const node::Reason&);
 
-    [[nodiscard]] std::optional<node::Reason> of(EventId step) const;
+    [[nodiscard]] std::optional<node::Reason> find(EventId step) const;
 
     /// Copies the reasons of `from` up to and including `last` to this empty list.
-    void copy(const Reasons& from, EventId last);
+    void copy(const RefusalReasons& from, EventId last);
 
     /// Those up to and including `last`; no bytes if there are none.
     [[nodiscard]] Bytes encode(EventId last) const;
@@ -44,10 +44,10 @@ private:
     };
 
     /// The number of entries before that step.
-    [[nodiscard]] std::uint64_t before(EventId step) const;
+    [[nodiscard]] std::uint64_t countBefore(EventId step) const;
 
-    Growing<Entry> m_entries;
-    Growing<std::string> m_texts;
+    AppendOnlyArray<Entry> m_entries;
+    AppendOnlyArray<std::string> m_texts;
     std::map<std::string_view, std::uint32_t> m_numbers; ///< of m_texts; for the adding thread
 };
 

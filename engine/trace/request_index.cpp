@@ -71,13 +71,13 @@ bool carries(const Event& event)
 
 constexpr std::size_t recentAnswers = 4096;
 
-bool followCauses(const Trace& trace, EventId id, RequestId request, const RecentAnswers* recent)
+bool followCauses(const Trace& trace, EventId id, RequestId request, const RequestMatchCache* recent)
 {
     Bytes bytes;
     std::vector<RequestId> found;
     for (; id; id = trace[id].cause) {
         if (recent != nullptr) {
-            const auto& known = recent->answers[id.value % recentAnswers];
+            const auto& known = recent->entries[id.value % recentAnswers];
             if (known.event == id && known.request == request) {
                 return known.holds;
             }
@@ -101,14 +101,14 @@ bool followCauses(const Trace& trace, EventId id, RequestId request, const Recen
 
 } // namespace
 
-bool wasMadeFor(const Trace& trace, EventId id, RequestId request, RecentAnswers* recent)
+bool belongsToRequest(const Trace& trace, EventId id, RequestId request, RequestMatchCache* recent)
 {
     if (recent == nullptr) {
         return followCauses(trace, id, request, nullptr);
     }
-    recent->answers.resize(recentAnswers);
+    recent->entries.resize(recentAnswers);
     const auto& event = trace[id];
-    const auto& cause = recent->answers[event.cause.value % recentAnswers];
+    const auto& cause = recent->entries[event.cause.value % recentAnswers];
     bool possible = true;
     if (!event.request && cause.event == event.cause && cause.request == request && !cause.holds) {
         // Then only its own payload can name the request. Searching is quicker than reading.
@@ -120,11 +120,11 @@ bool wasMadeFor(const Trace& trace, EventId id, RequestId request, RecentAnswers
             !recent->bytes.empty() && recent->bytes.find(describe::toBytes(request)) != Bytes::npos;
     }
     const bool holds = possible && followCauses(trace, id, request, recent);
-    recent->answers[id.value % recentAnswers] = {id, request, holds};
+    recent->entries[id.value % recentAnswers] = {id, request, holds};
     return holds;
 }
 
-void RequestIndex::grow(const Trace& trace, EventId last)
+void RequestIndex::readEvents(const Trace& trace, EventId last)
 {
     if (last <= size()) {
         return;
@@ -139,15 +139,15 @@ RequestIndex::Set RequestIndex::setOf(const Event& event)
     const auto inherited = event.cause ? m_sets[event.cause.value - 1] : Set{0};
     if (event.request) {
         m_found.assign(1, event.request);
-        return keep(inherited);
+        return internSet(inherited);
     }
     if (!passesOn(event.kind)) {
         return 0;
     }
-    return carries(event) ? carried(*event.payload, inherited) : inherited;
+    return carries(event) ? setInPayload(*event.payload, inherited) : inherited;
 }
 
-bool RequestIndex::mayHold(const node::Payload& payload)
+bool RequestIndex::mayContainRequests(const node::Payload& payload)
 {
     const auto* shape = &partOf(payload);
     const auto known = std::ranges::find(m_shapes, shape, &decltype(m_shapes)::value_type::first);
@@ -158,21 +158,21 @@ bool RequestIndex::mayHold(const node::Payload& payload)
     return m_shapes.back().second;
 }
 
-RequestIndex::Set RequestIndex::carried(const node::Payload& payload, Set inherited)
+RequestIndex::Set RequestIndex::setInPayload(const node::Payload& payload, Set inherited)
 {
-    if (!mayHold(payload)) {
+    if (!mayContainRequests(payload)) {
         return inherited;
     }
     findRequests(payload, m_bytes, m_found);
     if (m_found.empty()) {
         return inherited;
     }
-    return keep(inherited);
+    return internSet(inherited);
 }
 
 /// Interns the set in m_found and returns its index. Most sets equal the set of the event's cause
 /// or the newest set.
-RequestIndex::Set RequestIndex::keep(Set likely)
+RequestIndex::Set RequestIndex::internSet(Set likely)
 {
     const auto newest = static_cast<Set>(m_spans.size() - 1);
     for (const auto set : {likely, newest}) {
@@ -191,14 +191,14 @@ std::span<const RequestId> RequestIndex::requestsOf(Set set) const
     return std::span(m_ids).subspan(span.first, span.count);
 }
 
-std::span<const RequestId> RequestIndex::of(EventId id) const
+std::span<const RequestId> RequestIndex::requestsFor(EventId id) const
 {
     return id && id <= size() ? requestsOf(m_sets[id.value - 1]) : std::span<const RequestId>{};
 }
 
 bool RequestIndex::isFor(EventId id, RequestId request) const
 {
-    return std::ranges::binary_search(of(id), request);
+    return std::ranges::binary_search(requestsFor(id), request);
 }
 
 } // namespace lightcone::trace

@@ -12,15 +12,15 @@
 namespace lightcone::trace {
 
 /// The latest answers of wasMadeFor(). They save the walk through an event's causes.
-struct RecentAnswers
+struct RequestMatchCache
 {
-    struct Answer
+    struct Entry
     {
         EventId event{};
         RequestId request{};
         bool holds = false;
     };
-    std::vector<Answer> answers{}; ///< by the event's number, modulo the size
+    std::vector<Entry> entries{}; ///< by the event's number, modulo the size
     Bytes bytes{}; ///< room for an encoded payload
 };
 
@@ -30,7 +30,7 @@ struct RecentAnswers
 /// were sent together. If it names none, it was made for the same requests as its cause. So an
 /// acknowledgement belongs to the entries that it acknowledges. What a timer starts (heartbeats,
 /// elections) was made for nobody, unless it names a request.
-bool wasMadeFor(const Trace&, EventId, RequestId, RecentAnswers* = nullptr);
+bool belongsToRequest(const Trace&, EventId, RequestId, RequestMatchCache* = nullptr);
 
 /// Which requests each event was made for. For many events, it is faster than wasMadeFor().
 class RequestIndex
@@ -38,13 +38,13 @@ class RequestIndex
 public:
     /// Reads the events up to that one. Always pass the same trace, or one that begins with the
     /// same events.
-    void grow(const Trace&, EventId last);
+    void readEvents(const Trace&, EventId last);
 
     /// The newest event that was read.
     [[nodiscard]] EventId size() const { return EventId(m_sets.size()); }
 
     /// In order, without duplicates.
-    [[nodiscard]] std::span<const RequestId> of(EventId) const;
+    [[nodiscard]] std::span<const RequestId> requestsFor(EventId) const;
     [[nodiscard]] bool isFor(EventId, RequestId) const;
 
 private:
@@ -57,10 +57,10 @@ private:
     };
 
     [[nodiscard]] Set setOf(const Event&);
-    [[nodiscard]] Set carried(const node::Payload&, Set inherited);
-    [[nodiscard]] Set keep(Set likely);
+    [[nodiscard]] Set setInPayload(const node::Payload&, Set inherited);
+    [[nodiscard]] Set internSet(Set likely);
     [[nodiscard]] std::span<const RequestId> requestsOf(Set) const;
-    [[nodiscard]] bool mayHold(const node::Payload&);
+    [[nodiscard]] bool mayContainRequests(const node::Payload&);
 
     std::vector<Set> m_sets; ///< by event - 1
     std::vector<Span> m_spans{{}}; ///< the first one is empty

@@ -112,7 +112,7 @@ Bytes RuleMarks::bytesOf(std::uint64_t entry) const
     return bytes;
 }
 
-std::vector<AppliedRule> RuleMarks::of(EventId step) const
+std::vector<AppliedRule> RuleMarks::appliedAt(EventId step) const
 {
     std::vector<AppliedRule> applied;
     for (auto i = entriesUpTo(step.value - 1); i < size() && m_entries[i].step == step.value; ++i) {
@@ -153,7 +153,7 @@ std::uint64_t RuleMarks::count(std::string_view rule, EventId last) const
                             [&](std::uint64_t i) { return found->steps[i] <= last.value; });
 }
 
-EventId RuleMarks::use(std::string_view rule, std::uint64_t index) const
+EventId RuleMarks::nthStepOf(std::string_view rule, std::uint64_t index) const
 {
     const auto* found = find(rule);
     return found != nullptr && index < found->steps.size() ? EventId(found->steps[index])

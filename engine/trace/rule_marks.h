@@ -30,7 +30,7 @@ public:
     [[nodiscard]] std::uint64_t size() const { return m_entries.size(); }
 
     /// In the order in which the step marked them. A rule can repeat.
-    [[nodiscard]] std::vector<AppliedRule> of(EventId step) const;
+    [[nodiscard]] std::vector<AppliedRule> appliedAt(EventId step) const;
 
     /// The names of all rules that were marked.
     [[nodiscard]] std::vector<std::string_view> names() const;
@@ -39,7 +39,7 @@ public:
     [[nodiscard]] std::uint64_t count(std::string_view rule, EventId last) const;
 
     /// The step with that index, from 0, among those that followed the rule; none past the last.
-    [[nodiscard]] EventId use(std::string_view rule, std::uint64_t index) const;
+    [[nodiscard]] EventId nthStepOf(std::string_view rule, std::uint64_t index) const;
 
     /// Copies the marks of `from` up to and including `last` to this empty list.
     void copy(const RuleMarks& from, EventId last);
@@ -64,7 +64,7 @@ private:
     struct Rule
     {
         std::string name;
-        Growing<std::uint32_t> steps;
+        AppendOnlyArray<std::uint32_t> steps;
     };
 
     /// mostRules if there is no room for it.
@@ -75,11 +75,11 @@ private:
     [[nodiscard]] std::uint64_t entriesUpTo(std::uint64_t step) const;
     [[nodiscard]] Bytes bytesOf(std::uint64_t entry) const;
 
-    Growing<Entry> m_entries;
+    AppendOnlyArray<Entry> m_entries;
     /// For each mark: its rule; the number of values in two bits, and above them a bit for each
     /// that is a node; the values as zigzag varints.
-    Growing<std::uint8_t> m_bytes;
-    Growing<Rule> m_rules;
+    AppendOnlyArray<std::uint8_t> m_bytes;
+    AppendOnlyArray<Rule> m_rules;
 
     // For the adding thread. The array remembers recent answers of the map, by a hash.
     std::map<std::string_view, std::uint8_t> m_numbers;

@@ -28,7 +28,7 @@ std::optional<std::size_t> fieldThatShares(const Shape& state)
 
 } // namespace
 
-std::string shareIn(const describe::ShapePtr& state)
+std::string shareFieldPath(const describe::ShapePtr& state)
 {
     const auto field = state ? fieldThatShares(*state) : std::nullopt;
     if (!field) {

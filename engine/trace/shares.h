@@ -11,7 +11,7 @@ namespace lightcone::trace {
 
 /// The path to the nodes' shares in a state of that shape: a map from nodes to records with a field
 /// of Facet::Share, such as "backends.share". Empty if there is none.
-std::string shareIn(const describe::ShapePtr& state);
+std::string shareFieldPath(const describe::ShapePtr& state);
 
 /// Each node's share from 0 to 1, according to the states of running nodes; the mean if several
 /// report it. States whose shares are all zero are ignored.

@@ -17,10 +17,10 @@ namespace lightcone::trace {
 constexpr Duration silentAfter = std::chrono::seconds(2);
 
 /// The explorer's contact with a real node. Without it, the node keeps its last state and lane.
-enum class Contact : std::uint8_t { Heard, Closed, Silent };
+enum class ContactState : std::uint8_t { Connected, Closed, Silent };
 
 /// The reason of a change of contact in which no connection opens or closes.
-constexpr std::string_view sendsNothing = "it sends nothing";
+constexpr std::string_view silenceReason = "it sends nothing";
 constexpr std::string_view connectedAgainNote = "the explorer is connected again";
 constexpr std::string_view heardAgainNote = "the explorer hears it again";
 constexpr std::string_view silentNote = "the explorer hears nothing from it";
@@ -35,7 +35,7 @@ inline std::string contactNoteText(bool isHeard, std::string_view why)
     if (isHeard && why.starts_with(heardLatePrefix)) {
         return std::string(why);
     }
-    if (why == sendsNothing) {
+    if (why == silenceReason) {
         return std::string(isHeard ? heardAgainNote : silentNote);
     }
     return isHeard ? std::string(connectedAgainNote)
@@ -43,7 +43,7 @@ inline std::string contactNoteText(bool isHeard, std::string_view why)
 }
 
 /// Nothing for other events.
-inline std::optional<Contact> contactOf(const About& about, const Event& event)
+inline std::optional<ContactState> contactOf(const RunInfo& about, const Event& event)
 {
     // A node's own notes have a step as their cause.
     if (event.kind != Kind::Note || !event.node || event.cause || capabilitiesOf(about).seesStart) {
@@ -55,12 +55,12 @@ inline std::optional<Contact> contactOf(const About& about, const Event& event)
         if (why.ends_with(newMemberReason)) {
             return std::nullopt;
         }
-        return why.starts_with("silent for") ? Contact::Silent : Contact::Closed;
+        return why.starts_with("silent for") ? ContactState::Silent : ContactState::Closed;
     }
     if (text == connectedAgainNote || text == heardAgainNote || text.starts_with(heardLatePrefix)) {
-        return Contact::Heard;
+        return ContactState::Connected;
     }
-    return text == silentNote ? std::optional(Contact::Silent) : std::nullopt;
+    return text == silentNote ? std::optional(ContactState::Silent) : std::nullopt;
 }
 
 /// How a timeline draws the node from a change of contact on: as a polled member without an answer,
@@ -72,7 +72,7 @@ inline std::optional<LaneChange> laneAtContact(const Trace& trace, EventId id)
         return std::nullopt;
     }
     const auto& lanes = trace.lanes();
-    auto count = lanes.after(id);
+    auto count = lanes.firstIndexAfter(id);
     while (count > 0 && lanes[count - 1].node != trace[id].node) {
         --count;
     }
@@ -81,7 +81,7 @@ inline std::optional<LaneChange> laneAtContact(const Trace& trace, EventId id)
         return std::nullopt;
     }
     lane.event = id;
-    lane.life = contact == Contact::Heard ? lane.life : Life::Crashed;
+    lane.life = contact == ContactState::Connected ? lane.life : Life::Crashed;
     return lane;
 }
 
@@ -122,7 +122,7 @@ inline std::string pollGapText(std::string_view why)
     return std::string(why == noAddressReason ? "is not asked: " : "gives no answer: ").append(why);
 }
 
-inline bool isNotAsked(const Event& event)
+inline bool isUnpolledGap(const Event& event)
 {
     return event.kind == Kind::Gap && textOf(event).ends_with(noAddressReason);
 }
@@ -145,7 +145,7 @@ inline std::string addressNoteText(const SilentAddress& silent)
 }
 
 /// Nothing for other events.
-inline std::optional<SilentAddress> silentAddressOf(const About& about, const Event& event)
+inline std::optional<SilentAddress> silentAddressOf(const RunInfo& about, const Event& event)
 {
     if (event.kind != Kind::Note || event.node || capabilitiesOf(about).seesRequests) {
         return std::nullopt;

@@ -38,7 +38,7 @@ struct NodeState
 };
 
 /// A message under way.
-struct Flight
+struct InFlightMessage
 {
     EventId message; ///< its Send or Duplicate
     NodeId from;
@@ -65,7 +65,7 @@ struct ClusterState
     EventId event{};
     Instant now{};
     std::vector<NodeState> nodes{}; ///< members in the plan's order, then clients
-    std::vector<Flight> flights{}; ///< by due time, then number
+    std::vector<InFlightMessage> flights{}; ///< by due time, then number
     std::vector<LinkState> links{}; ///< only links that are cut or changed
     std::vector<std::string> rules{}; ///< as a scenario writes them
 

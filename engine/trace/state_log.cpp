@@ -22,7 +22,7 @@ std::optional<Life> lifeAfter(Kind kind)
     return std::nullopt;
 }
 
-void StateLog::part(EventId event, NodeId node, std::size_t part, Bytes bytes)
+void StateLog::recordStatePart(EventId event, NodeId node, std::size_t part, Bytes bytes)
 {
     const std::lock_guard lock(m_mutex);
     auto& parts = m_states[node];
@@ -36,26 +36,26 @@ void StateLog::forgetStates()
     m_states.clear();
 }
 
-void StateLog::life(EventId event, NodeId node, Life life)
+void StateLog::recordLife(EventId event, NodeId node, Life life)
 {
     const std::lock_guard lock(m_mutex);
     m_lives.emplace(event, std::pair(node, life));
 }
 
-void StateLog::flight(EventId event, EventId message, Instant due, bool held)
+void StateLog::recordFlight(EventId event, EventId message, Instant due, bool held)
 {
     const std::lock_guard lock(m_mutex);
     m_arrivals.emplace_back(event, Arrival{message, due, held});
 }
 
-void StateLog::link(EventId event, const LinkState& link)
+void StateLog::recordLink(EventId event, const LinkState& link)
 {
     const std::lock_guard lock(m_mutex);
     m_links[{link.from, link.to}].put(event, {link.cut, link.model});
     m_linkChanges.put(event, true);
 }
 
-void StateLog::network(EventId event, const std::vector<LinkState>& links,
+void StateLog::recordNetwork(EventId event, const std::vector<LinkState>& links,
                        std::vector<std::string> rules)
 {
     const std::lock_guard lock(m_mutex);
@@ -71,7 +71,7 @@ void StateLog::network(EventId event, const std::vector<LinkState>& links,
     m_rules.put(event, std::move(rules));
 }
 
-void StateLog::clients(EventId event, std::vector<NodeId> clients)
+void StateLog::recordClients(EventId event, std::vector<NodeId> clients)
 {
     const std::lock_guard lock(m_mutex);
     m_clients.put(event, std::move(clients));
@@ -105,7 +105,7 @@ LoggedStates::Message* LoggedStates::messageOf(EventId send) const
 }
 
 /// Reads the events up to that one; all of them if the ends of messages tell when those are due.
-void LoggedStates::index(EventId last) const
+void LoggedStates::indexUpTo(EventId last) const
 {
     last = m_log->m_complete ? EventId(m_trace->size()) : last;
     std::unique_lock lock(m_log->m_mutex);
@@ -172,9 +172,9 @@ describe::Value LoggedStates::describedAt(EventId event, NodeId node) const
     return member.described;
 }
 
-std::vector<Flight> LoggedStates::flightsAt(EventId event) const
+std::vector<InFlightMessage> LoggedStates::flightsAt(EventId event) const
 {
-    std::vector<Flight> flights;
+    std::vector<InFlightMessage> flights;
     const std::lock_guard lock(m_log->m_mutex);
     for (std::size_t i = 0; i < m_messages.size() && m_messages[i].send <= event; ++i) {
         auto [send, end, arrival] = m_messages[i];
@@ -199,7 +199,7 @@ std::vector<Flight> LoggedStates::flightsAt(EventId event) const
         flights.push_back({send, sent.node, sent.peer, static_cast<Channel>(sent.detail),
                            sent.payload, sent.request, sent.at, known.due, known.held});
     }
-    std::ranges::stable_sort(flights, {}, &Flight::due);
+    std::ranges::stable_sort(flights, {}, &InFlightMessage::due);
     return flights;
 }
 
@@ -219,7 +219,7 @@ ClusterState LoggedStates::at(EventId event) const
 {
     event = std::min(event, EventId(m_trace->size()));
     const std::lock_guard lock(m_mutex);
-    index(event);
+    indexUpTo(event);
     ClusterState state{event, event ? (*m_trace)[event].at : Instant{}};
     for (const auto& member : m_trace->about().members) {
         auto& node = state.nodes.emplace_back(conditionAt(event, member.id));
@@ -237,7 +237,7 @@ ClusterState LoggedStates::at(EventId event) const
     return state;
 }
 
-void LoggedStates::tellNode(EventId event, NodeId node, StateRecorder& recorder) const
+void LoggedStates::reportNode(EventId event, NodeId node, StateRecorder& recorder) const
 {
     std::unique_lock lock(m_mutex);
     const auto condition = conditionAt(event, node);
@@ -255,41 +255,41 @@ void LoggedStates::tellNode(EventId event, NodeId node, StateRecorder& recorder)
     recorder.recordNode(event, condition, hasState ? shape : nullptr, bytes);
 }
 
-void LoggedStates::tell(EventId first, EventId last, StateRecorder& recorder) const
+void LoggedStates::replayChanges(EventId first, EventId last, StateRecorder& recorder) const
 {
-    enum class What : std::uint8_t { Node, Arrival, Links };
+    enum class ChangeKind : std::uint8_t { Node, Arrival, Links };
     const EventId before(first.value - 1);
-    std::vector<std::tuple<EventId, What, std::size_t>> changes{{before, What::Links, 0}};
-    const auto add = [&](const auto& log, What what, std::size_t which) {
+    std::vector<std::tuple<EventId, ChangeKind, std::size_t>> changes{{before, ChangeKind::Links, 0}};
+    const auto add = [&](const auto& log, ChangeKind what, std::size_t which) {
         for (const auto& change : log.between(before, last)) {
             changes.emplace_back(change.first, what, which);
         }
     };
 
     std::unique_lock lock(m_mutex);
-    index(last);
-    const auto flights = m_log->m_complete ? std::vector<Flight>() : flightsAt(before);
+    indexUpTo(last);
+    const auto flights = m_log->m_complete ? std::vector<InFlightMessage>() : flightsAt(before);
     std::unique_lock logLock(m_log->m_mutex);
     for (const auto& member : m_trace->about().members) {
-        changes.emplace_back(before, What::Node, member.id.value);
-        add(m_members[member.id].lives, What::Node, member.id.value);
+        changes.emplace_back(before, ChangeKind::Node, member.id.value);
+        add(m_members[member.id].lives, ChangeKind::Node, member.id.value);
         if (const auto parts = m_log->m_states.find(member.id); parts != m_log->m_states.end()) {
             for (const auto& part : parts->second) {
-                add(part, What::Node, member.id.value);
+                add(part, ChangeKind::Node, member.id.value);
             }
         }
     }
-    add(m_log->m_linkChanges, What::Links, 0);
+    add(m_log->m_linkChanges, ChangeKind::Links, 0);
     std::vector<StateLog::Arrival> arrivals;
     for (const auto& flight : flights) {
-        changes.emplace_back(before, What::Arrival, arrivals.size());
+        changes.emplace_back(before, ChangeKind::Arrival, arrivals.size());
         arrivals.push_back({flight.message, flight.due, flight.held});
     }
     const auto& all = m_log->m_arrivals;
     for (auto each = std::ranges::upper_bound(all, before, {},
                                               &std::pair<EventId, StateLog::Arrival>::first);
          each != all.end() && each->first <= last; ++each) {
-        changes.emplace_back(each->first, What::Arrival, arrivals.size());
+        changes.emplace_back(each->first, ChangeKind::Arrival, arrivals.size());
         arrivals.push_back(each->second);
     }
     // A file cannot forget a client, so it gets only those that stay.
@@ -298,23 +298,23 @@ void LoggedStates::tell(EventId first, EventId last, StateRecorder& recorder) co
     logLock.unlock();
     lock.unlock();
     for (const auto client : clients) {
-        changes.emplace_back(before, What::Node, client.value);
+        changes.emplace_back(before, ChangeKind::Node, client.value);
     }
 
     std::ranges::sort(changes);
     changes.erase(std::unique(changes.begin(), changes.end()), changes.end());
     for (const auto& [event, what, which] : changes) {
         if (const NodeId node(static_cast<std::uint32_t>(which));
-            what == What::Node && isClient(node)) {
+            what == ChangeKind::Node && isClient(node)) {
             recorder.recordNode(event, {node, Life::Up}, nullptr, {});
-        } else if (what == What::Node) {
-            tellNode(event, node, recorder);
-        } else if (what == What::Arrival) {
+        } else if (what == ChangeKind::Node) {
+            reportNode(event, node, recorder);
+        } else if (what == ChangeKind::Arrival) {
             recorder.recordFlight(event, arrivals[which].message, arrivals[which].due,
                             arrivals[which].held);
         } else {
             recorder.recordLinks(event, linksAt(event));
-            recorder.rules(event, rules.at(event));
+            recorder.recordRules(event, rules.at(event));
         }
     }
 }

@@ -30,20 +30,20 @@ public:
     }
 
     /// A node's whole state; empty if it has none.
-    void state(EventId event, NodeId node, Bytes bytes) { part(event, node, 0, std::move(bytes)); }
+    void recordState(EventId event, NodeId node, Bytes bytes) { recordStatePart(event, node, 0, std::move(bytes)); }
 
     /// A state is its parts in a row, so one that changes field by field costs only what changes.
-    void part(EventId, NodeId, std::size_t part, Bytes);
+    void recordStatePart(EventId, NodeId, std::size_t part, Bytes);
     void forgetStates();
 
     /// A change of life that is no event of its own.
-    void life(EventId, NodeId, Life);
-    void flight(EventId, EventId message, Instant due, bool held);
-    void link(EventId, const LinkState&);
+    void recordLife(EventId, NodeId, Life);
+    void recordFlight(EventId, EventId message, Instant due, bool held);
+    void recordLink(EventId, const LinkState&);
 
     /// Replaces all links and rules.
-    void network(EventId, const std::vector<LinkState>&, std::vector<std::string> rules);
-    void clients(EventId, std::vector<NodeId>);
+    void recordNetwork(EventId, const std::vector<LinkState>&, std::vector<std::string> rules);
+    void recordClients(EventId, std::vector<NodeId>);
 
     /// The whole run is known: no client is replaced, and a message without an end never arrives.
     void setComplete() { m_complete = true; }
@@ -81,7 +81,7 @@ public:
     LoggedStates(TracePtr, std::shared_ptr<const StateLog>);
 
     [[nodiscard]] ClusterState at(EventId) const override;
-    void tell(EventId first, EventId last, StateRecorder&) const override;
+    void replayChanges(EventId first, EventId last, StateRecorder&) const override;
 
     [[nodiscard]] std::vector<LinkState> linksAt(EventId) const;
     [[nodiscard]] const TracePtr& trace() const { return m_trace; }
@@ -104,18 +104,18 @@ private:
     };
 
     /// Of consecutive messages, so that those that have all ended are skipped together.
-    struct Block
+    struct MessageBlock
     {
         std::uint32_t open = 0;
         EventId lastEnd{};
     };
 
-    void index(EventId last) const;
+    void indexUpTo(EventId last) const;
     [[nodiscard]] Message* messageOf(EventId send) const;
     [[nodiscard]] NodeState conditionAt(EventId, NodeId) const;
     [[nodiscard]] describe::Value describedAt(EventId, NodeId) const;
-    [[nodiscard]] std::vector<Flight> flightsAt(EventId) const;
-    void tellNode(EventId, NodeId, StateRecorder&) const;
+    [[nodiscard]] std::vector<InFlightMessage> flightsAt(EventId) const;
+    void reportNode(EventId, NodeId, StateRecorder&) const;
 
     TracePtr m_trace;
     std::shared_ptr<const StateLog> m_log;
@@ -125,7 +125,7 @@ private:
     mutable EventId m_indexed{};
     mutable std::map<NodeId, Member> m_members;
     mutable std::vector<Message> m_messages;
-    mutable std::vector<Block> m_blocks;
+    mutable std::vector<MessageBlock> m_blocks;
     mutable std::vector<std::size_t>
         m_earlierArrivals; ///< for each, the one before it of its message
 };

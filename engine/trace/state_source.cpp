@@ -37,13 +37,13 @@ private:
 
 } // namespace
 
-void StateRecorder::patched(EventId id, const NodeState& condition, const describe::ShapePtr& shape,
+void StateRecorder::recordPatch(EventId id, const NodeState& condition, const describe::ShapePtr& shape,
                             BytesView state, describe::Pieces)
 {
     recordNode(id, condition, shape, state);
 }
 
-void StateRecorder::machine(EventId id, const NodeState& condition, const describe::ShapePtr& shape,
+void StateRecorder::recordMachine(EventId id, const NodeState& condition, const describe::ShapePtr& shape,
                             describe::Object state)
 {
     Bytes bytes;
@@ -52,7 +52,7 @@ void StateRecorder::machine(EventId id, const NodeState& condition, const descri
     recordNode(id, condition, shape, bytes);
 }
 
-void StateRecorder::cluster(const ClusterState& state)
+void StateRecorder::recordCluster(const ClusterState& state)
 {
     Bytes bytes;
     for (const auto& each : state.nodes) {
@@ -66,7 +66,7 @@ void StateRecorder::cluster(const ClusterState& state)
         recordFlight(state.event, each.message, each.due, each.held);
     }
     recordLinks(state.event, state.links);
-    rules(state.event, state.rules);
+    recordRules(state.event, state.rules);
 }
 
 void StateSource::visit(std::span<const EventId> events,
@@ -87,10 +87,10 @@ void StateSource::visitFields(std::span<const EventId> events,
     });
 }
 
-void StateSource::tell(EventId first, EventId last, StateRecorder& recorder) const
+void StateSource::replayChanges(EventId first, EventId last, StateRecorder& recorder) const
 {
     for (auto number = first.value - 1; number <= last.value; ++number) {
-        recorder.cluster(at(EventId(number)));
+        recorder.recordCluster(at(EventId(number)));
     }
 }
 

@@ -33,22 +33,22 @@ public:
     virtual void recordNode(EventId, const NodeState&, const describe::ShapePtr&, BytesView state) = 0;
 
     /// Like node(), for a source that knows how the state follows from the node's previous one.
-    virtual void patched(EventId, const NodeState&, const describe::ShapePtr&, BytesView state,
+    virtual void recordPatch(EventId, const NodeState&, const describe::ShapePtr&, BytesView state,
                          describe::Pieces);
 
     /// Like node(), for a source that has the state machine itself. A recorder can then read only
     /// what it needs.
-    virtual void machine(EventId, const NodeState&, const describe::ShapePtr&, describe::Object);
+    virtual void recordMachine(EventId, const NodeState&, const describe::ShapePtr&, describe::Object);
 
     /// When a message under way is expected to arrive, and whether it is held. Without a call, a
     /// message arrives when the trace says so.
     virtual void recordFlight(EventId, EventId message, Instant due, bool held) = 0;
 
     virtual void recordLinks(EventId, const std::vector<LinkState>&) = 0;
-    virtual void rules(EventId, const std::vector<std::string>&) = 0;
+    virtual void recordRules(EventId, const std::vector<std::string>&) = 0;
 
     /// Reports the complete, described state: simple, but slow for large states.
-    void cluster(const ClusterState&);
+    void recordCluster(const ClusterState&);
 };
 
 /// The members' states at one moment. Only the requested fields are converted to described values.
@@ -93,7 +93,7 @@ public:
 
     /// Reports all changes from first to last in order, starting with the situation right after the
     /// event before `first`. By default it asks for each event; implementations can be faster.
-    virtual void tell(EventId first, EventId last, StateRecorder&) const;
+    virtual void replayChanges(EventId first, EventId last, StateRecorder&) const;
 };
 
 } // namespace lightcone::trace

@@ -43,13 +43,13 @@ std::string_view toText(Symptom::Level level)
     return symptomLabels.at(static_cast<std::size_t>(level));
 }
 
-NodeId memberNamed(const About& about, std::string_view name)
+NodeId memberNamed(const RunInfo& about, std::string_view name)
 {
     const auto found = std::ranges::find(about.members, name, &node::Member::name);
     return found != about.members.end() ? found->id : NodeId{};
 }
 
-std::vector<LinkState> withLostConnections(std::vector<LinkState> links, const About& about,
+std::vector<LinkState> withLostConnections(std::vector<LinkState> links, const RunInfo& about,
                                            const std::vector<Symptom>& symptoms)
 {
     const auto ends = [](const LinkState& link) { return std::pair(link.from, link.to); };
@@ -68,7 +68,7 @@ std::string SymptomNote::text() const
     auto identity = fmt::format("{} {} {}", symptom.name, symptom.node, symptom.peer);
     identity.erase(identity.find_last_not_of(' ') + 1);
     return fmt::format("{}: {} [{}]",
-                       status == Status::Lasts
+                       status == Status::Active
                            ? toText(symptom.level)
                            : symptomLabels.at(lastSymptomLevel + static_cast<std::size_t>(status)),
                        symptom.text, identity);
@@ -77,11 +77,11 @@ std::string SymptomNote::text() const
 void SymptomNote::applyTo(std::vector<Symptom>& lasting) const
 {
     const auto same = sameSymptomIn(lasting, symptom);
-    if (same != lasting.end() && status == Status::Lasts) {
+    if (same != lasting.end() && status == Status::Active) {
         *same = symptom;
     } else if (same != lasting.end()) {
         lasting.erase(same);
-    } else if (status == Status::Lasts && lasting.size() < 2 * maxSymptoms) {
+    } else if (status == Status::Active && lasting.size() < 2 * maxSymptoms) {
         lasting.push_back(symptom);
     }
 }
@@ -107,7 +107,7 @@ std::optional<SymptomNote> symptomNoteIn(std::string_view text)
     return note;
 }
 
-std::optional<SymptomNote> symptomNoteOf(const About& about, const Event& event)
+std::optional<SymptomNote> symptomNoteOf(const RunInfo& about, const Event& event)
 {
     return event.kind == Kind::Note && !event.node && !capabilitiesOf(about).seesStart
         ? symptomNoteIn(textOf(event))
@@ -135,7 +135,7 @@ std::vector<std::string> SymptomLog::update(std::vector<Symptom> found, bool any
         if (!has(found, each) && !has(m_previous, each)) {
             const bool isSeen = anyAnswers && !has(found, {unreachedSymptom, each.node})
                 && !has(found, {unreachedSymptom, each.peer});
-            note({each, isSeen ? SymptomNote::Status::Over : SymptomNote::Status::Unseen});
+            note({each, isSeen ? SymptomNote::Status::Resolved : SymptomNote::Status::Unseen});
         }
     }
     for (const auto& each : found) {

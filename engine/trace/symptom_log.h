@@ -29,21 +29,21 @@ constexpr std::size_t maxSymptoms = 256;
 std::string_view toText(Symptom::Level);
 
 /// None if no member has that name.
-NodeId memberNamed(const About&, std::string_view name);
+NodeId memberNamed(const RunInfo&, std::string_view name);
 
 /// Marks each lost connection as a cut.
-std::vector<LinkState> withLostConnections(std::vector<LinkState>, const About&,
+std::vector<LinkState> withLostConnections(std::vector<LinkState>, const RunInfo&,
                                            const std::vector<Symptom>&);
 
 struct SymptomNote
 {
     enum class Status : std::uint8_t {
-        Lasts,
-        Over,
+        Active,
+        Resolved,
         Unseen, ///< the node that would know does not answer
     };
     Symptom symptom{};
-    Status status = Status::Lasts;
+    Status status = Status::Active;
 
     /// "alarm: n1 has no connection to n2 [disconnected n1 n2]"
     [[nodiscard]] std::string text() const;
@@ -54,7 +54,7 @@ struct SymptomNote
 
 // Nothing for other texts and events.
 std::optional<SymptomNote> symptomNoteIn(std::string_view text);
-std::optional<SymptomNote> symptomNoteOf(const About&, const Event&);
+std::optional<SymptomNote> symptomNoteOf(const RunInfo&, const Event&);
 
 /// Turns what successive polls find into notes. Members are not asked at the same moment, so a
 /// symptom begins or ends only when two polls in a row agree. It reads no clock.

@@ -49,12 +49,12 @@ std::string toIso(TimeOfDay time)
                        clock.subseconds().count());
 }
 
-std::string beginningNote(TimeOfDay time)
+std::string startTimeNote(TimeOfDay time)
 {
     return std::string(beginsAt) + toIso(time);
 }
 
-std::optional<TimeOfDay> beginningOf(const Trace& trace)
+std::optional<TimeOfDay> startTimeOf(const Trace& trace)
 {
     for (std::uint64_t number = 1; number <= std::min(trace.size(), latestBeginning); ++number) {
         const auto& event = trace[EventId(number)];

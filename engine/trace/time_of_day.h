@@ -16,11 +16,11 @@ std::string toIso(TimeOfDay);
 
 /// The text of the Note with which a run of real nodes begins. As an event, it is part of every
 /// file and export.
-std::string beginningNote(TimeOfDay);
+std::string startTimeNote(TimeOfDay);
 
 /// The time of day at the run's time 0, by the clock of the machine that watched. Nothing if the
 /// run does not say it.
-std::optional<TimeOfDay> beginningOf(const Trace&);
+std::optional<TimeOfDay> startTimeOf(const Trace&);
 
 /// The same for any instant of the run.
 std::optional<TimeOfDay> timeOfDay(std::optional<TimeOfDay> beginning, Instant);

@@ -30,14 +30,14 @@ std::uint32_t clientNumberIn(std::string_view name)
 
 } // namespace
 
-std::string About::nameOf(NodeId id) const
+std::string RunInfo::nameOf(NodeId id) const
 {
     if (isClient(id)) {
         const auto number = id.value - firstClient;
         if (number >= 1 && number <= clients.size()) {
             return clients[number - 1];
         }
-        const auto place = isDrawn(id) ? drawn->numberOf(id) : 0;
+        const auto place = hasRandomId(id) ? clientNumbering->numberOf(id) : 0;
         return "c" + std::to_string(place != 0 ? place : number);
     }
     for (const auto& member : members) {
@@ -48,18 +48,18 @@ std::string About::nameOf(NodeId id) const
     return id ? "n" + std::to_string(id.value) : "none";
 }
 
-bool About::precedes(NodeId client, NodeId other) const
+bool RunInfo::precedes(NodeId client, NodeId other) const
 {
     // A simulation that continues a live run has both kinds; its own clients are numbered after the
     // others.
     const auto order = [this](NodeId id) {
-        const auto place = isDrawn(id) ? drawn->numberOf(id) : 0;
+        const auto place = hasRandomId(id) ? clientNumbering->numberOf(id) : 0;
         return std::pair(place == 0, place != 0 ? place : id.value);
     };
     return order(client) < order(other);
 }
 
-describe::NodeNames About::names() const
+describe::NodeNames RunInfo::names() const
 {
     const auto find = [this](std::string_view name) -> std::optional<NodeId> {
         for (const auto& member : members) {
@@ -72,7 +72,7 @@ describe::NodeNames About::names() const
                 return clientId(static_cast<std::uint32_t>(i + 1));
             }
         }
-        if (const auto client = drawn->at(clientNumberIn(name))) {
+        if (const auto client = clientNumbering->at(clientNumberIn(name))) {
             return client;
         }
         return std::nullopt;
@@ -80,12 +80,12 @@ describe::NodeNames About::names() const
     return {[this](NodeId id) { return nameOf(id); }, find};
 }
 
-Trace::Trace(About about, std::shared_ptr<MappedArena> arena)
+Trace::Trace(RunInfo about, std::shared_ptr<MappedArena> arena)
     : m_about(std::move(about))
     , m_arena(std::move(arena))
     , m_chunks(maxChunks)
-    , m_marks(std::make_unique<Marks>())
-    , m_losses(std::make_unique<Losses>())
+    , m_marks(std::make_unique<MarkLog>())
+    , m_losses(std::make_unique<WriteLosses>())
 {
 }
 
@@ -101,7 +101,7 @@ std::shared_ptr<Trace::Chunk> Trace::newChunk() const
     if (!m_arena) {
         return std::make_shared<Chunk>();
     }
-    m_arena->rest();
+    m_arena->releaseOldSegments();
     return {new (m_arena->allocate(sizeof(Chunk))) Chunk,
             [arena = m_arena](Chunk* chunk) { std::destroy_at(chunk); }};
 }
@@ -112,12 +112,12 @@ void Trace::record(EventId id, Event event)
     check(id.value == index + 1, "events recorded in the order of their numbers");
     check(index < maxEvents, "a trace of at most 268 million events");
     check(event.cause < id, "a cause that comes before its effect");
-    if (isDrawn(event.node)) {
-        m_about.drawn->add(event.node);
+    if (hasRandomId(event.node)) {
+        m_about.clientNumbering->add(event.node);
     }
     const auto slot = index / chunkSize;
     if (m_arena) {
-        event.payload = m_arena->keep(event.payload);
+        event.payload = m_arena->storePayload(event.payload);
     }
     if (index % chunkSize == 0) {
         auto chunk = newChunk();
@@ -131,10 +131,10 @@ void Trace::record(EventId id, Event event)
 
 node::MarkSink* Trace::markerOf(EventId step)
 {
-    return &m_marks->at(step);
+    return &m_marks->forStep(step);
 }
 
-std::shared_ptr<void> Trace::model(std::shared_ptr<void> (*make)(const Trace&)) const
+std::shared_ptr<void> Trace::sharedModel(std::shared_ptr<void> (*make)(const Trace&)) const
 {
     const std::lock_guard lock(m_ownersMutex);
     if (!m_model) {
@@ -143,7 +143,7 @@ std::shared_ptr<void> Trace::model(std::shared_ptr<void> (*make)(const Trace&)) 
     return m_model;
 }
 
-std::span<const Event> Trace::run(EventId first, EventId last) const
+std::span<const Event> Trace::contiguousEvents(EventId first, EventId last) const
 {
     check(first.value >= 1 && first <= last && last.value <= size(), "events that the trace has");
     const auto index = first.value - 1;
@@ -160,7 +160,7 @@ std::shared_ptr<Trace> Trace::fork(EventId last, std::string origin) const
     return fork(last, std::move(about));
 }
 
-std::shared_ptr<Trace> Trace::fork(EventId last, About about) const
+std::shared_ptr<Trace> Trace::fork(EventId last, RunInfo about) const
 {
     check(last.value <= size(), "a fork at an event that there is");
     auto branch = std::make_shared<Trace>(std::move(about));

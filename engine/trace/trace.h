@@ -23,12 +23,12 @@
 
 namespace lightcone::trace {
 
-class Losses;
-class Marks;
+class WriteLosses;
+class MarkLog;
 class MappedArena;
 
 /// Describes a run, so that a build can show it without knowing its protocol.
-struct About
+struct RunInfo
 {
     node::Card card; ///< as far as the file contains it
     std::vector<node::Member> members;
@@ -39,7 +39,7 @@ struct About
     std::string origin; ///< "simulated", "live", "branch of …", a file's name
 
     /// The clients of real nodes so far; shared by copies.
-    std::shared_ptr<DrawnClients> drawn = std::make_shared<DrawnClients>();
+    std::shared_ptr<ClientNumbering> clientNumbering = std::make_shared<ClientNumbering>();
 
     std::vector<Region> regions{}; ///< empty: all stand at one site
 
@@ -53,16 +53,16 @@ struct About
 
 /// An append-only record of events. One thread appends; any thread may read the published events
 /// without a lock at the same time. Full chunks are immutable and shared between branches.
-class Trace final : public Sink
+class Trace final : public EventSink
 {
 public:
     /// vault: the storage for events; nullptr: in memory.
-    explicit Trace(About about, std::shared_ptr<MappedArena> arena = {});
+    explicit Trace(RunInfo about, std::shared_ptr<MappedArena> arena = {});
     Trace(const Trace&) = delete;
     Trace& operator=(const Trace&) = delete;
     ~Trace() override;
 
-    [[nodiscard]] const About& about() const { return m_about; }
+    [[nodiscard]] const RunInfo& about() const { return m_about; }
 
     /// The published events are 1 … size().
     [[nodiscard]] std::uint64_t size() const { return m_size.load(std::memory_order_acquire); }
@@ -79,22 +79,22 @@ public:
 
     /// The events from `first` to `last` that are contiguous in memory, at least one. Use this to
     /// process many events.
-    [[nodiscard]] std::span<const Event> run(EventId first, EventId last) const;
+    [[nodiscard]] std::span<const Event> contiguousEvents(EventId first, EventId last) const;
 
     /// An event's cause must have a smaller number, and its instant must not be before the previous
     /// event's.
     void record(EventId id, Event event) override;
 
-    void explain(EventId step, const node::Reason& reason) override { m_reasons.add(step, reason); }
-    [[nodiscard]] const Reasons& reasons() const { return m_reasons; }
-    [[nodiscard]] Reasons& reasons() { return m_reasons; }
+    void recordReason(EventId step, const node::Reason& reason) override { m_reasons.add(step, reason); }
+    [[nodiscard]] const RefusalReasons& reasons() const { return m_reasons; }
+    [[nodiscard]] RefusalReasons& reasons() { return m_reasons; }
 
     node::MarkSink* markerOf(EventId step) override;
-    [[nodiscard]] const Marks& marks() const { return *m_marks; }
-    [[nodiscard]] Marks& marks() { return *m_marks; }
+    [[nodiscard]] const MarkLog& marks() const { return *m_marks; }
+    [[nodiscard]] MarkLog& marks() { return *m_marks; }
 
-    [[nodiscard]] const Losses& losses() const { return *m_losses; }
-    [[nodiscard]] Losses& losses() { return *m_losses; }
+    [[nodiscard]] const WriteLosses& losses() const { return *m_losses; }
+    [[nodiscard]] WriteLosses& losses() { return *m_losses; }
 
     /// The lane changes; the recorder of the run fills them.
     [[nodiscard]] const LaneTrack& lanes() const { return m_lanes; }
@@ -105,13 +105,13 @@ public:
 
     /// Storage for analysis::requests::Model, which all readers of this trace share. The first call
     /// makes it. A fork has its own.
-    [[nodiscard]] std::shared_ptr<void> model(std::shared_ptr<void> (*make)(const Trace&)) const;
+    [[nodiscard]] std::shared_ptr<void> sharedModel(std::shared_ptr<void> (*make)(const Trace&)) const;
 
     /// A new trace that begins with the first `last` events of this one.
     [[nodiscard]] std::shared_ptr<Trace> fork(EventId last, std::string origin) const;
 
     /// The same with another description.
-    [[nodiscard]] std::shared_ptr<Trace> fork(EventId last, About) const;
+    [[nodiscard]] std::shared_ptr<Trace> fork(EventId last, RunInfo) const;
 
     /// Gives a fork the storage for its own events.
     void setArena(std::shared_ptr<MappedArena> arena) { m_arena = std::move(arena); }
@@ -128,16 +128,16 @@ private:
 
     [[nodiscard]] std::shared_ptr<Chunk> newChunk() const;
 
-    About m_about;
+    RunInfo m_about;
     std::shared_ptr<MappedArena> m_arena;
     std::atomic<std::uint64_t> m_size{0};
     std::vector<std::atomic<Chunk*>> m_chunks;
     mutable std::mutex m_ownersMutex;
     std::vector<std::shared_ptr<Chunk>> m_owners;
     LaneTrack m_lanes;
-    Reasons m_reasons;
-    std::unique_ptr<Marks> m_marks;
-    std::unique_ptr<Losses> m_losses;
+    RefusalReasons m_reasons;
+    std::unique_ptr<MarkLog> m_marks;
+    std::unique_ptr<WriteLosses> m_losses;
     mutable Annotations m_annotations;
     mutable std::shared_ptr<void> m_model; ///< guarded by m_ownersMutex
 };
@@ -152,7 +152,7 @@ template <class Visit>
 void forEach(const Trace& trace, EventId first, EventId last, Visit visit)
 {
     for (auto number = first.value; number <= last.value;) {
-        for (const auto& event : trace.run(EventId(number), last)) {
+        for (const auto& event : trace.contiguousEvents(EventId(number), last)) {
             visit(EventId(number), event);
             ++number;
         }

@@ -29,10 +29,10 @@ std::size_t aligned(std::size_t bytes)
 } // namespace
 
 /// A payload whose bytes are stored right behind it.
-class MappedArena::Kept final : public node::Payload
+class MappedArena::StoredPayload final : public node::Payload
 {
 public:
-    Kept(const describe::ShapePtr* shape, std::uint16_t tag, std::uint32_t size)
+    StoredPayload(const describe::ShapePtr* shape, std::uint16_t tag, std::uint32_t size)
         : m_size(size)
         , m_tag(tag)
         , m_shape(shape)
@@ -70,17 +70,17 @@ private:
 /// destruction.
 struct MappedArena::Slot
 {
-    alignas(Kept) std::byte storage[sizeof(Kept)];
+    alignas(StoredPayload) std::byte storage[sizeof(StoredPayload)];
     std::shared_ptr<const MappedArena> arena;
 };
 
-void MappedArena::Kept::operator delete(void* place)
+void MappedArena::StoredPayload::operator delete(void* place)
 {
     // This may destroy the vault, and the memory with it.
     const auto arena = std::move(std::launder(reinterpret_cast<Slot*>(place))->arena);
 }
 
-BytesView MappedArena::Kept::bytes() const
+BytesView MappedArena::StoredPayload::bytes() const
 {
     return {reinterpret_cast<const char*>(this) + aligned(sizeof(Slot)), m_size};
 }
@@ -124,21 +124,21 @@ std::byte* MappedArena::allocate(std::size_t bytes)
 {
     bytes = aligned(bytes);
     if (m_segments.empty() || m_segments.back().size - m_used < bytes) {
-        begin(bytes);
+        addSegment(bytes);
     }
     auto* place = m_segments.back().begin + m_used;
     m_used += bytes;
     return place;
 }
 
-void MappedArena::begin(std::size_t minimum)
+void MappedArena::addSegment(std::size_t minimum)
 {
     Segment segment;
     segment.size = std::max(m_segmentBytes, minimum);
-    segment.begin = m_inMemory == 0 ? map(segment.size) : nullptr;
+    segment.begin = m_heapBytes == 0 ? map(segment.size) : nullptr;
     segment.mapped = segment.begin != nullptr;
     if (!segment.mapped) {
-        m_inMemory += segment.size;
+        m_heapBytes += segment.size;
         segment.begin =
             static_cast<std::byte*>(::operator new (segment.size, std::align_val_t{alignment}));
     }
@@ -168,7 +168,7 @@ std::byte* MappedArena::map([[maybe_unused]] std::size_t bytes) const
 #endif
 }
 
-node::PayloadPtr MappedArena::keep(const node::PayloadPtr& payload)
+node::PayloadPtr MappedArena::storePayload(const node::PayloadPtr& payload)
 {
     if (!payload) {
         return payload;
@@ -180,7 +180,7 @@ node::PayloadPtr MappedArena::keep(const node::PayloadPtr& payload)
     }
     m_buffer.clear();
     payload->encode(m_buffer);
-    const auto& shape = shared(payload->shape());
+    const auto& shape = internShape(payload->shape());
     lightcone::check(m_buffer.size() <= std::numeric_limits<std::uint32_t>::max(),
                      "a payload of at most 4 GiB");
     auto* place = allocate(aligned(sizeof(Slot)) + m_buffer.size());
@@ -188,13 +188,13 @@ node::PayloadPtr MappedArena::keep(const node::PayloadPtr& payload)
     slot->arena = shared_from_this();
     std::memcpy(place + aligned(sizeof(Slot)), m_buffer.data(), m_buffer.size());
     const node::PayloadPtr kept(
-        new (slot->storage) Kept(&shape, payload->tag(), static_cast<std::uint32_t>(m_buffer.size())));
+        new (slot->storage) StoredPayload(&shape, payload->tag(), static_cast<std::uint32_t>(m_buffer.size())));
     recent = {payload, kept};
     return kept;
 }
 
 /// There are few shapes, and recent ones are needed again.
-const describe::ShapePtr& MappedArena::shared(const describe::ShapePtr& shape)
+const describe::ShapePtr& MappedArena::internShape(const describe::ShapePtr& shape)
 {
     const auto known = std::find(m_shapes.begin(), m_shapes.end(), shape);
     return known != m_shapes.end() ? *known : m_shapes.emplace_back(shape);
@@ -205,16 +205,16 @@ void MappedArena::close()
     m_recent = {};
 }
 
-void MappedArena::rest()
+void MappedArena::releaseOldSegments()
 {
     constexpr std::size_t awake = 2;
-    if (m_segments.size() < m_rested + awake + 1) {
+    if (m_segments.size() < m_released + awake + 1) {
         return;
     }
     // Includes older segments, because reading may have brought them back into memory.
-    m_rested = m_segments.size() - awake;
+    m_released = m_segments.size() - awake;
 #ifdef LIGHTCONE_HAS_MAPPED_FILES
-    for (std::size_t i = 0; i < m_rested; ++i) {
+    for (std::size_t i = 0; i < m_released; ++i) {
         if (m_segments[i].mapped) {
             // The mapping is shared, so the pages stay in the file.
             ::madvise(m_segments[i].begin, m_segments[i].size, MADV_DONTNEED);

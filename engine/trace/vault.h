@@ -37,20 +37,20 @@ public:
 
     /// Stores a payload as bytes, which are decoded on every access. Storing the same payload again
     /// soon reuses the first copy.
-    [[nodiscard]] node::PayloadPtr keep(const node::PayloadPtr&);
+    [[nodiscard]] node::PayloadPtr storePayload(const node::PayloadPtr&);
 
     /// Releases the memory of all but the newest segments.
-    void rest();
+    void releaseOldSegments();
 
     /// Call this when nothing more will be stored; it drops the caches.
     void close();
 
     /// Bytes in ordinary memory, because the folder had no more room.
-    [[nodiscard]] std::size_t inMemory() const { return m_inMemory; }
+    [[nodiscard]] std::size_t heapBytes() const { return m_heapBytes; }
     [[nodiscard]] const std::filesystem::path& folder() const { return m_folder; }
 
 private:
-    class Kept;
+    class StoredPayload;
     struct Slot;
     struct Segment
     {
@@ -60,16 +60,16 @@ private:
     };
 
     MappedArena(std::filesystem::path folder, std::size_t segmentBytes);
-    void begin(std::size_t minimum);
+    void addSegment(std::size_t minimum);
     [[nodiscard]] std::byte* map(std::size_t bytes) const;
-    const describe::ShapePtr& shared(const describe::ShapePtr&);
+    const describe::ShapePtr& internShape(const describe::ShapePtr&);
 
     std::filesystem::path m_folder;
     std::size_t m_segmentBytes;
     std::vector<Segment> m_segments;
     std::size_t m_used = 0; ///< of the newest
-    std::size_t m_rested = 0; ///< the number of released segments
-    std::size_t m_inMemory = 0;
+    std::size_t m_released = 0; ///< the number of released segments
+    std::size_t m_heapBytes = 0;
     std::deque<describe::ShapePtr> m_shapes;
     Bytes m_buffer;
     std::array<std::pair<node::PayloadPtr, node::PayloadPtr>, 1024>

@@ -45,7 +45,7 @@ public:
         , m_own(run.translations.own)
         , m_vocabulary(run.translations.pictures)
         , m_palette(palette)
-        , m_logBegan(trace::capabilitiesOf(m_about).readsLines ? trace::beginningOf(run.trace())
+        , m_logBegan(trace::capabilitiesOf(m_about).readsLines ? trace::startTimeOf(run.trace())
                                                                : std::nullopt)
     {
     }
@@ -94,7 +94,7 @@ private:
     [[nodiscard]] std::string origin() const
     {
         auto text = m_own(fmt::format("Nodes: {}", m_about.members.size()));
-        if (const auto began = trace::beginningOf(m_run.trace())) {
+        if (const auto began = trace::startTimeOf(m_run.trace())) {
             text += " · " + m_own("Time 0 is " + trace::toIso(*began));
         } else if (!m_about.scenario.empty()) {
             text += " · " + m_own(fmt::format("Seed {}", m_about.seed));
@@ -332,7 +332,7 @@ private:
     const Storyboard& m_run;
     const explain::episodes::FigureBuilder& m_figures;
     const Source& m_source;
-    const trace::About& m_about;
+    const trace::RunInfo& m_about;
     const language::Phrases& m_own;
     const render::Vocabulary& m_vocabulary;
     const render::Palette& m_palette;

@@ -25,7 +25,7 @@ class Busy
 public:
     Busy()
     {
-        trace::About about;
+        trace::RunInfo about;
         about.card = test::ringProtocol().card();
         about.members = {{n1, "n1", ""}, {n2, "n2", ""}};
         m_trace = std::make_shared<trace::Trace>(std::move(about));

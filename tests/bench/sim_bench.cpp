@@ -76,7 +76,7 @@ constexpr Instant at(Duration time)
 }
 
 /// A cluster with a leader, and clients that send the next request after each answer.
-Simulation loadedWorld(trace::Sink* sink, std::uint32_t clients = 16)
+Simulation loadedWorld(trace::EventSink* sink, std::uint32_t clients = 16)
 {
     static const auto made = subject();
     Settings settings;
@@ -94,7 +94,7 @@ Simulation loadedWorld(trace::Sink* sink, std::uint32_t clients = 16)
 
 constexpr std::uint64_t batch = 200'000;
 
-void runOn(Simulation& world, trace::Sink* sink, std::uint64_t events)
+void runOn(Simulation& world, trace::EventSink* sink, std::uint64_t events)
 {
     const EventId end(world.last().value + events);
     while (world.last() < end) {

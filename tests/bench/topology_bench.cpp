@@ -44,7 +44,7 @@ using Message = std::variant<Ask>;
 constexpr std::uint32_t backends = 8;
 
 /// A balancer in the first column, its backends in the second one.
-trace::About plan()
+trace::RunInfo plan()
 {
     auto about = render::sample::about(backends + 1);
     about.card.state = describe::shapeOf<Server>();
@@ -84,7 +84,7 @@ struct Load
             event.node = request.client;
             event.request = request;
             trace->record(EventId(i + 1), event);
-            trace::Flight flight;
+            trace::InFlightMessage flight;
             flight.message = EventId(i + 1);
             flight.from = NodeId(i % 2 == 0 ? 1 : 2 + static_cast<std::uint32_t>(i) % backends);
             flight.to = NodeId(i % 2 == 0 ? 2 + static_cast<std::uint32_t>(i) % backends : 1);

@@ -86,8 +86,8 @@ BENCHMARK(append)->Unit(benchmark::kMillisecond);
 void indexing(benchmark::State& state)
 {
     for (auto _ : state) {
-        Index index(run());
-        index.grow();
+        EventIndex index(run());
+        index.readEvents();
         benchmark::DoNotOptimize(index.size());
     }
     state.SetItemsProcessed(static_cast<std::int64_t>(state.iterations() * million));
@@ -107,7 +107,7 @@ void causalityGrows(benchmark::State& state)
 {
     for (auto _ : state) {
         Causality causality(run());
-        causality.grow();
+        causality.readEvents();
     }
     state.SetItemsProcessed(static_cast<std::int64_t>(state.iterations() * million));
 }
@@ -116,7 +116,7 @@ BENCHMARK(causalityGrows)->Unit(benchmark::kMillisecond);
 void vectorClock(benchmark::State& state)
 {
     Causality causality(run());
-    causality.grow();
+    causality.readEvents();
     Dice dice(1);
     for (auto _ : state) {
         benchmark::DoNotOptimize(causality.vectorClock(EventId(1 + dice.below(million))));
@@ -127,7 +127,7 @@ BENCHMARK(vectorClock)->Unit(benchmark::kMicrosecond);
 void cones(benchmark::State& state)
 {
     Causality causality(run());
-    causality.grow();
+    causality.readEvents();
     for (auto _ : state) {
         benchmark::DoNotOptimize(causality.past(EventId(million / 2)).count());
         benchmark::DoNotOptimize(causality.future(EventId(million / 2), EventId(million)).count());

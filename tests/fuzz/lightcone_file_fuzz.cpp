@@ -36,24 +36,24 @@ Bytes reseal(Bytes file)
         return file;
     }
     stamp(file, 12, xxh64(BytesView(file).substr(0, 12)), 4);
-    auto at = file.find(blockMark, preambleSize);
+    auto at = file.find(blockMagic, preambleSize);
     while (at != Bytes::npos && file.size() - at >= blockHeaderSize) {
         ByteReader sizes(BytesView(file).substr(at + 8, 8));
         const std::size_t left = file.size() - at - blockHeaderSize;
         const auto stored = std::min<std::size_t>(sizes.fixed32(), left);
         stamp(file, at + 8, stored, 4);
-        if (static_cast<Packing>(file[at + 5]) == Packing::Plain) {
+        if (static_cast<Compression>(file[at + 5]) == Compression::Plain) {
             stamp(file, at + 12, stored, 4);
         }
         stamp(file, at + 28, xxh64(BytesView(file).substr(at, 28)), 4);
         stamp(file, at + 32, xxh64(BytesView(file).substr(at + blockHeaderSize, stored)), 8);
-        at = file.find(blockMark, at + blockHeaderSize + stored);
+        at = file.find(blockMagic, at + blockHeaderSize + stored);
     }
     return file;
 }
 
 /// Every file that opens can be inspected: all events and the states between them.
-void lookAt(const Opened& opened)
+void lookAt(const LoadedTrace& opened)
 {
     const auto& trace = *opened.trace;
     const auto last = std::min(trace.size(), maxLookedAt);
@@ -77,14 +77,14 @@ void lookAt(const Opened& opened)
             (void)opened.states->at(EventId(id));
         }
     }
-    (void)opened.trace->lanes().after(EventId(last));
+    (void)opened.trace->lanes().firstIndexAfter(EventId(last));
     if (opened.damage) {
         check(!opened.damage->empty(), "damage that is named");
     }
 }
 
 /// Every file that opens can be saved. The result is complete and the same run.
-void saveAndOpenAgain(const Opened& opened)
+void saveAndOpenAgain(const LoadedTrace& opened)
 {
     std::ostringstream out;
     const EventId last(opened.trace->size());

@@ -20,7 +20,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 {
     using namespace lightcone;
     const std::string_view text(reinterpret_cast<const char*>(data), size);
-    trace::About about;
+    trace::RunInfo about;
     about.card.state = describe::shapeOf<State>();
     about.members.push_back({.id = NodeId(1), .name = "n1", .role = {}});
     trace::ClusterState state;

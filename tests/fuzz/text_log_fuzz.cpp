@@ -28,7 +28,7 @@ void checkRun(const ImportedRun& run, const InputFile& input)
           "each line counted once");
     const EventId last(run.trace->size());
     forEach(*run.trace, EventId(1), last, [&](EventId, const trace::Event& event) {
-        const auto logged = trace::loggedOf(event);
+        const auto logged = trace::logSourceOf(event);
         check(!logged || logged->line <= lines, "a line of the file");
     });
     std::ostringstream file;

@@ -83,11 +83,11 @@ public:
         }
     }
 
-    [[nodiscard]] const trace::About& about() const { return m_trace->about(); }
-    [[nodiscard]] trace::CardScope parameters() const { return {about(), &about().parameters}; }
+    [[nodiscard]] const trace::RunInfo& about() const { return m_trace->about(); }
+    [[nodiscard]] trace::CardEvaluator parameters() const { return {about(), &about().parameters}; }
     [[nodiscard]] EventId firstUse(const std::string& rule) const
     {
-        return m_trace->marks().rules().use(rule, 0);
+        return m_trace->marks().rules().nthStepOf(rule, 0);
     }
 
     [[nodiscard]] bool hasFailedLine() const { return !m_runner.failures().empty(); }
@@ -145,7 +145,7 @@ private:
         const auto& world = m_runner.simulation();
         const auto& now = *std::ranges::find(world.sights(), event.node, &node::Sight::id)->node;
         const auto before = std::exchange(m_states[event.node], now.clone());
-        const auto rules = m_trace->marks().rules().of(id);
+        const auto rules = m_trace->marks().rules().appliedAt(id);
         const auto occasion = occasionOf(event);
         for (const auto& rule : rules) {
             const auto row = shown.find(rule.name);
@@ -273,7 +273,7 @@ TEST_P(Algorithms, StepsAndRulesCoverEachOther)
         std::erase_if(untold, [&](const auto& each) { return run.reported.contains(each); });
         std::string mode;
         for (const auto& parameter : runs.lists["mode"]) {
-            mode += run.parameters().word(parameter).value_or("?");
+            mode += run.parameters().textAt(parameter).value_or("?");
         }
         for (const auto& [name, rule] : run.shown) {
             const auto use = run.firstUse(name);

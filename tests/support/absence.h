@@ -38,7 +38,7 @@ struct AbsencePlan
 };
 
 template <class P>
-class Absence final : private trace::Sink
+class Absence final : private trace::EventSink
 {
 public:
     explicit Absence(const AbsencePlan& plan)

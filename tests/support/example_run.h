@@ -100,7 +100,7 @@ public:
     }
 
 private:
-    static trace::About about()
+    static trace::RunInfo about()
     {
         auto about = aboutOf({.seed = 18446744073709551615U, .members = 2, .clients = 1});
         about.members[0].name = "first";

@@ -16,7 +16,7 @@ namespace lightcone::test {
 
 /// A simulated cluster on a stable network that checks every invariant after every step: the part
 /// that does not depend on the protocol.
-class InvariantRun : private trace::Sink
+class InvariantRun : private trace::EventSink
 {
 public:
     struct Outcome

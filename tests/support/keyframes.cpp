@@ -16,7 +16,7 @@ Keyframes::Keyframes(Simulation begin, std::uint64_t every, std::size_t maximum)
 }
 
 Result<void> Keyframes::apply(Simulation& world, const Action& action, std::string_view text,
-                              trace::Sink* sink)
+                              trace::EventSink* sink)
 {
     Intervention intervention{world.last(), world.instant(), std::string(text), action};
     auto done = world.apply(action, text, sink);
@@ -54,7 +54,7 @@ trace::ClusterState Keyframes::stateAt(EventId expected) const
     if (state.event > expected) {
         state.event = expected;
         std::erase_if(state.flights,
-                      [&](const trace::Flight& flight) { return flight.message > expected; });
+                      [&](const trace::InFlightMessage& flight) { return flight.message > expected; });
     }
     return state;
 }

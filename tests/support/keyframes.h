@@ -39,7 +39,7 @@ public:
     explicit Keyframes(Simulation begin, std::uint64_t every = 16384, std::size_t maximum = 256);
 
     /// Applies an intervention to the run's world and records it.
-    Result<void> apply(Simulation&, const Action&, std::string_view text, trace::Sink*);
+    Result<void> apply(Simulation&, const Action&, std::string_view text, trace::EventSink*);
 
     /// Call it after each step (or every few steps).
     void passed(const Simulation& world)

@@ -17,7 +17,7 @@ constexpr std::uint32_t loadedClientCount = 3;
 constexpr NodeId freshClient = clientId(loadedClientCount + 1);
 
 /// Hands on the ends of operations.
-class ReplySink final : public trace::Sink
+class ReplySink final : public trace::EventSink
 {
 public:
     explicit ReplySink(std::function<void(const trace::Event&)> onReply)

@@ -16,7 +16,7 @@ namespace {
 constexpr Duration recoveryWarmUp = std::chrono::seconds(1);
 constexpr Duration recoverySample = std::chrono::seconds(2);
 
-class UsefulReplySink final : public trace::Sink
+class UsefulReplySink final : public trace::EventSink
 {
 public:
     UsefulReplySink(std::string failure, std::vector<Instant>& times)

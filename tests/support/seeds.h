@@ -74,7 +74,7 @@ struct SeedOutcome
 };
 
 /// Records only the operations of a run.
-class HistorySink final : public trace::Sink
+class HistorySink final : public trace::EventSink
 {
 public:
     void record(EventId id, trace::Event event) override

@@ -4,9 +4,9 @@
 
 namespace lightcone::synthetic {
 
-trace::About aboutOf(const Plan& plan)
+trace::RunInfo aboutOf(const Plan& plan)
 {
-    trace::About about;
+    trace::RunInfo about;
     about.card.id = "synthetic";
     about.card.title = "Synthetic";
     about.card.family = "Tests";
@@ -272,7 +272,7 @@ void Run::arrive(EventId message, EventId)
     handle(flight);
 }
 
-void Run::handle(const trace::Flight& flight)
+void Run::handle(const trace::InFlightMessage& flight)
 {
     auto& member = m_nodes[flight.to];
     auto& state = member.state;
@@ -308,7 +308,7 @@ void Run::handle(const trace::Flight& flight)
     perform(flight, step, answer, put != nullptr, won);
 }
 
-void Run::perform(const trace::Flight& flight, EventId step, const node::PayloadPtr& answer,
+void Run::perform(const trace::InFlightMessage& flight, EventId step, const node::PayloadPtr& answer,
                   bool put, bool won)
 {
     auto& member = m_nodes[flight.to];

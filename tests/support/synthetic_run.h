@@ -105,7 +105,7 @@ struct Plan
     std::size_t longestLog = 40;
 };
 
-trace::About aboutOf(const Plan& plan);
+trace::RunInfo aboutOf(const Plan& plan);
 
 class Run
 {
@@ -133,7 +133,7 @@ public:
     void until(std::uint64_t events);
 
     [[nodiscard]] const std::map<NodeId, Member>& members() const { return m_nodes; }
-    [[nodiscard]] const std::map<EventId, trace::Flight>& flights() const { return m_flights; }
+    [[nodiscard]] const std::map<EventId, trace::InFlightMessage>& flights() const { return m_flights; }
 
     [[nodiscard]] trace::NodeState nodeState(NodeId id) const;
 
@@ -168,9 +168,9 @@ private:
 
     void arrive(EventId message, EventId);
 
-    void handle(const trace::Flight& flight);
+    void handle(const trace::InFlightMessage& flight);
 
-    void perform(const trace::Flight& flight, EventId step, const node::PayloadPtr& answer,
+    void perform(const trace::InFlightMessage& flight, EventId step, const node::PayloadPtr& answer,
                  bool put, bool won);
 
     void intervene();
@@ -182,7 +182,7 @@ private:
     std::uint32_t m_sequence = 0;
     std::multimap<std::pair<Duration, std::uint64_t>, std::function<void()>> m_agenda;
     std::map<NodeId, Member> m_nodes;
-    std::map<EventId, trace::Flight> m_flights;
+    std::map<EventId, trace::InFlightMessage> m_flights;
     std::set<std::pair<NodeId, NodeId>> m_cuts;
     std::set<RequestId> m_open;
 };

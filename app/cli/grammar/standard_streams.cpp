@@ -24,7 +24,7 @@ std::string_view extensionOfInput;
 /// After its comments, a scenario begins with the cluster line.
 std::string_view extensionOfContent(std::string_view head)
 {
-    if (head.starts_with(trace::formats::fileMark)) {
+    if (head.starts_with(trace::formats::fileMagic)) {
         return ".lightcone";
     }
     head.remove_prefix(head.starts_with("\xEF\xBB\xBF") ? 3 : 0);

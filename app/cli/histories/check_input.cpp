@@ -41,7 +41,7 @@ bool mayBeScenarioOrPacked(std::istream& in)
 /// Takes nothing from the stream.
 bool beginsWithTrace(std::istream& in)
 {
-    return in.peek() == std::istream::traits_type::to_int_type(trace::formats::fileMark.front());
+    return in.peek() == std::istream::traits_type::to_int_type(trace::formats::fileMagic.front());
 }
 
 Result<CheckInput> inputFromWorkloadResult(Result<analysis::checkers::CheckedHistory> checked, bool damaged,

@@ -69,7 +69,7 @@ struct CheckedLog
 
 std::optional<trace::Logged> lineOfEvent(const trace::Trace& trace, EventId id)
 {
-    auto logged = id ? trace::loggedOf(trace[id]) : std::nullopt;
+    auto logged = id ? trace::logSourceOf(trace[id]) : std::nullopt;
     return logged && logged->line != 0 ? logged : std::nullopt;
 }
 

@@ -17,7 +17,7 @@ namespace {
 /// "2026-03-01T14:05:09.250000Z"; the run's own time if it has no time of day.
 std::string feedTime(const trace::Trace& trace, Instant at)
 {
-    const auto time = trace::timeOfDay(trace::beginningOf(trace), at);
+    const auto time = trace::timeOfDay(trace::startTimeOf(trace), at);
     return time ? trace::toIso(*time) : toText(at);
 }
 

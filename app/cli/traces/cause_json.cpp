@@ -4,7 +4,7 @@
 
 namespace lightcone::cli {
 
-boost::json::value nodeNameJson(NodeId node, const trace::About& about)
+boost::json::value nodeNameJson(NodeId node, const trace::RunInfo& about)
 {
     return node ? boost::json::value(about.nameOf(node)) : nullptr;
 }
@@ -14,7 +14,7 @@ boost::json::value eventNumberJson(EventId event)
     return event ? boost::json::value(event.value) : nullptr;
 }
 
-boost::json::array nodeNamesJson(const std::vector<NodeId>& nodes, const trace::About& about)
+boost::json::array nodeNamesJson(const std::vector<NodeId>& nodes, const trace::RunInfo& about)
 {
     boost::json::array names;
     for (const auto node : nodes) {
@@ -32,12 +32,12 @@ boost::json::array eventNumbersJson(const std::vector<EventId>& events)
     return numbers;
 }
 
-boost::json::value causeJson(const analysis::requests::CausePtr& cause, const trace::About& about)
+boost::json::value causeJson(const analysis::requests::CausePtr& cause, const trace::RunInfo& about)
 {
     return cause ? causeJson(*cause, about) : nullptr;
 }
 
-boost::json::value causeJson(const analysis::requests::CauseChain& cause, const trace::About& about)
+boost::json::value causeJson(const analysis::requests::CauseChain& cause, const trace::RunInfo& about)
 {
     const auto& rows = about.card.pictures.waits;
     auto all = cause.waits;

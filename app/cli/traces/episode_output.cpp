@@ -12,7 +12,7 @@
 namespace lightcone::cli {
 namespace {
 
-boost::json::value triggerJson(const explain::episodes::Trigger& cause, const trace::About& about)
+boost::json::value triggerJson(const explain::episodes::Trigger& cause, const trace::RunInfo& about)
 {
     if (cause.kind == explain::episodes::Trigger::Kind::Unknown) {
         return nullptr;
@@ -34,7 +34,7 @@ boost::json::value triggerJson(const explain::episodes::Trigger& cause, const tr
 }
 
 boost::json::value loggedJson(const explain::episodes::LoggedEpisode& logged,
-                              const trace::About& about)
+                              const trace::RunInfo& about)
 {
     boost::json::array quotes;
     for (const auto& quote : logged.quotes) {
@@ -49,7 +49,7 @@ boost::json::value loggedJson(const explain::episodes::LoggedEpisode& logged,
 
 } // namespace
 
-std::string episodeText(const explain::episodes::Episode& episode, const trace::About& about)
+std::string episodeText(const explain::episodes::Episode& episode, const trace::RunInfo& about)
 {
     const auto formatter = explain::episodes::formatEpisode(episode, about, {});
     auto when = explain::episodes::instantText(episode.from, about);
@@ -62,7 +62,7 @@ std::string episodeText(const explain::episodes::Episode& episode, const trace::
 }
 
 boost::json::object episodeJson(const explain::episodes::Episode& episode,
-                                const trace::About& about)
+                                const trace::RunInfo& about)
 {
     const auto formatter = explain::episodes::formatEpisode(episode, about, {});
     boost::json::array reasons;
@@ -112,7 +112,7 @@ boost::json::object episodeJson(const explain::episodes::Episode& episode,
             {"consequences", std::move(consequences)}};
 }
 
-boost::json::object currentStateJson(const explain::episodes::EpisodeLog& episodeLog, const trace::About& about)
+boost::json::object currentStateJson(const explain::episodes::EpisodeLog& episodeLog, const trace::RunInfo& about)
 {
     const auto& present = episodeLog.status;
     return {{"lines", boost::json::value_from(explain::episodes::formatClusterStatus(episodeLog, about, {}))},

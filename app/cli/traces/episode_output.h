@@ -11,9 +11,9 @@
 namespace lightcone::cli {
 
 /// Its time and title, and its lines below them. It ends with a newline.
-std::string episodeText(const explain::episodes::Episode&, const trace::About&);
+std::string episodeText(const explain::episodes::Episode&, const trace::RunInfo&);
 
-boost::json::object episodeJson(const explain::episodes::Episode&, const trace::About&);
-boost::json::object currentStateJson(const explain::episodes::EpisodeLog&, const trace::About&);
+boost::json::object episodeJson(const explain::episodes::Episode&, const trace::RunInfo&);
+boost::json::object currentStateJson(const explain::episodes::EpisodeLog&, const trace::RunInfo&);
 
 } // namespace lightcone::cli

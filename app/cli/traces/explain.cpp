@@ -28,7 +28,7 @@ using CostTableLookup = std::function<std::optional<explain::incidents::CostTabl
     const explain::incidents::Incident&)>;
 
 void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog, const explain::incidents::RunOutline& outline,
-                const CostTableLookup& tableOf, const trace::About& about, bool isUnfolded)
+                const CostTableLookup& tableOf, const trace::RunInfo& about, bool isUnfolded)
 {
     bool needsGap = false;
     for (const auto& entry : outline.entries) {
@@ -52,7 +52,7 @@ void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog, const expl
 
 boost::json::object episodeLogJson(const std::string& file, const explain::episodes::EpisodeLog& episodeLog,
                               const explain::incidents::RunOutline& outline, const CostTableLookup& tableOf,
-                              const trace::About& about)
+                              const trace::RunInfo& about)
 {
     boost::json::array reported;
     for (const auto& entry : outline.entries) {
@@ -81,7 +81,7 @@ boost::json::object episodeLogJson(const std::string& file, const explain::episo
 
 boost::json::object requestExplanationJson(const explain::episodes::RequestExplanation& story,
                                      const explain::episodes::RequestText& formatter,
-                                     const trace::About& about)
+                                     const trace::RunInfo& about)
 {
     boost::json::array stages;
     for (std::size_t i = 0; i < story.segmentGroups.size(); ++i) {

@@ -60,7 +60,7 @@ std::optional<std::string> formatOfFile(const std::filesystem::path& file)
     return std::nullopt;
 }
 
-web::Source sourceOf(const session::Recording& recording, const trace::formats::Excerpt& excerpt,
+web::Source sourceOf(const session::Recording& recording, const trace::formats::ExportRange& excerpt,
                      const Options& given)
 {
     web::Source source;
@@ -208,7 +208,7 @@ void writeFigure(std::ostream& out, const session::Recording& recording, const O
 }
 
 void writeSvg(std::ostream& out, const session::Recording& recording,
-              const trace::formats::Excerpt& excerpt, const Options& given)
+              const trace::formats::ExportRange& excerpt, const Options& given)
 {
     const auto palette = paletteOf(given);
     const auto source = sourceOf(recording, excerpt, given);
@@ -226,7 +226,7 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
     options.palette = palette;
     options.first = excerpt.first.value > 1 ? excerpt.first : EventId{};
     options.last = excerpt.last;
-    options.where = excerpt.where;
+    options.where = excerpt.filter;
     if (name == "overview" && recording.trace->size() > 0) {
         const EventId last(recording.trace->size());
         const auto story = explain::episodes::episodeLogOf(recording.trace, recording.states, last,
@@ -237,7 +237,7 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
     out << required(render::timelineSvg(recording.trace, options));
 }
 
-void limitToTimes(trace::formats::Excerpt& excerpt, const Options& given)
+void limitToTimes(trace::formats::ExportRange& excerpt, const Options& given)
 {
     if (!given.has("from") && !given.has("until")) {
         return;
@@ -297,10 +297,10 @@ Result<void> writeTo(std::ostream& out, const session::Recording& recording,
     if (format == nullptr && name != "svg" && name != "html" && name != "report") {
         refuse("expected a format (" + formatNames() + "), found '" + name + "'");
     }
-    trace::formats::Excerpt excerpt;
+    trace::formats::ExportRange excerpt;
     excerpt.trace = recording.trace.get();
     excerpt.states = recording.states.get();
-    excerpt.where = whereFilterOf(given, recording.trace);
+    excerpt.filter = whereFilterOf(given, recording.trace);
     limitToTimes(excerpt, given);
     if (name == "svg") {
         writeSvg(out, recording, excerpt, given);
@@ -310,7 +310,7 @@ Result<void> writeTo(std::ostream& out, const session::Recording& recording,
         writePage(out, sourceOf(recording, excerpt, given), name == "report");
         return {};
     }
-    excerpt.tooLong = [&name](std::size_t written, std::size_t maximum) {
+    excerpt.onTooLong = [&name](std::size_t written, std::size_t maximum) {
         std::cerr << fmt::format(
             "lightcone-cli export: the result has {} characters, and {} draws at most {} by "
             "default: write less with --from, --until or --where, or fold it with --episode all\n",

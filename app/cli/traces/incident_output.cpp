@@ -32,7 +32,7 @@ boost::json::array eventsOfSuspects(const explain::incidents::Incident& incident
 }
 
 boost::json::object tableJson(const explain::incidents::Incident& incident,
-                              const explain::incidents::CostTable& table, const trace::About& about)
+                              const explain::incidents::CostTable& table, const trace::RunInfo& about)
 {
     const auto text = textOf(incident, table, about, {});
     boost::json::array rows;
@@ -65,7 +65,7 @@ boost::json::object tableJson(const explain::incidents::Incident& incident,
 
 std::string incidentText(const explain::incidents::Incident& incident,
                          const std::optional<explain::incidents::CostTable>& table,
-                         const trace::About& about, bool isUnfolded)
+                         const trace::RunInfo& about, bool isUnfolded)
 {
     const auto words = textOf(incident, about, {});
     const auto tableWords =
@@ -80,7 +80,7 @@ std::string incidentText(const explain::incidents::Incident& incident,
 
 boost::json::object incidentJson(const explain::incidents::Incident& incident,
                                  const std::optional<explain::incidents::CostTable>& table,
-                                 const trace::About& about)
+                                 const trace::RunInfo& about)
 {
     const auto text = textOf(incident, about, {});
     boost::json::array lines;

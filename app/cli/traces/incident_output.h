@@ -9,11 +9,11 @@ namespace lightcone::cli {
 
 /// Its time and headline, and its lines below them. It ends with a newline.
 std::string incidentText(const explain::incidents::Incident&,
-                         const std::optional<explain::incidents::CostTable>&, const trace::About&,
+                         const std::optional<explain::incidents::CostTable>&, const trace::RunInfo&,
                          bool isUnfolded);
 
 boost::json::object incidentJson(const explain::incidents::Incident&,
                                  const std::optional<explain::incidents::CostTable>&,
-                                 const trace::About&);
+                                 const trace::RunInfo&);
 
 } // namespace lightcone::cli

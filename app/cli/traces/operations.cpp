@@ -36,7 +36,7 @@ std::string outcomeOf(const RequestRow& row)
 }
 
 /// With the card's word for a failure.
-std::string resultOf(const RequestRow& row, const trace::About& about)
+std::string resultOf(const RequestRow& row, const trace::RunInfo& about)
 {
     return row.request.outcome == analysis::requests::Outcome::Failed
         ? describe::printableLine(about.card.pictures.failures[row.request.failure].words)
@@ -44,7 +44,7 @@ std::string resultOf(const RequestRow& row, const trace::About& about)
                                : outcomeOf(row);
 }
 
-void printCauses(const RequestRow& row, const trace::About& about)
+void printCauses(const RequestRow& row, const trace::RunInfo& about)
 {
     const auto textOf = [&](const analysis::requests::CausePtr& cause) {
         const auto text = cause ? explain::episodes::causeText(*cause, about, {}) : std::string();
@@ -121,7 +121,7 @@ void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
         for (const auto& part : analysis::metrics::breakdownColumns) {
             std::cout << fmt::format("{:>10}", trace::durationText(row.breakdown.*part.value));
         }
-        std::cout << "  " << formatter.brief(trace[row.request.begin]) << '\n';
+        std::cout << "  " << formatter.payloadSummary(trace[row.request.begin]) << '\n';
         printCauses(row, trace.about());
         printServices(row, trace);
     }
@@ -147,11 +147,11 @@ void printCsv(const std::vector<RequestRow>& rows, const trace::Trace& trace)
         for (const auto& part : analysis::metrics::breakdownColumns) {
             std::cout << fmt::format("{},", (row.breakdown.*part.value).count());
         }
-        std::cout << csvField(formatter.brief(trace[row.request.begin])) << '\n';
+        std::cout << csvField(formatter.payloadSummary(trace[row.request.begin])) << '\n';
     }
 }
 
-boost::json::array pathSegmentsJson(const analysis::requests::CriticalPath& path, const trace::About& about)
+boost::json::array pathSegmentsJson(const analysis::requests::CriticalPath& path, const trace::RunInfo& about)
 {
     boost::json::array segments;
     for (const auto& segment : path.segments) {
@@ -178,7 +178,7 @@ boost::json::object toJson(const RequestRow& row, const analysis::requests::Crit
     const bool hasFailed = row.request.outcome == analysis::requests::Outcome::Failed;
     return {{"operation", analysis::requests::nameOf(row.request.id, about)},
             {"client", about.nameOf(row.request.id.client)},
-            {"request", formatter.brief(trace[row.request.begin])},
+            {"request", formatter.payloadSummary(trace[row.request.begin])},
             {"event", row.request.begin.value},
             {"reply", row.request.end.value},
             {"wanted", row.request.submittedAt.time_since_epoch().count()},

@@ -32,9 +32,9 @@ int show(const Arguments& arguments)
     const auto only = nodeNamedIn(given, trace->about());
     auto left =
         given.find<std::uint64_t>("limit").value_or(std::numeric_limits<std::uint64_t>::max());
-    trace::formats::Excerpt excerpt;
+    trace::formats::ExportRange excerpt;
     excerpt.trace = trace.get();
-    excerpt.where = [&](EventId id, const trace::Event& event) {
+    excerpt.filter = [&](EventId id, const trace::Event& event) {
         return left > 0 && (!where || where(id, event)) && (!only || event.node == *only)
             && left-- > 0;
     };
@@ -44,7 +44,7 @@ int show(const Arguments& arguments)
     }
     const trace::formats::EventTextFormatter formatter(trace->about());
     for (std::uint64_t number = 1; number <= trace->size() && left > 0; ++number) {
-        if (excerpt.where(EventId(number), (*trace)[EventId(number)])) {
+        if (excerpt.filter(EventId(number), (*trace)[EventId(number)])) {
             std::cout << trace::formats::eventLine(*trace, EventId(number), formatter) << '\n';
         }
     }

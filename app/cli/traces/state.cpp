@@ -15,7 +15,7 @@ namespace lightcone::cli {
 
 namespace {
 
-boost::json::object toJson(const trace::NodeState& node, const trace::About& about)
+boost::json::object toJson(const trace::NodeState& node, const trace::RunInfo& about)
 {
     const auto names = about.names();
     boost::json::array timers;
@@ -33,7 +33,7 @@ boost::json::object toJson(const trace::NodeState& node, const trace::About& abo
     return object;
 }
 
-void print(const trace::NodeState& node, const trace::About& about)
+void print(const trace::NodeState& node, const trace::RunInfo& about)
 {
     const auto names = about.names();
     std::cout << about.nameOf(node.id) << "  " << describe::nameOf(node.life)

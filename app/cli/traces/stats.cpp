@@ -93,7 +93,7 @@ void printMessages(const RunTotals& totals)
     std::cout << fmt::format("  {} lost in transit\n", totals.dropped);
 }
 
-void printNodes(const RunTotals& totals, const trace::About& about)
+void printNodes(const RunTotals& totals, const trace::RunInfo& about)
 {
     std::cout << fmt::format("\n  {:<10}{:>9}{:>10}{:>10}{:>9}{:>10}{:>8}{:>10}{:>9}{:>8}{:>8}\n",
                              "nodes", "steps", "messages", "requests", "sent", "responses", "share",
@@ -109,7 +109,7 @@ void printNodes(const RunTotals& totals, const trace::About& about)
 }
 
 /// Numbers that the protocol's state contains.
-void printLevels(const RunTotals& totals, const trace::About& about)
+void printLevels(const RunTotals& totals, const trace::RunInfo& about)
 {
     const auto& levels = totals.stateMetrics.levels;
     if (levels.empty()) {

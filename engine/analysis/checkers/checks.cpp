@@ -55,7 +55,7 @@ std::optional<Verdict> recordedVerdictOf(const trace::Event& event)
         : Verdict::notChecked(std::move(text), event.cause);
 }
 
-RecordedChecks::RecordedChecks(const trace::About& about)
+RecordedChecks::RecordedChecks(const trace::RunInfo& about)
     : m_countsResponses(trace::capabilitiesOf(about).hasWorkload)
     , m_countsLines(trace::capabilitiesOf(about).readsLines)
 {

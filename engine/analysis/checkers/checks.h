@@ -38,7 +38,7 @@ std::optional<Verdict> recordedVerdictOf(const trace::Event&);
 class RecordedChecks
 {
 public:
-    explicit RecordedChecks(const trace::About&);
+    explicit RecordedChecks(const trace::RunInfo&);
 
     /// Reads the events up to `last`. Of the worst records of a rule, the first counts.
     void readEvents(const trace::Trace&, EventId last);

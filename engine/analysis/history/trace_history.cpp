@@ -115,7 +115,7 @@ void completeFromReply(History& history, std::size_t place, Instant at, const de
     }
 }
 
-bool hasHistory(const trace::About& about)
+bool hasHistory(const trace::RunInfo& about)
 {
     return about.card.request && isOfKeyValue(*about.card.request);
 }

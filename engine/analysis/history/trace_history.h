@@ -16,7 +16,7 @@ namespace lightcone::analysis::history {
 /// Whether the protocol's requests are those of the key-value state machine (engine/kv), so that
 /// its runs have a history. Decided by shapes, so it also works for protocols that this build does
 /// not know.
-bool hasHistory(const trace::About&);
+bool hasHistory(const trace::RunInfo&);
 
 /// The key-value operation of a request; none for other requests.
 std::optional<Operation> operationOf(const describe::Value& request);

@@ -88,7 +88,7 @@ std::vector<Gauge> gaugesOf(const describe::ShapePtr& state)
     std::vector<Gauge> all;
     if (state && state->kind == ShapeKind::Record) {
         collect(*state, "", all);
-        if (auto path = trace::shareIn(state); !path.empty()) {
+        if (auto path = trace::shareFieldPath(state); !path.empty()) {
             all.push_back({std::move(path), Facet::Share, Gauge::Kind::Share});
         }
     }

@@ -54,7 +54,7 @@ bool isFault(Kind kind)
     }
 }
 
-std::string requestName(const trace::About& about, std::uint16_t kind)
+std::string requestName(const trace::RunInfo& about, std::uint16_t kind)
 {
     const auto& shape = about.card.request;
     if (!shape || shape->kind != describe::ShapeKind::Variant || kind >= shape->fields.size()) {
@@ -157,7 +157,7 @@ std::uint64_t RunTotals::responsesBy(NodeId node) const
 
 namespace {
 
-void countEnded(std::span<const requests::EndedRequest> ended, const trace::About& about,
+void countEnded(std::span<const requests::EndedRequest> ended, const trace::RunInfo& about,
                 RunTotals& totals)
 {
     std::map<std::uint16_t, RequestTypeTotals> kinds;

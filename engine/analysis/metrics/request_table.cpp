@@ -62,11 +62,11 @@ void RequestTable::keepMatching(std::vector<RequestRow>& rows,
                                const std::function<bool(EventId, const trace::Event&)>& fits)
 {
     const auto& trace = m_analysis.trace();
-    m_index.grow(trace, size());
+    m_index.readEvents(trace, size());
     std::set<RequestId> fitting;
     trace::forEach(trace, EventId(1), size(), [&](EventId id, const trace::Event& event) {
         if (fits(id, event)) {
-            const auto requests = m_index.of(id);
+            const auto requests = m_index.requestsFor(id);
             fitting.insert(requests.begin(), requests.end());
         }
     });

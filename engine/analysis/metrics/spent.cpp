@@ -100,7 +100,7 @@ struct SegmentClassifier
             const bool isDrop = trace::isLostMessage(event) && !isClient(event.node);
             const bool asks = !hasAsked && event.kind == trace::Kind::Send
                 && event.node == path.lastTarget && event.peer != path.lastTarget;
-            if ((isDrop || asks) && !isClient(event.peer) && wasMadeFor(trace, id, request)) {
+            if ((isDrop || asks) && !isClient(event.peer) && belongsToRequest(trace, id, request)) {
                 if (isDrop || endsInTimeOut(place)) {
                     return &LatencyBreakdown::lost;
                 }

@@ -379,12 +379,12 @@ Datum evaluate(const Expression& expression, const EvaluationTarget& place)
     case Operator::MadeFor:
         return truthDatum(
             place.trace != nullptr
-            && trace::wasMadeFor(*place.trace, place.event,
+            && trace::belongsToRequest(*place.trace, place.event,
                                  {expression.node, static_cast<std::uint32_t>(expression.number)},
                                  place.recent));
     case Operator::Applies:
         return truthDatum(place.trace != nullptr
-                          && std::ranges::count(place.trace->marks().rules().of(place.event),
+                          && std::ranges::count(place.trace->marks().rules().appliedAt(place.event),
                                                 expression.text, &trace::AppliedRule::name)
                               > 0);
     case Operator::HasKey:
@@ -448,15 +448,15 @@ const describe::NodeNames& namesOf(const std::shared_ptr<const OwnedNodeNames>& 
     return kept ? kept->names : describe::plainNames();
 }
 
-OwnedNodeNames::OwnedNodeNames(const trace::About& given)
+OwnedNodeNames::OwnedNodeNames(const trace::RunInfo& given)
 {
     about.members = given.members;
     about.clients = given.clients;
-    about.drawn = given.drawn;
+    about.clientNumbering = given.clientNumbering;
     names = about.names();
 }
 
-QueryContext QueryContext::forRun(const trace::About& about, Scope scope)
+QueryContext QueryContext::forRun(const trace::RunInfo& about, Scope scope)
 {
     auto kept = std::make_shared<const OwnedNodeNames>(about);
     return {scope, &about.card, kept->names, kept};

@@ -25,7 +25,7 @@ struct EvaluationTarget
     const trace::Trace* trace = nullptr;
     EventId event{};
     const std::vector<bool>* pasts = nullptr; ///< strictly before the event, for "preceded by"
-    trace::RecentAnswers* recent = nullptr;
+    trace::RequestMatchCache* recent = nullptr;
     InnerAggregates* inner = nullptr; ///< set inside an aggregate
 };
 

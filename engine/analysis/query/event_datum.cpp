@@ -68,7 +68,7 @@ Datum durationOf(std::string_view name, const trace::Trace& trace, const trace::
     }
     const auto* begin = &trace[event.cause];
     const auto* before = name == "latency" && begin->cause ? &trace[begin->cause] : nullptr;
-    if (before != nullptr && before->kind == Kind::Note && before->detail == trace::waitsInLine) {
+    if (before != nullptr && before->kind == Kind::Note && before->detail == trace::queuedDetail) {
         begin = before;
     }
     auto from = begin->at;
@@ -145,7 +145,7 @@ Datum attributeOf(const trace::Trace& trace, EventId id, std::string_view name,
         return payloadText(event, names);
     }
     if (name == "topic") {
-        const auto logged = trace::loggedOf(event);
+        const auto logged = trace::logSourceOf(event);
         return logged ? datumOf(describe::toValue(logged->topic)) : Datum{};
     }
     if (name == "event" || name == "cause") {

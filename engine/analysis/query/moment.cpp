@@ -141,7 +141,7 @@ private:
 };
 
 /// Keeps a ToldCluster up to date with what a StateSource reports.
-class ClusterRecorder : public trace::StateRecorder, public trace::FieldChooser
+class ClusterRecorder : public trace::StateRecorder, public trace::FieldFilter
 {
 public:
     explicit ClusterRecorder(const Query& query)
@@ -152,10 +152,10 @@ public:
     void recordNode(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
               BytesView state) override
     {
-        patched(event, node, shape, state, {});
+        recordPatch(event, node, shape, state, {});
     }
 
-    void machine(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
+    void recordMachine(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
                  describe::Object state) override
     {
         reach(event);
@@ -163,7 +163,7 @@ public:
         m_reported = true;
     }
 
-    void patched(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
+    void recordPatch(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
                  BytesView state, describe::Pieces pieces) override
     {
         reach(event);
@@ -180,7 +180,7 @@ public:
     [[nodiscard]] bool needsDetails() const override { return false; }
     void recordFlight(EventId, EventId, Instant, bool) override { }
     void recordLinks(EventId, const std::vector<trace::LinkState>&) override { }
-    void rules(EventId, const std::vector<std::string>&) override { }
+    void recordRules(EventId, const std::vector<std::string>&) override { }
 
 protected:
     /// All states reported so far belong to events before this one.
@@ -247,7 +247,7 @@ public:
             m_filter->skipTo(EventId(m_first.value - 1));
         }
         if (m_query.usesStates() && m_past.states != nullptr) {
-            m_past.states->tell(m_first, m_last, *this);
+            m_past.states->replayChanges(m_first, m_last, *this);
         }
         reach(EventId(m_last.value + 1));
     }
@@ -381,7 +381,7 @@ void forEachEvent(const Query& query, const RecordedRun& past,
     for (std::uint64_t first = 1; first <= past.last.value && walk.goesOn();) {
         const EventId last(std::min(first + length - 1, past.last.value));
         if (query.usesStates() && past.states != nullptr) {
-            past.states->tell(EventId(first), last, walk);
+            past.states->replayChanges(EventId(first), last, walk);
         }
         first = last.value + 1;
         walk.reach(EventId(first));

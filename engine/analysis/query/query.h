@@ -26,12 +26,12 @@ struct Expression;
 /// The names of nodes and clients, kept as long as queries need them.
 struct OwnedNodeNames
 {
-    explicit OwnedNodeNames(const trace::About&);
+    explicit OwnedNodeNames(const trace::RunInfo&);
     OwnedNodeNames(const OwnedNodeNames&) = delete;
     OwnedNodeNames& operator=(const OwnedNodeNames&) = delete;
     ~OwnedNodeNames() = default;
 
-    trace::About about; ///< only members and clients
+    trace::RunInfo about; ///< only members and clients
     describe::NodeNames names;
 };
 
@@ -51,7 +51,7 @@ struct QueryContext
     describe::NodeNames names = describe::plainNames();
     std::shared_ptr<const OwnedNodeNames> namesOwner{}; ///< the data behind `names`, if any
 
-    static QueryContext forRun(const trace::About&, Scope);
+    static QueryContext forRun(const trace::RunInfo&, Scope);
 };
 
 /// A number that a query has read from the nodes' states.
@@ -165,7 +165,7 @@ private:
     trace::TracePtr m_trace;
     std::uint64_t m_processed = 0;
     EvaluationProblem m_problem;
-    trace::RecentAnswers m_recent;
+    trace::RequestMatchCache m_recent;
     std::vector<const Expression*> m_sought; ///< for "preceded by": the right sides
     std::vector<bool> m_before; ///< the same: whether they hold in the past of the current event
     std::vector<std::vector<bool>> m_after; ///< the same, by event, including the event itself

@@ -59,8 +59,8 @@ FaultConditions::FaultConditions(const trace::Trace& trace)
     , m_source(trace::capabilitiesOf(trace.about()))
 {
     for (const auto& row : trace.about().card.pictures.episodes) {
-        auto reply = trace::meaningOf(row, "reply");
-        const auto is = trace::meaningOf(row, "is");
+        auto reply = trace::fieldPathOf(row, "reply");
+        const auto is = trace::fieldPathOf(row, "is");
         if (!reply.empty() && (is == "fault" || is == "recovery")) {
             const auto type = trace::takeUpTo(reply, " ");
             m_replies.push_back({type, reply, is == "fault"});
@@ -292,7 +292,7 @@ void FaultConditions::observeReply(EventId id, const trace::Event& event)
             continue;
         }
         const auto value = event.payload->describe();
-        if (trace::CardScope(m_trace->about(), &value, event.peer).holds(reply.condition)) {
+        if (trace::CardEvaluator(m_trace->about(), &value, event.peer).holds(reply.condition)) {
             return reply.isFault ? begin(ConditionKind::ProtocolDefined, id, event.peer)
                                  : end(event.at, ConditionKind::ProtocolDefined, event.peer);
         }
@@ -312,7 +312,7 @@ void FaultConditions::observeSymptom(EventId id, const trace::Event& event)
     const auto from = trace::memberNamed(m_trace->about(), symptom.node);
     const auto to = trace::memberNamed(m_trace->about(), symptom.peer);
     const auto* cut = find(ConditionKind::Cut, from, to);
-    const bool lasts = note->status == trace::SymptomNote::Status::Lasts;
+    const bool lasts = note->status == trace::SymptomNote::Status::Active;
     if (known != m_symptoms.end() && lasts) {
         known->second = symptom;
     } else if (known != m_symptoms.end()) {

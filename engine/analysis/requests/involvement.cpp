@@ -7,7 +7,7 @@ namespace lightcone::analysis::requests {
 namespace {
 
 /// A board numbers its work by a field of the messages. Marks have a subject of the same name.
-bool numbersWork(const trace::About& about, std::string_view name)
+bool numbersWork(const trace::RunInfo& about, std::string_view name)
 {
     return std::ranges::any_of(about.card.pictures.boards, [&](const node::BoardCard& board) {
         return std::ranges::any_of(board.fields, [&](const node::FieldCard& field) {
@@ -16,7 +16,7 @@ bool numbersWork(const trace::About& about, std::string_view name)
     });
 }
 
-bool numbersRequest(std::uint64_t subject, const Request& request, const trace::About& about)
+bool numbersRequest(std::uint64_t subject, const Request& request, const trace::RunInfo& about)
 {
     return request.id
         == traceRequestId({NodeId(static_cast<std::uint32_t>(subject >> 32)),
@@ -42,8 +42,8 @@ std::string readSubjects(const trace::Trace& trace, const Request& request, Even
             found.abandonedWaits.emplace_back(mark.step);
         } else if (mark.kind == node::MarkKind::ContinuesAs
                    && subjects.emplace(mark.otherName, mark.other).second
-                   && numbersWork(trace.about(), marks.word(mark.otherName))) {
-            name = marks.word(mark.otherName);
+                   && numbersWork(trace.about(), marks.nameAt(mark.otherName))) {
+            name = marks.nameAt(mark.otherName);
             found.work.push_back(mark.other);
         }
     }
@@ -86,7 +86,7 @@ bool isLostByCrash(const RequestAnalysis& analysis, EventId step, const Request&
             return true;
         }
         hasWritten =
-            hasWritten || (event.kind == Kind::Write && trace::wasMadeFor(trace, id, request.id));
+            hasWritten || (event.kind == Kind::Write && trace::belongsToRequest(trace, id, request.id));
     }
     return false;
 }
@@ -127,9 +127,9 @@ RequestActivity activityOf(const RequestAnalysis& analysis, const Request& reque
         onPath.insert(segment.event);
     }
     auto& events = found.events;
-    trace::RecentAnswers recent;
+    trace::RequestMatchCache recent;
     const auto isOwn = [&](EventId id, const trace::Event& event) {
-        const bool wasMade = trace::wasMadeFor(trace, id, request.id, &recent);
+        const bool wasMade = trace::belongsToRequest(trace, id, request.id, &recent);
         if (event.kind != Kind::Send && event.kind != Kind::Write) {
             const bool follows = event.kind == Kind::Deliver || event.kind == Kind::Drop
                 || event.kind == Kind::Duplicate;
@@ -186,9 +186,9 @@ LateOutcome lateOutcomeOf(const RequestAnalysis& analysis, const Request& reques
         const auto& mark = marks[i];
         if (mark.kind == node::MarkKind::Infers
             && numbersRequest(mark.subject, request, trace.about())
-            && marks.word(mark.subjectName) == "effect"
+            && marks.nameAt(mark.subjectName) == "effect"
             && !isLostByCrash(analysis, EventId(mark.step), request)) {
-            const auto row = std::ranges::find(rows, marks.word(mark.what), &node::WaitCard::name);
+            const auto row = std::ranges::find(rows, marks.nameAt(mark.what), &node::WaitCard::name);
             const EventId step(mark.step);
             sequel.effect = {.kind = mark.kind,
                              .node = trace[step].node,

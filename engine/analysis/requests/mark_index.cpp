@@ -7,10 +7,10 @@
 
 namespace lightcone::analysis::requests {
 
-RequestId traceRequestId(RequestId id, const trace::About& about)
+RequestId traceRequestId(RequestId id, const trace::RunInfo& about)
 {
     const auto number = id.client.value - firstClient;
-    if (isClient(id.client) && number > about.clients.size() && !trace::isDrawn(id.client)) {
+    if (isClient(id.client) && number > about.clients.size() && !trace::hasRandomId(id.client)) {
         id.client = clientId(number % node::Client::idStride);
     }
     return id;
@@ -29,7 +29,7 @@ NodeSubject MarkIndex::topicOf(NodeId node, std::uint8_t name, std::uint64_t num
             name != 0 ? number : node::Subject(traceRequestId(request, m_trace->about())).number};
 }
 
-NodeSubject MarkIndex::otherOf(const NodeSubject& topic, const trace::Marks::Entry& mark) const
+NodeSubject MarkIndex::otherOf(const NodeSubject& topic, const trace::MarkLog::Entry& mark) const
 {
     const bool hasNone =
         mark.kind == node::MarkKind::Misses || (mark.otherName == 0 && mark.other == 0);
@@ -40,7 +40,7 @@ void MarkIndex::readWord()
 {
     const auto& card = m_trace->about().card;
     const auto& rows = card.pictures.waits;
-    const auto& word = m_trace->marks().word(static_cast<std::uint8_t>(m_waitInfos.size()));
+    const auto& word = m_trace->marks().nameAt(static_cast<std::uint8_t>(m_waitInfos.size()));
     auto& meaning = m_waitInfos.emplace_back();
     const auto row = std::ranges::find(rows, word, &node::WaitCard::name);
     if (row == rows.end()) {
@@ -111,7 +111,7 @@ std::span<const MarkIndex::Entry> MarkIndex::before(const NodeSubject& topic, In
 std::optional<NodeSubject> MarkIndex::find(NodeId node, node::Subject subject) const
 {
     for (std::size_t i = 0; i < m_waitInfos.size(); ++i) {
-        if (m_trace->marks().word(static_cast<std::uint8_t>(i)) == subject.name) {
+        if (m_trace->marks().nameAt(static_cast<std::uint8_t>(i)) == subject.name) {
             return topicOf(node, static_cast<std::uint8_t>(i), subject.number);
         }
     }

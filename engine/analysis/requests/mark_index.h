@@ -30,7 +30,7 @@ constexpr bool isReason(node::MarkKind kind)
 }
 
 /// The id that a request has in the trace. Nodes know a client by a new one after each session.
-RequestId traceRequestId(RequestId atNodes, const trace::About&);
+RequestId traceRequestId(RequestId atNodes, const trace::RunInfo&);
 
 /// The marks of a trace, by their topics.
 class MarkIndex
@@ -57,7 +57,7 @@ public:
     [[nodiscard]] std::optional<NodeSubject> find(NodeId, node::Subject) const;
 
     /// The mark's other subject; without one, its own.
-    [[nodiscard]] NodeSubject otherOf(const NodeSubject&, const trace::Marks::Entry&) const;
+    [[nodiscard]] NodeSubject otherOf(const NodeSubject&, const trace::MarkLog::Entry&) const;
 
     /// What the card says of a mark's `what`.
     struct WaitInfo
@@ -67,7 +67,7 @@ public:
         bool namesPeers = false; ///< its words have a place for them
         MessageTypes messages{};
     };
-    [[nodiscard]] const WaitInfo& waitInfoOf(const trace::Marks::Entry& mark) const
+    [[nodiscard]] const WaitInfo& waitInfoOf(const trace::MarkLog::Entry& mark) const
     {
         return m_waitInfos[mark.what];
     }

@@ -61,7 +61,7 @@ struct RequestModel::SharedState
             acts.append({faults::actions::actOf(trace.about(), event), id});
         }
         if (!firstGap) {
-            coverage.see(id, event);
+            coverage.observe(id, event);
             firstGap = coverage.isCompleteSince(id) ? EventId{} : id;
         }
     }
@@ -69,7 +69,7 @@ struct RequestModel::SharedState
     std::mutex mutex;
     const trace::Trace& trace;
     RequestTracker requests;
-    trace::Coverage coverage{trace.about()};
+    trace::StepCoverage coverage{trace.about()};
     EventId firstGap{};
     AppendOnlyList<ParsedAct> acts;
     AppendOnlyList<EventId> submitted;
@@ -84,7 +84,7 @@ RequestModel::RequestModel(const trace::Trace& trace, EventId last, std::optiona
         return std::make_shared<SharedState>(owner, std::nullopt);
     };
     m_shared = timeout ? std::make_shared<SharedState>(trace, timeout)
-                        : std::static_pointer_cast<SharedState>(trace.model(make));
+                        : std::static_pointer_cast<SharedState>(trace.sharedModel(make));
     readEvents(last);
 }
 

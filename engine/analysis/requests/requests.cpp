@@ -40,7 +40,7 @@ bool mayBeRepair(trace::Kind kind)
 bool isOfOperator(const trace::Trace& trace, const trace::Event& request)
 {
     const auto makesFault = [](const auto& row) {
-        return trace::meaningOf(row, "is") == "fault" && !trace::meaningOf(row, "reply").empty();
+        return trace::fieldPathOf(row, "is") == "fault" && !trace::fieldPathOf(row, "reply").empty();
     };
     const auto& about = trace.about();
     return request.cause && trace[request.cause].at == request.at
@@ -55,14 +55,14 @@ void tellEnd(OutageDetector& availability, const Request& request, const trace::
     const auto cause = trace[request.begin].cause;
     const auto& payload = trace[request.end].payload;
     const auto isItsRow = [&](const auto& row) {
-        auto reply = trace::meaningOf(row, "reply");
-        const auto is = trace::meaningOf(row, "is");
+        auto reply = trace::fieldPathOf(row, "reply");
+        const auto is = trace::fieldPathOf(row, "is");
         if (trace::takeUpTo(reply, " ") != payload->name()
             || (is != "fault" && is != "mishap" && is != "recovery")) {
             return false;
         }
         const auto value = payload->describe();
-        return trace::CardScope(trace.about(), &value, request.responder).holds(reply);
+        return trace::CardEvaluator(trace.about(), &value, request.responder).holds(reply);
     };
     if (payload && cause && trace[cause].kind == trace::Kind::Act
         && trace[cause].at == request.submittedAt
@@ -82,19 +82,19 @@ std::string_view toText(Outcome outcome)
     return names.at(static_cast<std::size_t>(outcome));
 }
 
-std::optional<std::uint16_t> failureOf(const trace::About& about, const node::Payload& reply)
+std::optional<std::uint16_t> failureOf(const trace::RunInfo& about, const node::Payload& reply)
 {
     const auto& rows = about.card.pictures.failures;
     if (rows.empty() || std::ranges::count(rows, reply.name(), &node::WordsCard::name) == 0) {
         return std::nullopt;
     }
     const auto value = reply.describe();
-    const auto* row = trace::CardScope(about, &value).choose(rows, reply.name());
+    const auto* row = trace::CardEvaluator(about, &value).firstMatching(rows, reply.name());
     return row != nullptr ? std::optional(static_cast<std::uint16_t>(row - rows.data()))
                           : std::nullopt;
 }
 
-std::string nameOf(RequestId id, const trace::About& about)
+std::string nameOf(RequestId id, const trace::RunInfo& about)
 {
     return fmt::format("{}#{}", about.nameOf(id.client), id.sequence);
 }
@@ -134,7 +134,7 @@ const Request* RequestTracker::observe(EventId id, const trace::Event& event)
     if (isOfClient && event.kind == Kind::Request) {
         return &beginRequest(id, event);
     }
-    if (isOfClient && event.kind == Kind::Note && event.detail == trace::waitsInLine) {
+    if (isOfClient && event.kind == Kind::Note && event.detail == trace::queuedDetail) {
         auto& request = submitRequest(id, event);
         m_queued.emplace(id, request.number);
         return &request;
@@ -271,7 +271,7 @@ void RequestTracker::endRequest(Request& request, EventId id, const trace::Event
 void RequestTracker::observeContact(const trace::Event& event)
 {
     const auto contact = trace::contactOf(m_trace->about(), event);
-    if (contact == trace::Contact::Heard || event.kind == trace::Kind::Crash) {
+    if (contact == trace::ContactState::Connected || event.kind == trace::Kind::Crash) {
         m_silentSince.erase(event.node);
         return;
     }

@@ -10,10 +10,10 @@
 namespace lightcone::analysis::requests {
 
 /// The row of the card's failures that a reply fits; nothing if it reports no failure.
-std::optional<std::uint16_t> failureOf(const trace::About&, const node::Payload& reply);
+std::optional<std::uint16_t> failureOf(const trace::RunInfo&, const node::Payload& reply);
 
 /// "c4#3"
-std::string nameOf(RequestId, const trace::About&);
+std::string nameOf(RequestId, const trace::RunInfo&);
 
 /// Pairs requests with their tries and answers, while a trace grows. No other code does that.
 class RequestTracker

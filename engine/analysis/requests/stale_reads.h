@@ -26,7 +26,7 @@ public:
     };
 
     /// Call this for each event, unless the run lacks no step.
-    void observe(EventId id, const trace::Event& event) { m_coverage.see(id, event); }
+    void observe(EventId id, const trace::Event& event) { m_coverage.observe(id, event); }
 
     void begin(const Request&);
     std::optional<MissedWrite> end(const Request&);
@@ -55,7 +55,7 @@ private:
 
     const trace::Trace* m_trace;
     bool m_isOn;
-    trace::Coverage m_coverage;
+    trace::StepCoverage m_coverage;
     std::map<std::uint32_t, PendingOperation> m_running;
     // By hashes, and only for look-ups.
     boost::unordered_flat_map<std::uint64_t, NewestWrite> m_keys;

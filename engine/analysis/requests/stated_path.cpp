@@ -20,11 +20,11 @@ PathSegment::Kind segmentKindNamed(std::string_view name)
 
 } // namespace
 
-void recordImportedPath(trace::Marks& marks, EventId request, const ImportedPath& path)
+void recordImportedPath(trace::MarkLog& marks, EventId request, const ImportedPath& path)
 {
     for (const auto& segment : path.segments) {
         const std::array nodes{segment.node, segment.peer};
-        marks.at(request).add({node::MarkKind::Works,
+        marks.forStep(request).add({node::MarkKind::Works,
                                {segment.isOfFailedTry ? statedFailedTry : importedSegment, segment.event.value},
                                toText(segment.kind),
                                {"", static_cast<std::uint64_t>(segment.length().count())},
@@ -33,7 +33,7 @@ void recordImportedPath(trace::Marks& marks, EventId request, const ImportedPath
     if (const auto& failure = path.failure) {
         auto nodes = failure->peers;
         nodes.insert(nodes.begin(), failure->node);
-        marks.at(request).add({node::MarkKind::Infers,
+        marks.forStep(request).add({node::MarkKind::Infers,
                                {statedFailure, failure->step.value},
                                "",
                                {"", failure->row},
@@ -57,7 +57,7 @@ std::optional<CriticalPath> importedPathOf(const trace::Trace& trace, const Requ
     for (auto i = first; isOwn(i); ++i) {
         const auto& mark = marks[i];
         const auto& nodes = marks.peersOf(mark);
-        const auto& name = marks.word(mark.subjectName);
+        const auto& name = marks.nameAt(mark.subjectName);
         const auto event = mark.subject <= trace.size() ? EventId(mark.subject) : EventId{};
         if (nodes.empty()) {
             break;
@@ -72,7 +72,7 @@ std::optional<CriticalPath> importedPathOf(const trace::Trace& trace, const Requ
         } else if (reached < request.ended) {
             const auto length = std::clamp(Duration(static_cast<std::int64_t>(mark.other)), {},
                                            request.ended - reached);
-            path.segments.push_back({segmentKindNamed(marks.word(mark.what)), nodes.front(),
+            path.segments.push_back({segmentKindNamed(marks.nameAt(mark.what)), nodes.front(),
                                  nodes.size() > 1 ? nodes[1] : NodeId{}, event, nullptr, reached,
                                  reached + length, name == statedFailedTry});
             reached += length;

@@ -18,7 +18,7 @@ struct ImportedPath
 };
 
 /// Call it in the order of the events.
-void recordImportedPath(trace::Marks&, EventId request, const ImportedPath&);
+void recordImportedPath(trace::MarkLog&, EventId request, const ImportedPath&);
 
 /// Nothing if none is stated, or the request is under way.
 std::optional<CriticalPath> importedPathOf(const trace::Trace&, const Request&);

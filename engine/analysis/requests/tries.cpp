@@ -293,7 +293,7 @@ void PathBuilder::followUnmarked(PartialPath& partial, const RequestAttempt& eac
         trace::forEach(trace, arrival, last, [&](EventId id, const trace::Event& event) {
             if (event.node != home || !event.peer || isClient(event.peer) || event.peer == home
                 || event.at > segment.from + segment.length() / 2
-                || !trace::wasMadeFor(trace, id, each.request.id)) {
+                || !trace::belongsToRequest(trace, id, each.request.id)) {
                 return;
             }
             if (event.kind == trace::Kind::Send) {

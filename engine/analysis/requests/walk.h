@@ -72,7 +72,7 @@ public:
 
 private:
     using Entries = std::span<const MarkIndex::Entry>;
-    using Mark = trace::Marks::Entry;
+    using Mark = trace::MarkLog::Entry;
     struct RequestAttempt;
     struct PeerBlockage;
     class VisitGuard;

@@ -96,7 +96,7 @@ Result<AlignedRuns> alignRuns(session::RunPrefix left, session::RunPrefix right,
     return aligned;
 }
 
-std::vector<std::string> settingsThatDiffer(const trace::About& one, const trace::About& other)
+std::vector<std::string> settingsThatDiffer(const trace::RunInfo& one, const trace::RunInfo& other)
 {
     std::vector<std::string> names;
     const auto add = [&](const std::string& name) {

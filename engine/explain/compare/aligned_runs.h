@@ -40,7 +40,7 @@ Result<AlignedRuns> alignRuns(session::RunPrefix left, session::RunPrefix right,
                               const Progress& = {});
 
 /// The settings in which two runs of one protocol differ: "seed", "preVote", "latency".
-std::vector<std::string> settingsThatDiffer(const trace::About&, const trace::About&);
+std::vector<std::string> settingsThatDiffer(const trace::RunInfo&, const trace::RunInfo&);
 
 /// The figures that need the nodes' states. Slow, because a simulation is repeated for them.
 analysis::metrics::StateMetrics measureStates(const AlignedRuns&, std::size_t side,

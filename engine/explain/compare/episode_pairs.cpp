@@ -21,7 +21,7 @@ struct ListedEpisode
 using EpisodeList = std::vector<ListedEpisode>;
 
 void listEpisodes(const std::vector<Episode>& all, std::optional<std::size_t> cause,
-                  const trace::About& about, EpisodeList& into)
+                  const trace::RunInfo& about, EpisodeList& into)
 {
     for (const auto& episode : all) {
         auto& listed = into.emplace_back(ListedEpisode{&episode, {}, cause});
@@ -69,8 +69,8 @@ std::vector<Episode> withoutPartner(const EpisodeList& list)
 
 } // namespace
 
-EpisodePairs pairEpisodes(const episodes::EpisodeLog& left, const trace::About& leftAbout,
-                          const episodes::EpisodeLog& right, const trace::About& rightAbout)
+EpisodePairs pairEpisodes(const episodes::EpisodeLog& left, const trace::RunInfo& leftAbout,
+                          const episodes::EpisodeLog& right, const trace::RunInfo& rightAbout)
 {
     EpisodeList ofLeft;
     EpisodeList ofRight;

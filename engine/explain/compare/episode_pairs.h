@@ -20,7 +20,7 @@ struct EpisodePairs
 };
 
 /// Of several episodes that are the same, those that are nearest in time make a pair.
-EpisodePairs pairEpisodes(const episodes::EpisodeLog& left, const trace::About& leftAbout,
-                          const episodes::EpisodeLog& right, const trace::About& rightAbout);
+EpisodePairs pairEpisodes(const episodes::EpisodeLog& left, const trace::RunInfo& leftAbout,
+                          const episodes::EpisodeLog& right, const trace::RunInfo& rightAbout);
 
 } // namespace lightcone::explain::compare

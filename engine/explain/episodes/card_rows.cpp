@@ -68,7 +68,7 @@ std::string valueText(const ValueFormatter& scope, const std::string& path)
 /// For each owner of a lock that waits: the owners that hold its key against it.
 using WaitsFor = std::map<std::uint64_t, std::set<std::uint64_t>>;
 
-void addWaits(WaitsFor& graph, const trace::About& about, const Value::List& locks)
+void addWaits(WaitsFor& graph, const trace::RunInfo& about, const Value::List& locks)
 {
     const auto ownerOf = [](const Value& lock) { return render::entryEpoch(lock); };
     for (const auto& waiter : locks) {
@@ -89,7 +89,7 @@ void addWaits(WaitsFor& graph, const trace::About& about, const Value::List& loc
 }
 
 std::vector<std::string> keysLockedBy(const std::set<std::uint64_t>& owners, const Value& locks,
-                                      const trace::About& about)
+                                      const trace::RunInfo& about)
 {
     std::set<std::string> keys;
     for (const auto& lock : render::elementsOf(locks.exists() ? &locks : nullptr)) {
@@ -131,7 +131,7 @@ void dateByMark(Episode& episode, NodeId node, node::Subject subject, const trac
             return;
         }
         if (analysis::requests::isReason(mark.kind) && trace[step].node == node
-            && mark.subject == subject.number && marks.word(mark.subjectName) == subject.name) {
+            && mark.subject == subject.number && marks.nameAt(mark.subjectName) == subject.name) {
             episode.event = step;
             episode.evidence = {step};
             episode.from = trace[step].at;
@@ -142,13 +142,13 @@ void dateByMark(Episode& episode, NodeId node, node::Subject subject, const trac
 
 } // namespace
 
-std::vector<Episode> stuckEpisodesIn(const std::vector<Episode>& findings, const trace::About& about)
+std::vector<Episode> stuckEpisodesIn(const std::vector<Episode>& findings, const trace::RunInfo& about)
 {
     std::vector<Episode> all;
     for (const auto& each : findings) {
         const auto* row =
             each.open && each.is(EpisodeType::Labelled) ? findEpisodeCard(about, each.label) : nullptr;
-        if (row == nullptr || meaningOf(*row, "now").empty()) {
+        if (row == nullptr || fieldPathOf(*row, "now").empty()) {
             continue;
         }
         auto same = std::ranges::find(all, each.label, &Episode::label);
@@ -171,7 +171,7 @@ CardEpisodeTracker::CardEpisodeTracker(const ClusterTracker& cluster, EpisodeCol
     , m_changed(std::move(changed))
 {
     for (const auto& card : cluster.about().card.pictures.episodes) {
-        if (m_rows.size() < maxRows && !meaningOf(card, "title").empty()
+        if (m_rows.size() < maxRows && !fieldPathOf(card, "title").empty()
             && ValueFormatter(cluster.about(), &cluster.about().parameters).holds(card.when)) {
             addRow(card);
         }
@@ -188,15 +188,15 @@ void CardEpisodeTracker::addRow(const node::EpisodeCard& card)
     for (const auto& [meaning, kind] :
          {std::pair("write", trace::Kind::Write), std::pair("message", trace::Kind::Deliver),
           std::pair("reply", trace::Kind::Reply)}) {
-        if (const auto text = meaningOf(card, meaning); !text.empty()) {
+        if (const auto text = fieldPathOf(card, meaning); !text.empty()) {
             row.pattern = patternOf(text);
             row.eventKind = kind;
             m_eventKinds.set(static_cast<std::size_t>(kind));
         }
     }
-    row.waits = splitAt(meaningOf(card, "wait"), "|");
+    row.waits = splitAt(fieldPathOf(card, "wait"), "|");
     m_hasWaitRows = m_hasWaitRows || !row.waits.empty();
-    const auto roles = splitAt(meaningOf(card, "role"), "|");
+    const auto roles = splitAt(fieldPathOf(card, "role"), "|");
     const auto& state = m_cluster->about().card.state;
     const auto field = state ? state->fieldWith(describe::Facet::Role) : std::nullopt;
     if (field && !roles.empty()) {
@@ -205,7 +205,7 @@ void CardEpisodeTracker::addRow(const node::EpisodeCard& card)
         }
     }
     for (const auto* meaning : {"title", "reason", "many"}) {
-        for (const auto& part : splitAt(meaningOf(card, meaning), "}")) {
+        for (const auto& part : splitAt(fieldPathOf(card, meaning), "}")) {
             if (const auto open = part.find('{'); open != std::string::npos) {
                 row.paths.push_back(part.substr(open + 1));
             }
@@ -227,8 +227,8 @@ CardEpisodeTracker CardEpisodeTracker::copyFor(EpisodeCollector& findings) const
 bool CardEpisodeTracker::needsStates() const
 {
     return std::ranges::any_of(m_rows, [](const CompiledRow& row) {
-        return !meaningOf(*row.card, "state").empty()
-            || (!row.roles.empty() && !meaningOf(*row.card, "locks").empty());
+        return !fieldPathOf(*row.card, "state").empty()
+            || (!row.roles.empty() && !fieldPathOf(*row.card, "locks").empty());
     });
 }
 
@@ -242,13 +242,13 @@ Episode CardEpisodeTracker::episodeOf(const CompiledRow& row, EventId id, Instan
     for (const auto& path : row.paths) {
         episode.values.emplace_back(path, valueText(scope, path));
     }
-    episode.isCondition = meaningOf(*row.card, "is") == "condition";
+    episode.isCondition = fieldPathOf(*row.card, "is") == "condition";
     return episode;
 }
 
 node::Subject CardEpisodeTracker::subjectOf(const CompiledRow& row, const Value* value, std::uint64_t number) const
 {
-    auto path = meaningOf(*row.card, "subject");
+    auto path = fieldPathOf(*row.card, "subject");
     const auto name = trace::takeUpTo(path, " ");
     const auto* found = path.empty() ? nullptr : ValueFormatter(m_cluster->about(), value).find(path);
     const bool isNode =
@@ -287,7 +287,7 @@ std::optional<Episode> CardEpisodeTracker::handleEvent(EventId id, const trace::
         if (!episode) {
             continue;
         }
-        const auto is = meaningOf(*row.card, "is");
+        const auto is = fieldPathOf(*row.card, "is");
         if (is == "failure" && event.kind == trace::Kind::Reply) {
             return episode;
         }
@@ -312,7 +312,7 @@ std::optional<Episode> CardEpisodeTracker::match(const CompiledRow& row, EventId
     const auto value = event.payload->describe();
     const ValueFormatter scope(m_cluster->about(), &value, node);
     if (m_cluster->find(node) == nullptr || !scope.holds(row.pattern.condition)
-        || (!meaningOf(*row.card, "locks").empty() && !isDeadlocked(row, id, event, states))) {
+        || (!fieldPathOf(*row.card, "locks").empty() && !isDeadlocked(row, id, event, states))) {
         return std::nullopt;
     }
     auto episode = episodeOf(row, id, event.at, node, &value);
@@ -347,7 +347,7 @@ void CardEpisodeTracker::handleMarks(EventId id, const trace::Event& event)
     }
 }
 
-void CardEpisodeTracker::handleMark(std::size_t row, const trace::Marks::Entry& mark)
+void CardEpisodeTracker::handleMark(std::size_t row, const trace::MarkLog::Entry& mark)
 {
     if (!analysis::requests::beginsWait(mark.kind) && mark.kind != node::MarkKind::Ends
         && mark.kind != node::MarkKind::GivesUp) {
@@ -358,10 +358,10 @@ void CardEpisodeTracker::handleMark(std::size_t row, const trace::Marks::Entry& 
     const auto& event = m_cluster->trace()[step];
     const Key key{row, event.node, mark.subject};
     const auto known = m_openEpisodes.find(key);
-    const bool fits = std::ranges::count(m_rows[row].waits, marks.word(mark.what)) > 0;
+    const bool fits = std::ranges::count(m_rows[row].waits, marks.nameAt(mark.what)) > 0;
     if (known != m_openEpisodes.end()) {
         const auto& peers = marks.peersOf(mark);
-        if (known->second.subject.name != marks.word(mark.subjectName)
+        if (known->second.subject.name != marks.nameAt(mark.subjectName)
             || (fits
                 && (peers.empty()
                     || std::ranges::count(known->second.episode.groups, peers) > 0))) {
@@ -375,7 +375,7 @@ void CardEpisodeTracker::handleMark(std::size_t row, const trace::Marks::Entry& 
         running.episode.open = true;
         running.episode.values = {{"subject", std::to_string(mark.subject)}};
         running.episode.groups = {marks.peersOf(mark)};
-        running.subject = {marks.word(mark.subjectName), mark.subject};
+        running.subject = {marks.nameAt(mark.subjectName), mark.subject};
         running.isReported = false;
     }
 }
@@ -399,7 +399,7 @@ bool CardEpisodeTracker::isDeadlocked(const CompiledRow& row, EventId id, const 
         if (node.life == trace::Life::Up && !isClient(node.id)) {
             const ValueFormatter scope(m_cluster->about(), node);
             addWaits(graph, m_cluster->about(),
-                     render::elementsOf(scope.find(meaningOf(*row.card, "locks"))));
+                     render::elementsOf(scope.find(fieldPathOf(*row.card, "locks"))));
         }
     }
     return waitsForItself(std::move(graph), render::entryEpoch(event.payload->describe()));
@@ -413,7 +413,7 @@ void CardEpisodeTracker::endEpisode(const Key& key, EventId id, Instant at)
         episode.open = false;
         episode.to = at;
         episode.evidence.push_back(id);
-        if (!meaningOf(*m_rows[std::get<0>(key)].card, "band").empty()) {
+        if (!fieldPathOf(*m_rows[std::get<0>(key)].card, "band").empty()) {
             m_findings->addNodeState(episode);
         }
         if (episode.isCondition) { // those with other values must not fold
@@ -440,9 +440,9 @@ void CardEpisodeTracker::handleLaneChange(const trace::LaneChange& before, const
         if (fits(after) && !goesOn) {
             OpenEpisode running{episodeOf(row, after.event, event.at, after.node, nullptr)};
             running.episode.open = true;
-            running.isReported = meaningOf(*row.card, "is") != "wait";
+            running.isReported = fieldPathOf(*row.card, "is") != "wait";
             running.awaited = event.kind == trace::Kind::Deliver ? event.peer : NodeId{};
-            if (!meaningOf(*row.card, "subject").empty()) {
+            if (!fieldPathOf(*row.card, "subject").empty()) {
                 running.subject = subjectOf(row, nullptr, after.epoch);
                 if (running.isReported) {
                     attributeCause(running, after.node, event.at);
@@ -474,20 +474,20 @@ void CardEpisodeTracker::sampleLocks(const Key& key, OpenEpisode& running, Event
     std::set<std::uint64_t> owners;
     bool listsOwners = false;
     for (const auto& row : about.card.pictures.episodes) {
-        if (row.name != card.name || meaningOf(row, "each").empty()) {
+        if (row.name != card.name || fieldPathOf(row, "each").empty()) {
             continue;
         }
         listsOwners = true;
-        const auto map = fields.field(node, meaningOf(row, "each"));
+        const auto map = fields.field(node, fieldPathOf(row, "each"));
         const auto& pairs = render::elementsOf(map.exists() ? &map : nullptr);
         for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
-            if (ValueFormatter(about, &pairs[i + 1], node).holds(meaningOf(row, "state"))) {
+            if (ValueFormatter(about, &pairs[i + 1], node).holds(fieldPathOf(row, "state"))) {
                 owners.insert(render::numberIn(&pairs[i]).value_or(0));
             }
         }
     }
     auto keys = keysLockedBy(listsOwners ? owners : std::set{running.subject.number},
-                             fields.field(node, meaningOf(card, "locks")), about);
+                             fields.field(node, fieldPathOf(card, "locks")), about);
     if (keys.size() > running.episode.keys.size()) {
         running.episode.keys = std::move(keys);
         running.episode.sample = listsOwners ? id : EventId{};
@@ -497,12 +497,12 @@ void CardEpisodeTracker::sampleLocks(const Key& key, OpenEpisode& running, Event
 void CardEpisodeTracker::sample(EventId id, Instant at, const trace::MemberFields& fields)
 {
     for (auto& [key, running] : m_openEpisodes) {
-        if (running.isReported && !meaningOf(*m_rows[std::get<0>(key)].card, "locks").empty()) {
+        if (running.isReported && !fieldPathOf(*m_rows[std::get<0>(key)].card, "locks").empty()) {
             sampleLocks(key, running, id, fields);
         }
     }
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
-        if (!meaningOf(*m_rows[i].card, "state").empty()) {
+        if (!fieldPathOf(*m_rows[i].card, "state").empty()) {
             for (const auto& member : m_cluster->members()) {
                 if (!m_cluster->hasCondition(analysis::requests::FaultCondition::Kind::Down,
                                     member.id)) { // its disk may bring the state back
@@ -517,14 +517,14 @@ void CardEpisodeTracker::sampleRow(std::size_t number, NodeId node, EventId id, 
                            const trace::MemberFields& fields)
 {
     const auto& row = m_rows[number];
-    const auto condition = meaningOf(*row.card, "state");
+    const auto condition = fieldPathOf(*row.card, "state");
     std::map<NodeId, Episode> found;
     const auto checker = [&](const Value& value, NodeId subject) {
         if (value.exists() && ValueFormatter(m_cluster->about(), &value, node).holds(condition)) {
             found.emplace(subject, episodeOf(row, id, at, subject, &value));
         }
     };
-    if (const auto each = meaningOf(*row.card, "each"); each.empty()) {
+    if (const auto each = fieldPathOf(*row.card, "each"); each.empty()) {
         auto terms = splitAt(condition, " and ");
         terms.insert(terms.end(), row.paths.begin(), row.paths.end());
         checker(partOfState(fields, node, terms), node);
@@ -554,7 +554,7 @@ void CardEpisodeTracker::sampleRow(std::size_t number, NodeId node, EventId id, 
         episode.open = true;
         episode.sample = id;
         OpenEpisode running{std::move(episode), subject};
-        if (!meaningOf(*row.card, "subject").empty()) {
+        if (!fieldPathOf(*row.card, "subject").empty()) {
             running.subject = subjectOf(row, nullptr, subject != node ? subject.value : 0);
         }
         attributeCause(running, node, at);

@@ -10,13 +10,13 @@
 
 namespace lightcone::explain::episodes {
 
-using trace::meaningOf;
+using trace::fieldPathOf;
 
 /// The first row of that name that fits the run's parameters; nullptr if there is none.
-const node::EpisodeCard* findEpisodeCard(const trace::About&, std::string_view name);
+const node::EpisodeCard* findEpisodeCard(const trace::RunInfo&, std::string_view name);
 
 /// See Present::stuck.
-std::vector<Episode> stuckEpisodesIn(const std::vector<Episode>& findings, const trace::About&);
+std::vector<Episode> stuckEpisodesIn(const std::vector<Episode>& findings, const trace::RunInfo&);
 
 /// Finds the kinds of episodes that a protocol's card adds. A file brings its own card, so a row
 /// that makes no sense finds nothing.
@@ -74,7 +74,7 @@ private:
     std::optional<Episode> match(const CompiledRow&, EventId, const trace::Event&,
                                  const trace::StateSource*);
     void handleMarks(EventId, const trace::Event&);
-    void handleMark(std::size_t row, const trace::Marks::Entry&);
+    void handleMark(std::size_t row, const trace::MarkLog::Entry&);
     [[nodiscard]] node::Subject subjectOf(const CompiledRow&, const describe::Value*,
                                           std::uint64_t number) const;
     void attributeCause(OpenEpisode&, NodeId, Instant now) const;

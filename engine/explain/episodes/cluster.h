@@ -58,7 +58,7 @@ public:
         return m_analysis->conditions().find(kind, node) != nullptr;
     }
     [[nodiscard]] const trace::Trace& trace() const { return *m_trace; }
-    [[nodiscard]] const trace::About& about() const { return m_trace->about(); }
+    [[nodiscard]] const trace::RunInfo& about() const { return m_trace->about(); }
     [[nodiscard]] const trace::Capabilities& capabilities() const { return m_capabilities; }
     [[nodiscard]] bool hasFacet(describe::Facet) const;
 

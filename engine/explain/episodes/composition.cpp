@@ -145,7 +145,7 @@ private:
     {
         const auto* row =
             episode.kind == EpisodeKind::OfProtocol ? findEpisodeCard(m_cluster.about(), episode.label) : nullptr;
-        return row != nullptr ? meaningOf(*row, name) : std::string_view();
+        return row != nullptr ? fieldPathOf(*row, name) : std::string_view();
     }
 
     /// What was believed of a real node that was not heard is not why the others take it back.

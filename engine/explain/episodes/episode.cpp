@@ -23,7 +23,7 @@ std::string Episode::name() const
     return is(EpisodeType::Labelled, EpisodeType::Condition) ? label : names.at(static_cast<std::size_t>(type));
 }
 
-const node::EpisodeCard* findEpisodeCard(const trace::About& about, std::string_view name)
+const node::EpisodeCard* findEpisodeCard(const trace::RunInfo& about, std::string_view name)
 {
     const auto& rows = about.card.pictures.episodes;
     const auto found = std::ranges::find_if(rows, [&](const auto& row) {

@@ -21,7 +21,7 @@ constexpr std::size_t maxOpenFaults = 256;
 using ConditionKind = analysis::requests::FaultCondition::Kind;
 
 std::vector<std::pair<std::string, std::string>> valuesOfRule(const trace::Event& event,
-                                                              const trace::About& about)
+                                                              const trace::RunInfo& about)
 {
     std::vector<std::pair<std::string, std::string>> values;
     const auto rule = event.payload ? event.payload->describe() : describe::Value();
@@ -203,10 +203,10 @@ void FaultTracker::handleLifecycleEvent(EventId id, const trace::Event& event)
     auto& episode = currentEpisode(harms ? EpisodeKind::Fault : EpisodeKind::Recovery, type, id, event);
     addNode(episode.nodes, event.node);
     if (const auto logged =
-            m_cluster->capabilities().readsLines ? trace::loggedOf(event) : std::nullopt) {
+            m_cluster->capabilities().readsLines ? trace::logSourceOf(event) : std::nullopt) {
         episode.text = logged->inferred ? "" : logged->text.substr(0, logged->text.find('\n'));
     }
-    if (trace::isStandstill(event)) {
+    if (trace::isMeasuredPause(event)) {
         episode.values = {{"measured", "true"}};
     }
     if (type == EpisodeType::Crash && id.value > 1 && m_cluster->detectsSilenceLate()) {
@@ -306,7 +306,7 @@ void FaultTracker::handleConditionChange(EventId id, const trace::Event& event)
     } else if (type == EpisodeType::Disk && event.payload) {
         const auto disk = event.payload->describe();
         episode.values = {
-            {"kind", trace::CardScope(trace.about(), &disk).word("kind").value_or("")}};
+            {"kind", trace::CardEvaluator(trace.about(), &disk).textAt("kind").value_or("")}};
     } else if (type == EpisodeType::Link && event.detail == static_cast<int>(trace::Direction::OneWay)) {
         episode.groups = {{event.node}, {event.peer}};
     }
@@ -320,7 +320,7 @@ void FaultTracker::handleContactChange(EventId id, const trace::Event& event)
     if (member == nullptr || m_cluster->hasCondition(ConditionKind::Down, member->id)) {
         return;
     }
-    if (!isCrash && contact != trace::Contact::Heard) {
+    if (!isCrash && contact != trace::ContactState::Connected) {
         member->contactLostNote = member->contactLostNote ? member->contactLostNote : id;
         return;
     }
@@ -347,7 +347,7 @@ void FaultTracker::reportSilentNodes(EventId id, const trace::Event& event)
         const auto& note = m_cluster->trace()[member.contactLostNote];
         if (event.at - note.at >= trace::silentAfter
             || (member.contactLostNote == id
-                && trace::contactOf(m_cluster->about(), note) == trace::Contact::Silent)) {
+                && trace::contactOf(m_cluster->about(), note) == trace::ContactState::Silent)) {
             finishCurrentEpisode();
             setSilent(member.id, id, true);
             m_current = Episode{EpisodeKind::Fault, EpisodeType::Silence, event.at, event.at};
@@ -395,7 +395,7 @@ void FaultTracker::handlePollChange(const trace::LaneChange& before, const trace
 {
     const auto& event = m_cluster->trace()[after.event];
     const auto name = m_cluster->about().nameOf(after.node);
-    const bool isAsked = !trace::isNotAsked(event);
+    const bool isAsked = !trace::isUnpolledGap(event);
     const bool failed = before.life == trace::Life::Crashed && !m_unobserved.contains(name);
     const bool fails = after.life == trace::Life::Crashed && isAsked;
     trackUnobserved(EpisodeType::Unasked, after.event, name, !isAsked);

@@ -43,7 +43,7 @@ public:
     Trackers(trace::TracePtr trace, std::shared_ptr<const trace::StateSource> source)
         : states(std::move(source))
         , m_trace(std::move(trace))
-        , m_isSummarised(trace::reportOf(*m_trace).value_or(trace::ImportReport{}).summarised)
+        , m_isSummarised(trace::importReportOf(*m_trace).value_or(trace::ImportReport{}).summarised)
         , m_analysis(*m_trace)
         , m_cluster(m_analysis)
         , m_faults(m_cluster, m_analysis.conditions(), m_findings,
@@ -90,7 +90,7 @@ public:
         m_service.appendOpenEpisodes(now, findings);
         auto spells = reportStates(now, findings);
         for (const auto& loss :
-             m_analysis.hasMarks() ? m_trace->losses().upTo(size) : std::vector<trace::Loss>()) {
+             m_analysis.hasMarks() ? m_trace->losses().upTo(size) : std::vector<trace::WriteLoss>()) {
             findings.push_back(episodeOfLoss(m_cluster, loss));
         }
         m_symptoms.appendOpenEpisodes(now, findings);
@@ -147,8 +147,8 @@ public:
 
     void inherit(const Trackers& earlier)
     {
-        const auto then = trace::beginningOf(*earlier.m_trace);
-        const auto now = trace::beginningOf(*m_trace);
+        const auto then = trace::startTimeOf(*earlier.m_trace);
+        const auto now = trace::startTimeOf(*m_trace);
         if (!then || !now || *now < *then) {
             return;
         }

@@ -7,7 +7,7 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-void addTimeOfCosts(const Episode& episode, const trace::About& about,
+void addTimeOfCosts(const Episode& episode, const trace::RunInfo& about,
                     std::optional<RequestSelector>& pick)
 {
     const bool isFailure = episode.impact.failed > 0
@@ -28,7 +28,7 @@ void addTimeOfCosts(const Episode& episode, const trace::About& about,
 
 } // namespace
 
-std::optional<RequestSelector> exampleRequestOf(const Episode& episode, const trace::About& about)
+std::optional<RequestSelector> exampleRequestOf(const Episode& episode, const trace::RunInfo& about)
 {
     std::optional<RequestSelector> pick;
     if (episode.kind != EpisodeKind::Start) {

@@ -31,7 +31,7 @@ analysis::requests::CausePtr whyGone(const ClusterTracker& cluster,
 
 } // namespace
 
-Episode episodeOfLoss(const ClusterTracker& cluster, const trace::Loss& loss)
+Episode episodeOfLoss(const ClusterTracker& cluster, const trace::WriteLoss& loss)
 {
     const auto& facts = cluster.requestAnalysis();
     const auto& about = cluster.about();

@@ -7,6 +7,6 @@ namespace lightcone::explain::episodes {
 
 /// A loss with its joint cause: what kept the writes from the others, and what took their node
 /// away.
-Episode episodeOfLoss(const ClusterTracker&, const trace::Loss&);
+Episode episodeOfLoss(const ClusterTracker&, const trace::WriteLoss&);
 
 } // namespace lightcone::explain::episodes

@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 
 constexpr Duration toleratedLag = 600ms;
 
-std::string fieldName(const trace::About& about, Facet facet)
+std::string fieldName(const trace::RunInfo& about, Facet facet)
 {
     const auto& state = about.card.state;
     const auto field = state ? state->fieldWith(facet) : std::nullopt;
@@ -375,7 +375,7 @@ void ReplicaTracker::handleFailover(EventId id, NodeId former, const trace::Stat
     const auto end = render::numberIn(field(cluster.leader, m_logStart)).value_or(1) + kept.size();
     auto index = render::numberIn(field(former, m_logStart)).value_or(1);
     const auto applied = render::numberIn(field(former, m_position)).value_or(0);
-    trace::Loss loss{id};
+    trace::WriteLoss loss{id};
     for (const auto& entry : render::elementsOf(field(former, m_log))) {
         const auto request = requestOfEntry(entry);
         const auto isIt = [&](const auto& each) { return requestOfEntry(each) == request; };

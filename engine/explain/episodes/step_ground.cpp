@@ -7,7 +7,7 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-std::vector<node::Subject> subjectsOfStep(const trace::Marks& marks, EventId step, bool ofGrounds)
+std::vector<node::Subject> subjectsOfStep(const trace::MarkLog& marks, EventId step, bool ofGrounds)
 {
     constexpr std::size_t maximum = 16;
     std::vector<node::Subject> subjects;
@@ -15,7 +15,7 @@ std::vector<node::Subject> subjectsOfStep(const trace::Marks& marks, EventId ste
          i < marks.size() && marks[i].step == step.value && subjects.size() < maximum; ++i) {
         if (analysis::requests::isReason(marks[i].kind) == ofGrounds
             && !isQueueMark(marks, marks[i])) {
-            subjects.emplace_back(marks.word(marks[i].subjectName), marks[i].subject);
+            subjects.emplace_back(marks.nameAt(marks[i].subjectName), marks[i].subject);
         }
     }
     return subjects;

@@ -202,7 +202,7 @@ void SymptomTracker::handleContactChange(EventId id, const trace::Event& event)
         for (auto& each : isolationsBetween(*m_cluster, note.mapped(), id, m_heardLate)) {
             m_findings->add(std::move(each));
         }
-        if (trace::contactOf(m_cluster->about(), event) == trace::Contact::Heard
+        if (trace::contactOf(m_cluster->about(), event) == trace::ContactState::Connected
             && runningTimeOf(*m_cluster, event.node, from, event.at) >= trace::silentAfter) {
             auto episode =
                 episodeAt(EpisodeKind::OfProtocol, EpisodeType::HeardLate, note.mapped(), from, event.at);
@@ -261,8 +261,8 @@ void SymptomTracker::handleEvent(EventId id, const trace::Event& event)
         }
         return isDone;
     });
-    if (note->status != trace::SymptomNote::Status::Lasts) {
-        endSymptom(id, symptom, note->status == trace::SymptomNote::Status::Over);
+    if (note->status != trace::SymptomNote::Status::Active) {
+        endSymptom(id, symptom, note->status == trace::SymptomNote::Status::Resolved);
     } else if (m_cluster->requestAnalysis().conditions().symptoms().contains(id) && !isAbsent(symptom)
                && symptom.name != trace::injectedSymptom
                && (symptom.name != trace::leaderlessSymptom || !mayStillLead(*m_cluster))) {

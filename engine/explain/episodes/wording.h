@@ -19,19 +19,19 @@ struct EpisodeText
 };
 
 /// The episode with its consequences.
-EpisodeText formatEpisode(const Episode&, const trace::About&, const render::Vocabulary&);
+EpisodeText formatEpisode(const Episode&, const trace::RunInfo&, const render::Vocabulary&);
 
 /// "n1 waited for a backup, but n2 was paused". Empty if there are no words for it.
-std::string causeText(const analysis::requests::CauseChain&, const trace::About&, const render::Vocabulary&);
+std::string causeText(const analysis::requests::CauseChain&, const trace::RunInfo&, const render::Vocabulary&);
 
 /// "n4 leads.", "Clients are served.", "n1 and n2 are cut off."
-std::vector<std::string> formatClusterStatus(const EpisodeLog&, const trace::About&, const render::Vocabulary&);
+std::vector<std::string> formatClusterStatus(const EpisodeLog&, const trace::RunInfo&, const render::Vocabulary&);
 
 /// "212 ms", "1.3 s": no more exact than the source of the run. Empty if it has no times.
-std::string durationText(Duration, const trace::About&, const render::Vocabulary&);
+std::string durationText(Duration, const trace::RunInfo&, const render::Vocabulary&);
 
 /// When an episode begins, for a list: "0.2 s", "58.0 s", "12:05". Empty if the run has no times.
-std::string instantText(Instant, const trace::About&);
+std::string instantText(Instant, const trace::RunInfo&);
 
 /// The words of JSON: "brokenCheck", "noQuorum".
 std::string_view toText(EpisodeKind);

@@ -23,7 +23,7 @@ std::string settingOf(const faults::actions::Load& load, std::string_view key,
 }
 
 /// Nothing for what only the figures or the other lines tell.
-std::optional<IncidentEvent> lineOf(const Episode& finding, const trace::About& about, EventId last)
+std::optional<IncidentEvent> lineOf(const Episode& finding, const trace::RunInfo& about, EventId last)
 {
     const auto endOf = [&] {
         return finding.evidence.empty() ? finding.event : finding.evidence.back();
@@ -47,7 +47,7 @@ std::optional<IncidentEvent> lineOf(const Episode& finding, const trace::About& 
     const auto* row =
         finding.kind == EpisodeKind::OfProtocol ? episodes::findEpisodeCard(about, finding.label) : nullptr;
     // A row with `times` is routine as long as no fault leads to it.
-    if (row == nullptr || (finding.faults.empty() && !episodes::meaningOf(*row, "times").empty())) {
+    if (row == nullptr || (finding.faults.empty() && !episodes::fieldPathOf(*row, "times").empty())) {
         return std::nullopt;
     }
     // A state that only the newest event shows may end before a regular sample sees it.

@@ -45,7 +45,7 @@ struct RunImpact
 RunImpact runImpactOf(const trace::Trace&, Instant now, std::optional<Duration> slowAfter);
 
 /// The heading and the cell that a cost table has for this figure: "outage", "3.3 s".
-std::pair<std::string, std::string> metricText(const Impact&, ImpactMetric, const trace::About&,
+std::pair<std::string, std::string> metricText(const Impact&, ImpactMetric, const trace::RunInfo&,
                                                const render::Vocabulary&);
 
 } // namespace lightcone::explain::incidents

@@ -54,7 +54,7 @@ const char* patternOfSuspect(const IncidentEvent& line)
 }
 
 /// Two of one name get their times, and two of one time their numbers.
-std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::About& about,
+std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::RunInfo& about,
                                          const render::Vocabulary& vocabulary)
 {
     std::vector<std::string> names;
@@ -128,7 +128,7 @@ std::string conclusionText(const CostConclusion& conclusion, const Incident& inc
 } // namespace
 
 std::pair<std::string, std::string> metricText(const Impact& impact, ImpactMetric column,
-                                               const trace::About& about,
+                                               const trace::RunInfo& about,
                                                const render::Vocabulary& vocabulary)
 {
     const episodes::Episode none;
@@ -139,7 +139,7 @@ std::pair<std::string, std::string> metricText(const Impact& impact, ImpactMetri
                 : render::withThousandsSeparators(static_cast<std::uint64_t>(value))};
 }
 
-CostTableText textOf(const Incident& incident, const CostTable& table, const trace::About& about,
+CostTableText textOf(const Incident& incident, const CostTable& table, const trace::RunInfo& about,
                  const render::Vocabulary& vocabulary)
 {
     using State = CostTable::State;

@@ -24,7 +24,7 @@ constexpr std::size_t shownReactions = 1;
 class IncidentFormatter
 {
 public:
-    IncidentFormatter(const Incident& incident, const trace::About& about, const render::Vocabulary& vocabulary)
+    IncidentFormatter(const Incident& incident, const trace::RunInfo& about, const render::Vocabulary& vocabulary)
         : m_incident(incident)
         , m_about(about)
         , m_vocabulary(vocabulary)
@@ -287,7 +287,7 @@ private:
     }
 
     const Incident& m_incident;
-    const trace::About& m_about;
+    const trace::RunInfo& m_about;
     const render::Vocabulary& m_vocabulary;
     const Episode m_none{};
     EpisodeFormatter m_formatter;
@@ -296,7 +296,7 @@ private:
 
 } // namespace
 
-IncidentText textOf(const Incident& incident, const trace::About& about, const render::Vocabulary& vocabulary)
+IncidentText textOf(const Incident& incident, const trace::RunInfo& about, const render::Vocabulary& vocabulary)
 {
     return IncidentFormatter(incident, about, vocabulary).write();
 }

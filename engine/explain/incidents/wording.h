@@ -38,8 +38,8 @@ struct CostTableText
     std::string seeds{}; ///< "8 other seeds agree."
 };
 
-IncidentText textOf(const Incident&, const trace::About&, const render::Vocabulary&);
-CostTableText textOf(const Incident&, const CostTable&, const trace::About&, const render::Vocabulary&);
+IncidentText textOf(const Incident&, const trace::RunInfo&, const render::Vocabulary&);
+CostTableText textOf(const Incident&, const CostTable&, const trace::RunInfo&, const render::Vocabulary&);
 
 /// For a terminal: the lines below the headline. `table` may be nullptr.
 std::vector<std::string> plainLinesOf(const IncidentText&, const CostTableText* table, bool isUnfolded);

@@ -19,7 +19,7 @@ bool needsOperator(const node::Card& card, std::string_view request)
 
 struct StoredActReader
 {
-    const trace::About& about;
+    const trace::RunInfo& about;
     StoredAct& stored;
 
     void addMember(std::string_view name) const
@@ -122,7 +122,7 @@ std::vector<Act> scriptedActsOf(std::string_view scenario)
     return all;
 }
 
-StoredAct actOf(const trace::About& about, const trace::Event& event)
+StoredAct actOf(const trace::RunInfo& about, const trace::Event& event)
 {
     StoredAct stored;
     if (const auto act = parseActEvent(event)) {

@@ -28,7 +28,7 @@ struct StoredAct
 };
 
 /// Verb::Other for an event that is no Act, and for a line that is not understood.
-StoredAct actOf(const trace::About&, const trace::Event&);
+StoredAct actOf(const trace::RunInfo&, const trace::Event&);
 
 /// The acts among the lines of a scenario, without those that a person added at an event.
 std::vector<Act> scriptedActsOf(std::string_view scenario);

@@ -104,11 +104,11 @@ void nameMessage(scenario::parser::MessageAction& act, const session::TracedSimu
                  EventId before)
 {
     const auto flights = session::SimulationStates(simulation.view()).at(before).flights;
-    const auto meant = std::ranges::find(flights, act.message, &trace::Flight::message);
+    const auto meant = std::ranges::find(flights, act.message, &trace::InFlightMessage::message);
     if (act.name || meant == flights.end()) {
         return;
     }
-    const auto number = std::ranges::count_if(flights, [&](const trace::Flight& each) {
+    const auto number = std::ranges::count_if(flights, [&](const trace::InFlightMessage& each) {
         return each.from == meant->from && each.to == meant->to && each.message <= meant->message
             && each.payload->name() == meant->payload->name();
     });

@@ -301,9 +301,9 @@ Result<ProgramSettings> settingsOf(scenario::parser::Scenario scenario,
     return settings;
 }
 
-trace::About aboutOf(const ProgramSettings& settings)
+trace::RunInfo aboutOf(const ProgramSettings& settings)
 {
-    trace::About about;
+    trace::RunInfo about;
     about.origin = trace::programsOrigin;
     about.seed = settings.seed;
     auto& card = about.card;

@@ -53,7 +53,7 @@ Result<void> applySetting(ProgramSettings&, const std::string& key, const std::s
 Result<double> readRate(std::string_view);
 
 /// What is known of a run before its programs start.
-trace::About aboutOf(const ProgramSettings&);
+trace::RunInfo aboutOf(const ProgramSettings&);
 
 /// The rule that a program breaks by ending, by a line that is no message, or by ignoring init.
 constexpr std::string_view programRule = "the programs keep to the protocol";

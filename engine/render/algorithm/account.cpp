@@ -270,7 +270,7 @@ private:
         const auto& lanes = m_trace.lanes();
         std::vector<ExplanationText::Line> lines;
         auto end = now;
-        for (auto i = lanes.after(now); i > 0 && end > since && lines.size() < maxReported; --i) {
+        for (auto i = lanes.firstIndexAfter(now); i > 0 && end > since && lines.size() < maxReported; --i) {
             const auto& change = lanes[i - 1];
             if (change.node != id || !change.event || change.event > now) {
                 continue;
@@ -412,7 +412,7 @@ private:
         // A node that was paused before loses no message, so no event of that time shows it.
         const auto& lanes = m_trace.lanes();
         partners.erase(own);
-        for (auto i = lanes.after(fired); !hasGround && i > 0 && !partners.empty(); --i) {
+        for (auto i = lanes.firstIndexAfter(fired); !hasGround && i > 0 && !partners.empty(); --i) {
             const auto& change = lanes[i - 1];
             if (change.event <= fired && partners.erase(change.node) > 0
                 && change.life == trace::Life::Paused && reported.size() < maxReported
@@ -486,7 +486,7 @@ private:
         const auto value = event.payload->describe();
         const auto channel = static_cast<trace::Channel>(event.detail);
         std::string_view text;
-        if (const auto* row = ValueFormatter(m_about, &value).choose(m_about.card.pictures.meanings, type)) {
+        if (const auto* row = ValueFormatter(m_about, &value).firstMatching(m_about.card.pictures.meanings, type)) {
             text = row->words;
         } else if (channel == trace::Channel::Request) {
             text = "Client {from} sends this request to {to}.";
@@ -543,7 +543,7 @@ private:
         const auto state = m_source.states != nullptr && !m_sees.readsLines
             ? m_source.states->at(m_source.last)
             : trace::ClusterState();
-        const auto flight = std::ranges::find(state.flights, message, &trace::Flight::message);
+        const auto flight = std::ranges::find(state.flights, message, &trace::InFlightMessage::message);
         if (flight == state.flights.end()) {
             return "The trace does not show whether the message arrived.";
         }
@@ -560,7 +560,7 @@ private:
     {
         const auto& lanes = m_trace.lanes();
         const trace::LaneChange* first = nullptr;
-        for (auto index = lanes.after(now); index > 0; --index) {
+        for (auto index = lanes.firstIndexAfter(now); index > 0; --index) {
             const auto& change = lanes[index - 1];
             if (change.node != id || !change.event || change.event > now) {
                 continue;
@@ -612,7 +612,7 @@ private:
         for (const auto& row : algorithmRowsOf(m_about)) {
             const auto count = row.rule != nullptr ? marks.count(row.rule->name, now) : 0;
             for (auto i = count; i > 0 && count - i < maxUsesRead; --i) {
-                const auto step = marks.use(row.rule->name, i - 1);
+                const auto step = marks.nthStepOf(row.rule->name, i - 1);
                 if (m_trace[step].node == id) {
                     const auto age = now.value - step.value + now.value / 2;
                     const auto uses = count + 20 * marks.count(row.rule->name, trouble);
@@ -634,7 +634,7 @@ private:
 
     const ExplanationContext& m_source;
     const trace::Trace& m_trace;
-    const trace::About& m_about;
+    const trace::RunInfo& m_about;
     const Vocabulary& m_vocabulary;
     trace::Capabilities m_sees;
     ExplanationText m_made;

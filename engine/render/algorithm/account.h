@@ -79,7 +79,7 @@ EventId sendEventOf(const trace::Trace&, EventId);
 
 /// The lines of Part::Changed and Part::Structures for two states of a node.
 std::vector<ExplanationText::Line> changesBetween(const describe::Value& before,
-                                          const describe::Value& after, const trace::About&,
+                                          const describe::Value& after, const trace::RunInfo&,
                                           const Vocabulary&);
 
 } // namespace lightcone::render

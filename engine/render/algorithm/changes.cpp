@@ -11,7 +11,7 @@ constexpr std::size_t maxChangesOfField = 3;
 
 /// diff() numbers the nodes that are keys, and counts the elements of a list from 0, unlike a log.
 std::string readablePath(const describe::Value& field, std::string_view path,
-                         const trace::About& about)
+                         const trace::RunInfo& about)
 {
     using describe::ShapeKind;
     std::string text;
@@ -30,7 +30,7 @@ std::string readablePath(const describe::Value& field, std::string_view path,
     return text;
 }
 
-std::string changeText(const describe::Change& change, const trace::About& about,
+std::string changeText(const describe::Change& change, const trace::RunInfo& about,
                        const Vocabulary& vocabulary)
 {
     const auto shown = [&](const describe::Value& value) {
@@ -48,7 +48,7 @@ bool isPlainValue(const describe::Value& value)
 }
 
 /// "[n1, n3]". Empty for anything but a short list or set of plain values.
-std::string wholeList(const describe::Value& list, const trace::About& about, const Vocabulary& vocabulary)
+std::string wholeList(const describe::Value& list, const trace::RunInfo& about, const Vocabulary& vocabulary)
 {
     using describe::ShapeKind;
     constexpr std::size_t longest = 40;
@@ -87,7 +87,7 @@ std::vector<describe::Change> tellingChanges(std::vector<describe::Change> all)
 } // namespace
 
 std::vector<ExplanationText::Line> changesBetween(const describe::Value& before,
-                                          const describe::Value& after, const trace::About& about,
+                                          const describe::Value& after, const trace::RunInfo& about,
                                           const Vocabulary& vocabulary)
 {
     constexpr std::size_t maxLines = 6;
@@ -107,8 +107,8 @@ std::vector<ExplanationText::Line> changesBetween(const describe::Value& before,
             continue;
         }
         const auto changes = tellingChanges(describe::diff(*old, *now));
-        const auto sizes = std::pair(ValueFormatter(about, &before).word(field.name + ".size"),
-                                     ValueFormatter(about, &after).word(field.name + ".size"));
+        const auto sizes = std::pair(ValueFormatter(about, &before).textAt(field.name + ".size"),
+                                     ValueFormatter(about, &after).textAt(field.name + ".size"));
         const auto lists = std::pair(wholeList(*old, about, vocabulary), wholeList(*now, about, vocabulary));
         if (lines.size() < maxLines && !lists.first.empty() && !lists.second.empty()) {
             lines.push_back(

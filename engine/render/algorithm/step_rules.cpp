@@ -45,10 +45,10 @@ EventId shownStep(const trace::Trace& trace, const trace::ClusterState& state,
     return newest;
 }
 
-std::vector<AlgorithmRow> algorithmRowsOf(const trace::About& about)
+std::vector<AlgorithmRow> algorithmRowsOf(const trace::RunInfo& about)
 {
     constexpr std::size_t maxRows = 2 * trace::RuleMarks::maxRules;
-    const trace::CardScope parameters(about, &about.parameters);
+    const trace::CardEvaluator parameters(about, &about.parameters);
     std::vector<AlgorithmRow> rows;
     for (const auto& group : about.card.pictures.algorithm) {
         if (!parameters.holds(group.when)) {
@@ -70,7 +70,7 @@ std::vector<StepRule> rulesOfStep(const trace::Trace& trace, EventId step)
 {
     const auto rows = algorithmRowsOf(trace.about());
     std::vector<StepRule> rules;
-    for (auto& applied : trace.marks().rules().of(step)) {
+    for (auto& applied : trace.marks().rules().appliedAt(step)) {
         const auto found = std::ranges::find_if(rows, [&](const AlgorithmRow& row) {
             return row.rule != nullptr && row.rule->name == applied.name;
         });
@@ -92,9 +92,9 @@ const StepRule* mainRuleOf(const std::vector<StepRule>& rules)
     return main;
 }
 
-bool isViolatedByInjectedBug(const trace::About& about, const node::RuleCard& rule)
+bool isViolatedByInjectedBug(const trace::RunInfo& about, const node::RuleCard& rule)
 {
-    const auto mistake = trace::CardScope(about, &about.parameters).word("mistake");
+    const auto mistake = trace::CardEvaluator(about, &about.parameters).textAt("mistake");
     return mistake && std::ranges::count(rule.mistakes, *mistake) > 0;
 }
 

@@ -38,9 +38,9 @@ struct AlgorithmRow
 };
 
 /// The rules of the run's mode, below their titles.
-std::vector<AlgorithmRow> algorithmRowsOf(const trace::About&);
+std::vector<AlgorithmRow> algorithmRowsOf(const trace::RunInfo&);
 
 /// Whether the run makes a known mistake that breaks this rule.
-bool isViolatedByInjectedBug(const trace::About&, const node::RuleCard&);
+bool isViolatedByInjectedBug(const trace::RunInfo&, const node::RuleCard&);
 
 } // namespace lightcone::render

@@ -11,7 +11,7 @@ namespace {
 
 struct PlaceholderResolver
 {
-    const trace::About& about;
+    const trace::RunInfo& about;
     const trace::Event& event;
     std::span<const node::RuleValue> values;
     StepStates states;
@@ -24,7 +24,7 @@ struct PlaceholderResolver
     {
         const ValueFormatter scope(about, value);
         return scope.find(path) != nullptr ? std::optional(scope.formatPath(path, vocabulary))
-                                           : scope.word(path);
+                                           : scope.textAt(path);
     }
 
     [[nodiscard]] std::optional<std::string> at(std::string_view path) const
@@ -58,7 +58,7 @@ struct PlaceholderResolver
 
 } // namespace
 
-std::string displayNameOf(const trace::About& about, NodeId id, const Vocabulary& vocabulary)
+std::string displayNameOf(const trace::RunInfo& about, NodeId id, const Vocabulary& vocabulary)
 {
     const auto& names = stagingOf(vocabulary).nodeNames;
     const auto renamed = names.find(id);

@@ -10,7 +10,7 @@
 namespace lightcone::render {
 
 /// A node's name, as a lesson may have changed it.
-std::string displayNameOf(const trace::About&, NodeId, const Vocabulary&);
+std::string displayNameOf(const trace::RunInfo&, NodeId, const Vocabulary&);
 
 /// The state of a node around one of its steps; nullptr where it is unknown.
 struct StepStates

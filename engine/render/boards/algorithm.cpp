@@ -417,8 +417,8 @@ private:
             const auto& marks = m_context.trace->marks().rules();
             const auto passed =
                 marks.count(rule.name, m_isHighlighted[row] ? m_view.step : m_context.state.event);
-            const auto previous = marks.use(rule.name, passed - (m_isHighlighted[row] ? 2 : 1));
-            const auto next = marks.use(rule.name, passed);
+            const auto previous = marks.nthStepOf(rule.name, passed - (m_isHighlighted[row] ? 2 : 1));
+            const auto next = marks.nthStepOf(rule.name, passed);
             link(Control::Previous, "Previous use", bool(previous), previous);
             link(Control::Next, "Next use", next && next <= m_view.last, next);
         }

@@ -138,7 +138,7 @@ std::vector<BoardSchema> boardSchemas()
     return all;
 }
 
-std::vector<node::BoardCard> boardsOf(const trace::About& about)
+std::vector<node::BoardCard> boardsOf(const trace::RunInfo& about)
 {
     std::vector<node::BoardCard> cards;
     const ValueFormatter parameters(about, &about.parameters);
@@ -171,13 +171,13 @@ std::vector<node::BoardCard> boardsOf(const trace::About& about)
     return cards;
 }
 
-Board drawBoard(const trace::About& about, const trace::ClusterState& state, const trace::Trace* trace,
+Board drawBoard(const trace::RunInfo& about, const trace::ClusterState& state, const trace::Trace* trace,
             const TopologyOptions& options, const TextMeasure& measure, std::size_t which)
 {
     return drawBoard(about, state, trace, options, measure, which, nullptr);
 }
 
-std::vector<node::BoardCard> boardTabsOf(const trace::About& about, const Vocabulary& vocabulary)
+std::vector<node::BoardCard> boardTabsOf(const trace::RunInfo& about, const Vocabulary& vocabulary)
 {
     auto cards = boardsOf(about);
     if (!about.card.pictures.algorithm.empty() && cards.back().kind != "algorithm"
@@ -187,7 +187,7 @@ std::vector<node::BoardCard> boardTabsOf(const trace::About& about, const Vocabu
     return cards;
 }
 
-Board drawBoard(const trace::About& about, const trace::ClusterState& state, const trace::Trace* trace,
+Board drawBoard(const trace::RunInfo& about, const trace::ClusterState& state, const trace::Trace* trace,
             const TopologyOptions& options, const TextMeasure& measure, std::size_t which,
             AlgorithmViewState* view)
 {

@@ -33,18 +33,18 @@ struct Board
 /// The boards of a run, the main one first. They are those of the card whose condition holds; a
 /// card without any gets those that its facets can fill. A scenario's comment "# board: KIND" puts
 /// that kind first.
-std::vector<node::BoardCard> boardsOf(const trace::About&);
+std::vector<node::BoardCard> boardsOf(const trace::RunInfo&);
 
 /// Draws one of boardsOf() in the size of the options. The trace may be nullptr.
-Board drawBoard(const trace::About&, const trace::ClusterState&, const trace::Trace*,
+Board drawBoard(const trace::RunInfo&, const trace::ClusterState&, const trace::Trace*,
             const TopologyOptions&, const TextMeasure&, std::size_t which = 0);
 
 /// The boards among which a reader chooses: boardsOf(), and last the algorithm. A lesson's stage
 /// has that only where it asks for it.
-std::vector<node::BoardCard> boardTabsOf(const trace::About&, const Vocabulary&);
+std::vector<node::BoardCard> boardTabsOf(const trace::RunInfo&, const Vocabulary&);
 
 /// Draws one of tabsOf() for a reader who can click. Without a view, it is the function above.
-Board drawBoard(const trace::About&, const trace::ClusterState&, const trace::Trace*,
+Board drawBoard(const trace::RunInfo&, const trace::ClusterState&, const trace::Trace*,
             const TopologyOptions&, const TextMeasure&, std::size_t which, AlgorithmViewState*);
 
 /// The event at or before `cursor` that gave a cell its content; none if that is unknown. It asks

@@ -23,7 +23,7 @@ CellStyle styleOfField(const BoardContext& context, const trace::NodeState& node
     const auto* value = scope.find(field.name);
     const auto& covered = context.options.coveredFields;
     // A polled field that the card hides in this state is one that the member has not told.
-    const auto* card = scope.choose(context.about.card.pictures.fields, field.name);
+    const auto* card = scope.firstMatching(context.about.card.pictures.fields, field.name);
     const bool isUntold = card != nullptr && card->words.empty() && !card->when.empty()
         && !trace::capabilitiesOf(context.about).seesRequests;
     if (value == nullptr || !value->exists() || isUntold

@@ -125,7 +125,7 @@ private:
 
     /// Requests between a chooser and a queue. Without a stream, also those that come to a chooser,
     /// and the answers.
-    void drawFlights(const std::vector<trace::Flight>& flights, const QueueBoardData& moving, Instant now)
+    void drawFlights(const std::vector<trace::InFlightMessage>& flights, const QueueBoardData& moving, Instant now)
     {
         for (const auto& flight : flights) {
             const bool asks = std::ranges::count(moving.sendIds, flight.message) > 0;

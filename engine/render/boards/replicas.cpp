@@ -23,7 +23,7 @@ constexpr double replicaRemark = 13;
 constexpr std::size_t maxSiblingsShown = 3;
 
 /// A no-op or a configuration has no key, and a read that goes through the log changes none.
-bool isWrite(const trace::About& about, const describe::Value& entry)
+bool isWrite(const trace::RunInfo& about, const describe::Value& entry)
 {
     const auto isRead = [&](const describe::Value& part) {
         return part.exists() && part.kind() == describe::ShapeKind::Variant

@@ -47,7 +47,7 @@ std::set<NodeId> nodesFarBehind(const BoardContext& context,
 
 } // namespace
 
-BoardContext::BoardContext(const trace::About& theAbout, const trace::ClusterState& theState,
+BoardContext::BoardContext(const trace::RunInfo& theAbout, const trace::ClusterState& theState,
              const trace::Trace* theTrace, const TopologyOptions& theOptions,
              const TextMeasure& theMeasure, const node::BoardCard& theCard)
     : about(theAbout)

@@ -52,10 +52,10 @@ struct NodeRows
 class BoardContext
 {
 public:
-    BoardContext(const trace::About&, const trace::ClusterState&, const trace::Trace*,
+    BoardContext(const trace::RunInfo&, const trace::ClusterState&, const trace::Trace*,
           const TopologyOptions&, const TextMeasure&, const node::BoardCard&);
 
-    const trace::About& about;
+    const trace::RunInfo& about;
     const trace::ClusterState& state;
     const trace::Trace* trace; ///< may be nullptr; read it only up to state.event
     const TopologyOptions& options;

@@ -5,7 +5,7 @@
 
 namespace lightcone::render {
 
-DownNodeLabels downNodeLabels(const trace::About& about, const trace::Event& begin, const Vocabulary& vocabulary)
+DownNodeLabels downNodeLabels(const trace::RunInfo& about, const trace::Event& begin, const Vocabulary& vocabulary)
 {
     const auto source = trace::capabilitiesOf(about);
     if (trace::contactOf(about, begin)) {
@@ -27,10 +27,10 @@ DownNodeLabels downNodeLabels(const trace::About& about, const trace::Event& beg
     return {vocabulary.isCrashed, vocabulary.crashed, vocabulary.translate("crashes")};
 }
 
-DownNodeLabels downNodeLabels(const trace::About& about, const trace::Trace* trace, NodeId node,
+DownNodeLabels downNodeLabels(const trace::RunInfo& about, const trace::Trace* trace, NodeId node,
                           EventId now, const Vocabulary& vocabulary)
 {
-    for (auto count = trace != nullptr ? trace->lanes().after(now) : 0; count > 0; --count) {
+    for (auto count = trace != nullptr ? trace->lanes().firstIndexAfter(now) : 0; count > 0; --count) {
         if (const auto& change = trace->lanes()[count - 1]; change.node == node && change.event) {
             return downNodeLabels(about, (*trace)[change.event], vocabulary);
         }
@@ -38,7 +38,7 @@ DownNodeLabels downNodeLabels(const trace::About& about, const trace::Trace* tra
     return downNodeLabels(about, {}, vocabulary);
 }
 
-std::string unstartedLabel(const trace::About& about, const trace::Trace* trace, NodeId node,
+std::string unstartedLabel(const trace::RunInfo& about, const trace::Trace* trace, NodeId node,
                            EventId now, const Vocabulary& vocabulary)
 {
     if (trace != nullptr && trace::isRemoved(*trace, node, now)) {

@@ -14,14 +14,14 @@ struct DownNodeLabels
 };
 
 /// Of the absence that begins with this event.
-DownNodeLabels downNodeLabels(const trace::About&, const trace::Event& begin, const Vocabulary&);
+DownNodeLabels downNodeLabels(const trace::RunInfo&, const trace::Event& begin, const Vocabulary&);
 
 /// Of a node that is absent at `now`. The trace may be nullptr.
-DownNodeLabels downNodeLabels(const trace::About&, const trace::Trace*, NodeId, EventId now,
+DownNodeLabels downNodeLabels(const trace::RunInfo&, const trace::Trace*, NodeId, EventId now,
                           const Vocabulary&);
 
 /// Of a node without a state: "not started", "removed", or "not seen" for a real one that may run.
-std::string unstartedLabel(const trace::About&, const trace::Trace*, NodeId, EventId now,
+std::string unstartedLabel(const trace::RunInfo&, const trace::Trace*, NodeId, EventId now,
                            const Vocabulary&);
 
 } // namespace lightcone::render

@@ -17,14 +17,14 @@ namespace {
 constexpr std::string_view refusalName = "Refusal";
 constexpr std::string_view redirectName = "Redirect";
 
-bool hasCardLabel(const trace::About& about, const node::Payload& payload)
+bool hasCardLabel(const trace::RunInfo& about, const node::Payload& payload)
 {
     const auto name = payload.name();
     return std::ranges::any_of(about.card.pictures.messages,
                                [&](const auto& card) { return card.name == name; });
 }
 
-Voice ownVoice(const trace::About& about, const node::Payload& payload)
+Voice ownVoice(const trace::RunInfo& about, const node::Payload& payload)
 {
     if (payload.name() == refusalName) {
         return Voice::Refusal;
@@ -33,7 +33,7 @@ Voice ownVoice(const trace::About& about, const node::Payload& payload)
         return Voice::Plain;
     }
     const auto value = payload.describe();
-    const auto* card = ValueFormatter(about, &value).choose(about.card.pictures.messages, payload.name());
+    const auto* card = ValueFormatter(about, &value).firstMatching(about.card.pictures.messages, payload.name());
     return card != nullptr ? card->voice : Voice::Plain;
 }
 
@@ -76,7 +76,7 @@ Voice voiceInContext(const trace::Trace& trace, EventId id, Voice own)
         || trace[step].peer != trace[send].peer) {
         return own;
     }
-    if (const auto reason = trace.reasons().of(step);
+    if (const auto reason = trace.reasons().find(step);
         reason && reason->kind == node::Reason::Kind::Refuses) {
         return Voice::Refusal;
     }
@@ -111,7 +111,7 @@ bool isLabelled(const node::Payload& payload, Channel channel, const Vocabulary&
 
 /// The lesson's name for a message; nullptr if it has none. A type that is only sometimes a
 /// heartbeat or a refusal keeps its words then, because the new name is meant for its other use.
-const std::string* newNameOf(const trace::About& about, const node::Payload& payload, Voice voice,
+const std::string* newNameOf(const trace::RunInfo& about, const node::Payload& payload, Voice voice,
                              const Vocabulary& vocabulary)
 {
     const auto& renames = stagingOf(vocabulary).messageNames;
@@ -134,7 +134,7 @@ std::string refusalFor(const std::string& reason, const Vocabulary& vocabulary)
                                              : vocabulary.translate("refused");
 }
 
-MessageLabel ownLabel(const trace::About& about, const node::Payload& payload, Channel channel,
+MessageLabel ownLabel(const trace::RunInfo& about, const node::Payload& payload, Channel channel,
                const Vocabulary& vocabulary)
 {
     const auto value = payload.describe();
@@ -148,7 +148,7 @@ MessageLabel ownLabel(const trace::About& about, const node::Payload& payload, C
     if (payload.name() == redirectName && channel == Channel::Reply) {
         return {scope.fillTemplate(scope.holds("to") ? "ask {to}" : "ask another", vocabulary), ColorRole::Muted};
     }
-    const auto* card = scope.choose(about.card.pictures.messages, payload.name());
+    const auto* card = scope.firstMatching(about.card.pictures.messages, payload.name());
     MessageLabel label{card != nullptr && !card->words.empty() ? scope.fillTemplate(card->words, vocabulary)
                                                         : vocabulary.payloadSummary(payload, about.names()),
                 typeColor(payload, channel), card != nullptr ? card->voice : Voice::Plain};
@@ -171,7 +171,7 @@ MessageLabel ownLabel(const trace::About& about, const node::Payload& payload, C
 
 } // namespace
 
-MessageLabel labelOf(const trace::About& about, const node::Payload& payload, Channel channel,
+MessageLabel labelOf(const trace::RunInfo& about, const node::Payload& payload, Channel channel,
               const Vocabulary& vocabulary)
 {
     auto label = ownLabel(about, payload, channel, vocabulary);
@@ -230,12 +230,12 @@ std::optional<node::Reason> reasonOf(const trace::Trace& trace, EventId id)
 {
     const auto& event = trace[id];
     if (event.kind != Kind::Send) {
-        return trace.reasons().of(id);
+        return trace.reasons().find(id);
     }
     if (!event.cause || voiceOf(trace, id) != Voice::Refusal) {
         return std::nullopt;
     }
-    const auto reason = trace.reasons().of(event.cause);
+    const auto reason = trace.reasons().find(event.cause);
     return reason ? reason : firstNoteOf(trace, event.cause);
 }
 

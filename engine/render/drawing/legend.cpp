@@ -184,7 +184,7 @@ void explainFaults(LegendSampleBuilder& samples, const LegendTexts& words)
     samples.mark(IconKind::Clock, 14, ColorRole::Bad, 53);
 }
 
-void explainGuesses(LegendSampleBuilder& samples, const trace::About& about, const LegendTexts& words)
+void explainGuesses(LegendSampleBuilder& samples, const trace::RunInfo& about, const LegendTexts& words)
 {
     if (trace::capabilitiesOf(about).readsLines) {
         samples.next(words.logged);
@@ -201,7 +201,7 @@ void explainGuesses(LegendSampleBuilder& samples, const trace::About& about, con
 
 } // namespace
 
-std::vector<LegendEntry> legendEntries(const trace::About& about, const LegendTexts& words,
+std::vector<LegendEntry> legendEntries(const trace::RunInfo& about, const LegendTexts& words,
                                 const TextMeasure& measure)
 {
     std::vector<LegendEntry> entries;

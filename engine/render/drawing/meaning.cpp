@@ -117,7 +117,7 @@ std::optional<ColorRole> colorNamedBy(std::string_view text)
     return std::nullopt;
 }
 
-std::string valueDisplayText(const Value& value, const trace::About& about, const Vocabulary& vocabulary)
+std::string valueDisplayText(const Value& value, const trace::RunInfo& about, const Vocabulary& vocabulary)
 {
     return ValueFormatter(about, nullptr).formatValue(value, vocabulary);
 }
@@ -142,7 +142,7 @@ std::optional<std::string> ValueFormatter::commandIn(const Value& entry, const V
         if (const auto renamed = renames.find(part.name()); renamed != renames.end()) {
             return scope.fillTemplate(renamed->second, vocabulary);
         }
-        if (const auto* card = scope.choose(about().card.pictures.messages, part.name())) {
+        if (const auto* card = scope.firstMatching(about().card.pictures.messages, part.name())) {
             return scope.fillTemplate(card->words, vocabulary);
         }
     }
@@ -184,7 +184,7 @@ std::string ValueFormatter::formatValue(const Value& value, const Vocabulary& vo
 std::string ValueFormatter::formatPath(std::string_view path, const Vocabulary& vocabulary) const
 {
     const auto* value = find(path);
-    return value != nullptr ? formatValue(*value, vocabulary) : word(path).value_or("?");
+    return value != nullptr ? formatValue(*value, vocabulary) : textAt(path).value_or("?");
 }
 
 std::string ValueFormatter::fillTemplate(std::string_view words, const Vocabulary& language) const
@@ -205,12 +205,12 @@ ColorRole warningColor(const Vocabulary& vocabulary)
     return vocabulary.staging ? ColorRole::Bad : ColorRole::Cursor;
 }
 
-bool isTransientRole(const trace::About& about, std::string_view enumerator)
+bool isTransientRole(const trace::RunInfo& about, std::string_view enumerator)
 {
     for (const auto& row : about.card.pictures.episodes) {
-        for (auto roles = trace::meaningOf(row, "role"); !roles.empty();) {
+        for (auto roles = trace::fieldPathOf(row, "role"); !roles.empty();) {
             if (trace::takeUpTo(roles, "|") == enumerator
-                && trace::meaningOf(row, "is") == "wait") {
+                && trace::fieldPathOf(row, "is") == "wait") {
                 return true;
             }
         }
@@ -218,7 +218,7 @@ bool isTransientRole(const trace::About& about, std::string_view enumerator)
     return false;
 }
 
-RoleLabel roleOf(const trace::About& about, const trace::NodeState& node, const Vocabulary& vocabulary)
+RoleLabel roleOf(const trace::RunInfo& about, const trace::NodeState& node, const Vocabulary& vocabulary)
 {
     RoleLabel role;
     const auto* field = node.state.exists() ? node.state.findFacet(Facet::Role) : nullptr;
@@ -235,7 +235,7 @@ RoleLabel roleOf(const trace::About& about, const trace::NodeState& node, const 
     }
     const ValueFormatter scope(about, node);
     const auto& staging = stagingOf(vocabulary);
-    const auto* card = scope.choose(about.card.pictures.roles, role.name);
+    const auto* card = scope.firstMatching(about.card.pictures.roles, role.name);
     const auto key = staging.roleKey(role.name, card != nullptr ? card->words : role.name);
     if (const auto renamed = staging.roleNames.find(key); renamed != staging.roleNames.end()) {
         return {scope.fillTemplate(renamed->second, vocabulary), role.tone};
@@ -247,7 +247,7 @@ RoleLabel roleOf(const trace::About& about, const trace::NodeState& node, const 
     return role;
 }
 
-ColorRole ownerColor(const trace::About& about, NodeId owner)
+ColorRole ownerColor(const trace::RunInfo& about, NodeId owner)
 {
     const auto found = std::ranges::find(about.members, owner, &node::Member::id);
     if (found == about.members.end()) {

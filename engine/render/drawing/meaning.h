@@ -38,10 +38,10 @@ std::uint64_t entryEpoch(const describe::Value& entry);
 std::optional<ColorRole> colorNamedBy(std::string_view text);
 
 /// Words the values that a card's paths lead to.
-class ValueFormatter : public trace::CardScope
+class ValueFormatter : public trace::CardEvaluator
 {
 public:
-    using CardScope::CardScope;
+    using CardEvaluator::CardEvaluator;
 
     /// The value as people read it: "n2", "x=5 y=1", "pre-candidate". "?" if it is unknown.
     [[nodiscard]] std::string formatPath(std::string_view path, const Vocabulary&) const;
@@ -58,7 +58,7 @@ private:
 };
 
 /// A value as people read it: see Scope::text().
-std::string valueDisplayText(const describe::Value&, const trace::About&, const Vocabulary&);
+std::string valueDisplayText(const describe::Value&, const trace::RunInfo&, const Vocabulary&);
 
 /// A name from people's data, as a lesson has renamed it. Nothing else translates such names.
 std::string dataDisplayName(const std::string& name, const Vocabulary&);
@@ -68,7 +68,7 @@ std::string dataDisplayName(const std::string& name, const Vocabulary&);
 ColorRole warningColor(const Vocabulary&);
 
 /// Whether each request can bring this role for a moment, so that it is no trouble in itself.
-bool isTransientRole(const trace::About&, std::string_view enumerator);
+bool isTransientRole(const trace::RunInfo&, std::string_view enumerator);
 
 /// A node's role as its paper names it.
 struct RoleLabel
@@ -76,10 +76,10 @@ struct RoleLabel
     std::string name; ///< translated; empty if the node has none
     describe::Tone tone = describe::Tone::Neutral;
 };
-RoleLabel roleOf(const trace::About&, const trace::NodeState&, const Vocabulary&);
+RoleLabel roleOf(const trace::RunInfo&, const trace::NodeState&, const Vocabulary&);
 
 /// The colour of a node that owns keys, from its index among the members of its tier. It is the
 /// same in all pictures.
-ColorRole ownerColor(const trace::About&, NodeId owner);
+ColorRole ownerColor(const trace::RunInfo&, NodeId owner);
 
 } // namespace lightcone::render

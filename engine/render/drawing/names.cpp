@@ -130,7 +130,7 @@ std::vector<std::string> shortNames(std::vector<std::string> names)
     return names;
 }
 
-std::optional<trace::About> withShortNames(const trace::About& about)
+std::optional<trace::RunInfo> withShortNames(const trace::RunInfo& about)
 {
     if (std::ranges::none_of(about.members, isLongName, &node::Member::name)) {
         return std::nullopt;

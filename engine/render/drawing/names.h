@@ -14,6 +14,6 @@ namespace lightcone::render {
 std::vector<std::string> shortNames(std::vector<std::string> names);
 
 /// A copy whose members have their short names; nothing if no name is long.
-std::optional<trace::About> withShortNames(const trace::About&);
+std::optional<trace::RunInfo> withShortNames(const trace::RunInfo&);
 
 } // namespace lightcone::render

@@ -17,7 +17,7 @@ using trace::Kind;
 
 /// Whether a note begins with the node's action ("votes for n1", "must propose 3") and not with
 /// another subject.
-bool beginsWithAction(const trace::About& about, std::string_view note)
+bool beginsWithAction(const trace::RunInfo& about, std::string_view note)
 {
     const auto word = note.substr(0, note.find_first_of(" ,:"));
     const auto isName = [&](const node::Member& member) { return member.name == word; };
@@ -127,7 +127,7 @@ std::string linkText(const Value& link)
 
 } // namespace
 
-std::string noteWithNodeName(const trace::About& about, NodeId node, std::string_view note,
+std::string noteWithNodeName(const trace::RunInfo& about, NodeId node, std::string_view note,
                    std::string_view shown)
 {
     if (!node) {

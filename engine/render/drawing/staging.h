@@ -91,6 +91,6 @@ std::span<const StagePart> stageParts();
 
 /// A copy whose members and clients have the lesson's names, or else short ones; nothing if no name
 /// changes. Hidden nodes stay in it.
-std::optional<trace::About> withDisplayNames(const trace::About&, const Vocabulary&);
+std::optional<trace::RunInfo> withDisplayNames(const trace::RunInfo&, const Vocabulary&);
 
 } // namespace lightcone::render

@@ -23,7 +23,7 @@ std::set<NodeId> slowedNodesAt(const trace::Trace& trace, EventId last)
     return slowed;
 }
 
-std::string utilisationText(const trace::About& about, const trace::Utilisation& busy,
+std::string utilisationText(const trace::RunInfo& about, const trace::Utilisation& busy,
                             const Vocabulary& vocabulary)
 {
     const auto what = busy.resource == trace::Resource::Cpu ? vocabulary.translate("CPU")

@@ -11,6 +11,6 @@ namespace lightcone::render {
 std::set<NodeId> slowedNodesAt(const trace::Trace&, EventId);
 
 /// "processor 98 %", "link to n2 100 %"
-std::string utilisationText(const trace::About&, const trace::Utilisation&, const Vocabulary&);
+std::string utilisationText(const trace::RunInfo&, const trace::Utilisation&, const Vocabulary&);
 
 } // namespace lightcone::render

@@ -185,7 +185,7 @@ private:
     void addRole(EventId id)
     {
         const auto& changes = m_trace.lanes();
-        const auto after = changes.after(id);
+        const auto after = changes.firstIndexAfter(id);
         if (after > 0 && changes[after - 1].event == id && changes[after - 1].epoch > 0
             && isNotableRole(changes[after - 1])
             && (changes[after - 1].tone == describe::Tone::Strong

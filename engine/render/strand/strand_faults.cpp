@@ -215,7 +215,7 @@ private:
     SequenceDiagram& m_diagram;
     const trace::Trace& m_trace;
     const Vocabulary& m_vocabulary;
-    std::optional<trace::About> m_renamed;
+    std::optional<trace::RunInfo> m_renamed;
     std::map<NodeId, Lane> m_lanes{};
     std::set<std::pair<NodeId, NodeId>> m_cuts{}; ///< from and to
     std::uint64_t m_read = 0; ///< of the lane changes

@@ -120,7 +120,7 @@ bool CausalCone::contains(const trace::Trace& trace, EventId id) const
         return true;
     }
     if (m_request.client) {
-        return wasMadeFor(trace, id, m_request);
+        return belongsToRequest(trace, id, m_request);
     }
     const auto origin = originOf(trace, id, m_apex);
     return origin && (origin == m_apex || contains(trace[origin].node, origin));

@@ -15,7 +15,7 @@ PathItem guessedCauseMarker(Point at, ColorRole color)
         true};
 }
 
-std::string legendOfGuesses(const Drawing& timeline, const trace::About& about, const Vocabulary& vocabulary)
+std::string legendOfGuesses(const Drawing& timeline, const trace::RunInfo& about, const Vocabulary& vocabulary)
 {
     bool dotted = false;
     bool diamond = false;

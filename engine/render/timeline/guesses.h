@@ -20,6 +20,6 @@ constexpr std::uint64_t stepAt(Instant at)
 }
 
 /// Explains the marks of guesses that a timeline has, in one line. Empty if it has none.
-std::string legendOfGuesses(const Drawing& timeline, const trace::About&, const Vocabulary&);
+std::string legendOfGuesses(const Drawing& timeline, const trace::RunInfo&, const Vocabulary&);
 
 } // namespace lightcone::render

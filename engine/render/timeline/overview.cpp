@@ -172,7 +172,7 @@ void OverviewFrame::drawRowTitle(double y, const std::string& text, ColorRole co
     drawing.add(fitText(measure, {{4, y + 4.3}, text, color, 12, face}, scale.gutter - 8), target);
 }
 
-std::string namesInRow(const trace::About& about, const std::vector<NodeId>& nodes)
+std::string namesInRow(const trace::RunInfo& about, const std::vector<NodeId>& nodes)
 {
     std::string names;
     for (const auto node : nodes) {
@@ -188,7 +188,7 @@ std::string meterLabel(const node::MeterCard& card, std::uint64_t keys, const Vo
     return keys < 2 && text != pattern ? "" : " · " + text;
 }
 
-double overviewGutterWidth(const trace::About& about, const Vocabulary& vocabulary, const TextMeasure& measure)
+double overviewGutterWidth(const trace::RunInfo& about, const Vocabulary& vocabulary, const TextMeasure& measure)
 {
     constexpr std::size_t neverFolded = 7;
     const auto count = about.members.size();
@@ -215,7 +215,7 @@ double overviewGutterWidth(const trace::About& about, const Vocabulary& vocabula
     return std::clamp(std::ceil(widest) + 14, 54.0, 180.0);
 }
 
-TimeScale overviewScale(const trace::About& about, const OverviewViewport& room, const Vocabulary& vocabulary,
+TimeScale overviewScale(const trace::RunInfo& about, const OverviewViewport& room, const Vocabulary& vocabulary,
                     const TextMeasure& measure)
 {
     constexpr double margin = 20; // for the ruler's last label

@@ -56,9 +56,9 @@ struct OverviewViewport
 };
 
 /// The room for the lanes' names. It is the same for all branches of a run.
-double overviewGutterWidth(const trace::About&, const Vocabulary&, const TextMeasure&);
+double overviewGutterWidth(const trace::RunInfo&, const Vocabulary&, const TextMeasure&);
 
-TimeScale overviewScale(const trace::About&, const OverviewViewport&, const Vocabulary&, const TextMeasure&);
+TimeScale overviewScale(const trace::RunInfo&, const OverviewViewport&, const Vocabulary&, const TextMeasure&);
 
 /// The cost depends on the picture's size, not on the trace's. Lanes that do not fit fold, so the
 /// picture never scrolls. The subjects are Lane, Event (a role), Fault and Operation (a gap, or

@@ -28,7 +28,7 @@ struct TimeColumn
 struct OverviewFrame
 {
     const OverviewIndex& index;
-    const trace::About& about;
+    const trace::RunInfo& about;
     const TimeScale& scale;
     const OverviewOptions& options;
     const Vocabulary& vocabulary;
@@ -85,6 +85,6 @@ void drawResponseStrip(OverviewFrame&, const Rect& strip);
 std::string meterLabel(const node::MeterCard&, std::uint64_t keys, const Vocabulary&);
 
 /// "n1 n2 n3"
-std::string namesInRow(const trace::About&, const std::vector<NodeId>&);
+std::string namesInRow(const trace::RunInfo&, const std::vector<NodeId>&);
 
 } // namespace lightcone::render

@@ -37,7 +37,7 @@ void renewSpan(TimeSpans& spans, EventId id, Instant at, bool isThere)
     }
 }
 
-bool payloadHolds(const trace::About& about, const trace::Event& event, std::string_view condition)
+bool payloadHolds(const trace::RunInfo& about, const trace::Event& event, std::string_view condition)
 {
     const auto value = event.payload ? event.payload->describe() : describe::Value{};
     return ValueFormatter(about, &value).holds(condition);
@@ -76,7 +76,7 @@ void OverviewIndex::grow(EventId last)
     m_meters->setRequestCount(m_model.begun().size());
     const auto takeLanes = [this](EventId upTo) {
         const auto& changes = m_trace->lanes();
-        for (const auto end = changes.after(upTo); m_laneChanges < end; ++m_laneChanges) {
+        for (const auto end = changes.firstIndexAfter(upTo); m_laneChanges < end; ++m_laneChanges) {
             indexLaneChange(changes[m_laneChanges]);
         }
     };
@@ -127,7 +127,7 @@ void OverviewIndex::indexEvent(EventId id, const trace::Event& event)
             const auto from = trace::memberNamed(about(), note->symptom.node);
             const auto to = trace::memberNamed(about(), note->symptom.peer);
             const auto kind =
-                note->status == trace::SymptomNote::Status::Lasts ? Kind::Cut : Kind::Heal;
+                note->status == trace::SymptomNote::Status::Active ? Kind::Cut : Kind::Heal;
             if (from && to) {
                 indexCut(id,
                         {{},

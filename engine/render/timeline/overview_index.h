@@ -69,7 +69,7 @@ public:
     [[nodiscard]] EventId size() const { return m_size; }
 
     /// The trace's, with short names for long ones.
-    [[nodiscard]] const trace::About& about() const
+    [[nodiscard]] const trace::RunInfo& about() const
     {
         return m_shortened ? *m_shortened : trace().about();
     }
@@ -114,7 +114,7 @@ private:
     [[nodiscard]] std::vector<std::vector<NodeId>> partitionSides() const;
 
     trace::TracePtr m_trace;
-    std::optional<trace::About> m_shortened;
+    std::optional<trace::RunInfo> m_shortened;
     EventId m_size{};
     std::uint64_t m_laneChanges = 0; ///< how many have been read
     std::set<NodeId> m_started;

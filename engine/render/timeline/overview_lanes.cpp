@@ -29,7 +29,7 @@ struct OverviewLane
 };
 
 /// "balancer" is no news on the lane of a balancer.
-bool isFixedRole(const trace::About& about, NodeId node, std::uint16_t role)
+bool isFixedRole(const trace::RunInfo& about, NodeId node, std::uint16_t role)
 {
     const auto member = std::ranges::find(about.members, node, &node::Member::id);
     return member != about.members.end() && !member->role.empty()

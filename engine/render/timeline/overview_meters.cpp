@@ -8,7 +8,7 @@
 
 namespace lightcone::render {
 
-const node::MeterCard* meterOf(const trace::About& about, NodeId node)
+const node::MeterCard* meterOf(const trace::RunInfo& about, NodeId node)
 {
     const auto& pictures = about.card.pictures;
     const auto found = std::ranges::find_if(pictures.meters, [&](const node::MeterCard& card) {
@@ -140,7 +140,7 @@ void OverviewMeters::handleMessage(const trace::Event& event)
     }
 }
 
-void OverviewMeters::handleMark(const trace::Marks::Entry& mark)
+void OverviewMeters::handleMark(const trace::MarkLog::Entry& mark)
 {
     if (mark.step == 0
         || (analysis::requests::isReason(mark.kind) && mark.kind != node::MarkKind::GivesUp)) {
@@ -159,7 +159,7 @@ void OverviewMeters::handleMark(const trace::Marks::Entry& mark)
     if (!analysis::requests::beginsWait(mark.kind)) {
         return;
     }
-    const auto& what = m_trace->marks().word(mark.what);
+    const auto& what = m_trace->marks().nameAt(mark.what);
     if (incrementIfMetered(step.node, "waiting", what, step.at)) {
         m_waits[topic].push_back(step.node);
     }

@@ -13,7 +13,7 @@
 namespace lightcone::render {
 
 /// The card's meter for a member; nullptr if it has none.
-const node::MeterCard* meterOf(const trace::About&, NodeId);
+const node::MeterCard* meterOf(const trace::RunInfo&, NodeId);
 
 /// What one node's meter has counted.
 class MeterTrack
@@ -79,7 +79,7 @@ private:
 
     void handleUtilisation(EventId);
     void handleMessage(const trace::Event&);
-    void handleMark(const trace::Marks::Entry&);
+    void handleMark(const trace::MarkLog::Entry&);
     bool incrementIfMetered(NodeId, std::string_view kind, std::string_view name, Instant);
     Waits::iterator endWait(Waits::iterator, Instant);
 

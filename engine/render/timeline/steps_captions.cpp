@@ -34,7 +34,7 @@ std::pair<const trace::LaneChange*, const trace::LaneChange*> changeAt(const Tim
     return {&*std::prev(end), first != changes.begin() ? &*std::prev(first) : nullptr};
 }
 
-bool cardHasLabelFor(const trace::About& about, const trace::Event& event)
+bool cardHasLabelFor(const trace::RunInfo& about, const trace::Event& event)
 {
     return event.payload
         && std::ranges::any_of(about.card.pictures.messages, [&](const auto& card) {
@@ -50,12 +50,12 @@ std::string labelOfLogLine(const TimelineFrame& frame, EventId id)
     if (event.kind == Kind::Request || event.kind == Kind::Reply) {
         return labelOf(frame.trace, id, frame.options.vocabulary).text;
     }
-    const auto logged = trace::loggedOf(event);
+    const auto logged = trace::logSourceOf(event);
     if (!logged || logged->inferred || cardHasLabelFor(frame.trace.about(), event)) {
         return {};
     }
     if (event.cause && frame.trace[event.cause].node == event.node) {
-        const auto before = trace::loggedOf(frame.trace[event.cause]);
+        const auto before = trace::logSourceOf(frame.trace[event.cause]);
         if (before && !before->inferred && before->line == logged->line
             && before->text == logged->text) {
             return {};
@@ -204,7 +204,7 @@ EventCaption CaptionBuilder::roleCaption(EventId id) const
 /// A refusal that is sent has the reason on its arrow.
 EventCaption CaptionBuilder::reasonCaption(EventId id)
 {
-    const auto reason = m_frame.trace.reasons().of(id);
+    const auto reason = m_frame.trace.reasons().find(id);
     if (!reason || m_crowd.contains(id) || !m_frame.staging.shows("reasons") || !m_frame.shows(id)) {
         return {};
     }
@@ -261,7 +261,7 @@ EventCaption CaptionBuilder::noteCaption(EventId id) const
                     && voiceOf(m_frame.trace, each) != Voice::Routine && !m_crowd.contains(each)
                     && m_frame.shows(each));
         });
-        if (reported || m_frame.trace.reasons().of(step) || !roleCaption(step).text.empty()) {
+        if (reported || m_frame.trace.reasons().find(step) || !roleCaption(step).text.empty()) {
             return {};
         }
     }

@@ -49,7 +49,7 @@ bool BackgroundTraffic::isForSampledRequest(EventId id) const
         const EventId request(requests[place - 1]);
         const auto reply = m_frame.index.replyOf(request);
         if ((!reply || reply >= id)
-            && trace::wasMadeFor(m_frame.trace, id, m_frame.trace[request].request)) {
+            && trace::belongsToRequest(m_frame.trace, id, m_frame.trace[request].request)) {
             return true;
         }
     }

@@ -17,7 +17,7 @@ bool getsAxisSpace(const TimelineFrame& frame, EventId id)
         return true;
     }
     const auto& changes = frame.trace.lanes();
-    const auto after = changes.after(id);
+    const auto after = changes.firstIndexAfter(id);
     return after > 0 && changes[after - 1].event == id && frame.yOf(frame.trace[id].node)
         && showsRole(frame.about(), changes[after - 1], frame.options.vocabulary);
 }

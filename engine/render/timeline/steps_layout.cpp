@@ -128,7 +128,7 @@ private:
     /// Whether an import has corrected the event's time.
     [[nodiscard]] bool isMoved(EventId id) const
     {
-        const auto logged = trace::loggedOf(m_frame.trace[id]);
+        const auto logged = trace::logSourceOf(m_frame.trace[id]);
         return logged && (logged->inferred || logged->moved != Duration{});
     }
 

@@ -32,7 +32,7 @@ LaneLayout layOutLanesOf(const TimelineOptions& options, double height)
 }
 
 /// A lesson's lanes do not change while it plays, so its few clients have theirs from the start.
-void stageLanes(const trace::About& about, const TimelineOptions& options,
+void stageLanes(const trace::RunInfo& about, const TimelineOptions& options,
                 std::vector<NodeId>& lanes)
 {
     const auto& staging = stagingOf(options.vocabulary);
@@ -481,7 +481,7 @@ Duration roundTickInterval(const TimeScale& scale, double pixels)
     return Duration(niceStep(scale.nanosecondsPerPixel, pixels));
 }
 
-void drawRuler(Drawing& drawing, const TimeScale& scale, const trace::About& about, const Vocabulary& vocabulary,
+void drawRuler(Drawing& drawing, const TimeScale& scale, const trace::RunInfo& about, const Vocabulary& vocabulary,
                const TextMeasure& measure)
 {
     const auto step = niceStep(scale.nanosecondsPerPixel, 96);

@@ -83,7 +83,7 @@ struct TimelineFrame
     }
 
     /// With the names that the picture shows.
-    [[nodiscard]] const trace::About& about() const
+    [[nodiscard]] const trace::RunInfo& about() const
     {
         return m_renamed ? *m_renamed : index.about();
     }
@@ -122,7 +122,7 @@ private:
     void findEventsInTime();
     void findEventsInSteps();
 
-    std::optional<trace::About> m_renamed;
+    std::optional<trace::RunInfo> m_renamed;
 };
 
 /// Whether the timeline has the whole stage of a lesson.
@@ -132,7 +132,7 @@ bool hasWholeStage(const TimelineOptions&);
 std::string operationLabel(const TimelineFrame&, EventId request);
 
 void drawGrid(Drawing&, const TimeScale&);
-void drawRuler(Drawing&, const TimeScale&, const trace::About&, const Vocabulary&, const TextMeasure&);
+void drawRuler(Drawing&, const TimeScale&, const trace::RunInfo&, const Vocabulary&, const TextMeasure&);
 void drawLanes(TimelineFrame&);
 void labelRoles(TimelineFrame&); ///< those that have no label yet, wherever their bands have room
 void drawOperations(TimelineFrame&);
@@ -168,7 +168,7 @@ LandmarkStyle landmarkStyleOf(const trace::Event&);
 
 /// A landmark in a few words that are no query: "crashes", "3 links cut". `count`: how many of its
 /// kind happened at once.
-std::string landmarkLabel(const trace::About&, const trace::Event&, std::size_t count,
+std::string landmarkLabel(const trace::RunInfo&, const trace::Event&, std::size_t count,
                           const Vocabulary&);
 
 /// Why a step refused or ignored something, also in a run that has only notes for that.
@@ -176,14 +176,14 @@ std::optional<node::Reason> reasonAt(const TimelineIndex&, EventId step, EventId
 
 /// Whether a role is worth a band and a label: those of followers are not.
 bool isNotableRole(const trace::LaneChange&);
-bool showsRole(const trace::About&, const trace::LaneChange&, const Vocabulary&);
-ColorRole roleColor(const trace::About&, const trace::LaneChange&, const Vocabulary&);
+bool showsRole(const trace::RunInfo&, const trace::LaneChange&, const Vocabulary&);
+ColorRole roleColor(const trace::RunInfo&, const trace::LaneChange&, const Vocabulary&);
 
 /// The name of a LaneChange's role in the protocol's source; empty if there is none.
-std::string roleEnumerator(const trace::About&, std::uint16_t role);
+std::string roleEnumerator(const trace::RunInfo&, std::uint16_t role);
 
 /// "leader, term 3"; empty if the role has no name.
-std::string roleLabel(const trace::About&, const trace::LaneChange&, const Vocabulary&);
+std::string roleLabel(const trace::RunInfo&, const trace::LaneChange&, const Vocabulary&);
 
 /// A message's label, as much of it as has at most that width. It cuts no word.
 std::string labelWithinWidth(const TextMeasure&, const MessageLabel&, std::string_view type, double size,

@@ -66,7 +66,7 @@ TimelineIndex::TimelineIndex(trace::TracePtr trace, MessageTypes hidden)
 
 void TimelineIndex::grow(EventId last)
 {
-    m_index.grow(last);
+    m_index.readEvents(last);
     const auto end = m_index.size();
     m_model.readEvents(EventId(end));
     m_blockEnd.resize(end / blockSize + 1);
@@ -261,8 +261,8 @@ const std::vector<std::uint32_t>& TimelineIndex::notablesOf(std::uint64_t interv
             notable = isNotableMessage(*this, id);
         }
         if (!notable && trace::isStep(event)) {
-            const auto after = changes.after(id);
-            notable = (after > 0 && changes[after - 1].event == id) || trace().reasons().of(id);
+            const auto after = changes.firstIndexAfter(id);
+            notable = (after > 0 && changes[after - 1].event == id) || trace().reasons().find(id);
         }
         if (notable || id == EventId(1)) {
             found.push_back(static_cast<std::uint32_t>(id.value));

@@ -56,11 +56,11 @@ public:
     void grow(EventId last = trace::newestEvent);
 
     [[nodiscard]] const trace::Trace& trace() const { return *m_index.trace(); }
-    [[nodiscard]] const trace::Index& index() const { return m_index; }
+    [[nodiscard]] const trace::EventIndex& index() const { return m_index; }
     [[nodiscard]] const analysis::requests::RequestModel& model() const { return m_model; }
 
     /// The trace's, with short names for long ones.
-    [[nodiscard]] const trace::About& about() const
+    [[nodiscard]] const trace::RunInfo& about() const
     {
         return m_shortened ? *m_shortened : trace().about();
     }
@@ -138,8 +138,8 @@ private:
     mutable std::vector<NotableEvents> m_notables; ///< by stretch
     mutable std::shared_ptr<LogicalClocks> m_clocks;
 
-    trace::Index m_index;
-    std::optional<trace::About> m_shortened;
+    trace::EventIndex m_index;
+    std::optional<trace::RunInfo> m_shortened;
     MessageTypes m_hidden;
     MessageTypes m_types;
     std::uint64_t m_size = 0;

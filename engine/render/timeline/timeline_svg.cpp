@@ -30,7 +30,7 @@ std::optional<Drawing> wholeSteps(const TimelineIndex& index, TimeScale scale, E
 }
 
 /// A picture that is handed on explains its guesses itself, in a line below it.
-Drawing withKeyOfGuesses(Drawing drawing, const trace::About& about, const Vocabulary& vocabulary)
+Drawing withKeyOfGuesses(Drawing drawing, const trace::RunInfo& about, const Vocabulary& vocabulary)
 {
     if (const auto key = legendOfGuesses(drawing, about, vocabulary); !key.empty()) {
         drawing.height += 20;

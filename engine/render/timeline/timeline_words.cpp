@@ -59,7 +59,7 @@ LandmarkStyle landmarkStyleOf(const trace::Event& event)
 namespace {
 
 /// "messages are lost: n1→n2": what the rule of this event does, and to which messages.
-std::string ruleLabel(const trace::About& about, const trace::Event& event, const Vocabulary& vocabulary)
+std::string ruleLabel(const trace::RunInfo& about, const trace::Event& event, const Vocabulary& vocabulary)
 {
     if (event.detail == 0) {
         return vocabulary.translate("message rule removed");
@@ -82,7 +82,7 @@ std::string ruleLabel(const trace::About& about, const trace::Event& event, cons
                                                     : text;
 }
 
-std::string diskLabel(const trace::About& about, const trace::Event& event, const Vocabulary& vocabulary)
+std::string diskLabel(const trace::RunInfo& about, const trace::Event& event, const Vocabulary& vocabulary)
 {
     const auto disk = event.payload ? event.payload->describe() : describe::Value{};
     return ValueFormatter(about, &disk).holds("kind=forgetful")
@@ -92,7 +92,7 @@ std::string diskLabel(const trace::About& about, const trace::Event& event, cons
 
 } // namespace
 
-std::string landmarkLabel(const trace::About& about, const trace::Event& event, std::size_t count,
+std::string landmarkLabel(const trace::RunInfo& about, const trace::Event& event, std::size_t count,
                           const Vocabulary& vocabulary)
 {
     const auto link = about.nameOf(event.node)
@@ -140,7 +140,7 @@ std::optional<node::Reason> reasonAt(const TimelineIndex& index, EventId step, E
     if (!trace::isStep(trace[step])) {
         return std::nullopt;
     }
-    if (auto reason = trace.reasons().of(step)) {
+    if (auto reason = trace.reasons().find(step)) {
         return reason;
     }
     const auto effects = index.index().effectsOf(step);
@@ -162,7 +162,7 @@ bool isNotableRole(const trace::LaneChange& look)
         && look.tone != describe::Tone::Neutral && look.tone != describe::Tone::Calm;
 }
 
-ColorRole roleColor(const trace::About& about, const trace::LaneChange& look, const Vocabulary& vocabulary)
+ColorRole roleColor(const trace::RunInfo& about, const trace::LaneChange& look, const Vocabulary& vocabulary)
 {
     if (!isNotableRole(look)) {
         return ColorRole::Muted;
@@ -211,7 +211,7 @@ std::string nameOnCard(const std::vector<node::WordsCard>& cards, const std::str
 }
 
 /// See Staging::roleKey(). A lane in an alarming state is not drawn as its fixed role.
-std::string roleKeyOfLane(const trace::About& about, const trace::LaneChange& look,
+std::string roleKeyOfLane(const trace::RunInfo& about, const trace::LaneChange& look,
                           const Staging& staging)
 {
     const auto own = roleEnumerator(about, look.role);
@@ -223,7 +223,7 @@ std::string roleKeyOfLane(const trace::About& about, const trace::LaneChange& lo
 
 } // namespace
 
-bool showsRole(const trace::About& about, const trace::LaneChange& look, const Vocabulary& vocabulary)
+bool showsRole(const trace::RunInfo& about, const trace::LaneChange& look, const Vocabulary& vocabulary)
 {
     if (!vocabulary.staging) {
         return true;
@@ -232,7 +232,7 @@ bool showsRole(const trace::About& about, const trace::LaneChange& look, const V
     return vocabulary.staging->roles.isVisible(key) || vocabulary.staging->roleNames.contains(key);
 }
 
-std::string roleEnumerator(const trace::About& about, std::uint16_t role)
+std::string roleEnumerator(const trace::RunInfo& about, std::uint16_t role)
 {
     const auto& state = about.card.state;
     const auto field = state ? state->fieldWith(describe::Facet::Role) : std::nullopt;
@@ -241,7 +241,7 @@ std::string roleEnumerator(const trace::About& about, std::uint16_t role)
                                                      : std::string();
 }
 
-std::string roleLabel(const trace::About& about, const trace::LaneChange& look, const Vocabulary& vocabulary)
+std::string roleLabel(const trace::RunInfo& about, const trace::LaneChange& look, const Vocabulary& vocabulary)
 {
     const auto own = roleEnumerator(about, look.role);
     if (own.empty() || !showsRole(about, look, vocabulary)) {

@@ -17,12 +17,12 @@ bool isRunning(const trace::NodeState& node)
 
 /// Returns the node with the highest epoch that meets the condition, because an old leader may not
 /// know yet that it was replaced.
-NodeId receiverOf(const trace::About& about, const trace::ClusterState& state,
+NodeId receiverOf(const trace::RunInfo& about, const trace::ClusterState& state,
                   const std::string& condition, NodeId selected)
 {
     std::pair<std::uint64_t, NodeId> best{};
     for (const auto& node : state.nodes) {
-        if (isRunning(node) && ValueFormatter(about, node).holdsAbout(condition, selected)) {
+        if (isRunning(node) && ValueFormatter(about, node).holdsForNode(condition, selected)) {
             const auto epoch = numberIn(node.state.findFacet(describe::Facet::Epoch)).value_or(0);
             best = !best.second || epoch > best.first ? std::pair(epoch, node.id) : best;
         }
@@ -45,7 +45,7 @@ NodeId neighbourOf(const trace::ClusterState& state, NodeId selected)
 
 } // namespace
 
-std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::About& about, const trace::ClusterState& state,
+std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::RunInfo& about, const trace::ClusterState& state,
                                 NodeId selected)
 {
     std::vector<OfferedNodeRequest> offers;
@@ -60,7 +60,7 @@ std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::About& about, con
             : isRunning(*node)                 ? selected
                                                : NodeId();
         const bool lacksOther = !other && card.request.find("{other}") != std::string::npos;
-        if (receiver && !lacksOther && ValueFormatter(about, *node).holdsAbout(card.when, selected)) {
+        if (receiver && !lacksOther && ValueFormatter(about, *node).holdsForNode(card.when, selected)) {
             auto line = "request " + card.request + " to " + about.nameOf(receiver);
             boost::replace_all(line, "{node}", about.nameOf(selected));
             boost::replace_all(line, "{other}", other ? about.nameOf(other) : "");

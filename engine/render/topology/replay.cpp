@@ -4,11 +4,11 @@
 
 namespace lightcone::render {
 
-std::vector<trace::Flight> flightsAt(const ReplayMoment& replay, const trace::ClusterState& state,
+std::vector<trace::InFlightMessage> flightsAt(const ReplayMoment& replay, const trace::ClusterState& state,
                                      const trace::Trace& trace)
 {
     using trace::Kind;
-    std::vector<trace::Flight> flights;
+    std::vector<trace::InFlightMessage> flights;
     for (auto id = replay.event.value + 1; id <= std::min(state.event.value, trace.size()); ++id) {
         const auto& end = trace[EventId(id)];
         if ((end.kind != Kind::Deliver && end.kind != Kind::Drop) || !end.cause
@@ -26,7 +26,7 @@ std::vector<trace::Flight> flightsAt(const ReplayMoment& replay, const trace::Cl
         }
     }
     std::ranges::copy_if(state.flights, std::back_inserter(flights),
-                         [&](const trace::Flight& each) { return each.message <= replay.event; });
+                         [&](const trace::InFlightMessage& each) { return each.message <= replay.event; });
     return flights;
 }
 

@@ -14,7 +14,7 @@ struct ReplayMoment
 };
 
 /// The messages that were under way then. It reads the events from there to the state's.
-std::vector<trace::Flight> flightsAt(const ReplayMoment&, const trace::ClusterState&,
+std::vector<trace::InFlightMessage> flightsAt(const ReplayMoment&, const trace::ClusterState&,
                                      const trace::Trace&);
 
 } // namespace lightcone::render

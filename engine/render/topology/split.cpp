@@ -35,7 +35,7 @@ std::optional<PartitionSides> splitAlong(const TopologyLayout& layout, Point fro
     return passesBetween ? std::optional(sides) : std::nullopt;
 }
 
-std::string partitionLine(const trace::About& about, const PartitionSides& sides)
+std::string partitionLine(const trace::RunInfo& about, const PartitionSides& sides)
 {
     std::string line = "partition";
     for (const auto& side : sides) {

@@ -15,6 +15,6 @@ using PartitionSides = std::array<std::vector<NodeId>, 2>;
 std::optional<PartitionSides> splitAlong(const TopologyLayout&, Point from, Point to);
 
 /// "partition {n1 n2} {n3}"
-std::string partitionLine(const trace::About&, const PartitionSides&);
+std::string partitionLine(const trace::RunInfo&, const PartitionSides&);
 
 } // namespace lightcone::render

@@ -128,7 +128,7 @@ Drawing nodesPanel(double width, double height)
 
 } // namespace
 
-Drawing drawTopology(const trace::About& all, const trace::ClusterState& stateOfAll,
+Drawing drawTopology(const trace::RunInfo& all, const trace::ClusterState& stateOfAll,
                  const trace::Trace* trace, const TopologyOptions& options,
                  const TextMeasure& measure)
 {

@@ -105,11 +105,11 @@ struct TopologyLayout
 };
 
 /// The members' places follow from the plan and the options alone, so they stay while a run plays.
-TopologyLayout layOutNodes(const trace::About&, const trace::ClusterState&, const TopologyOptions&);
+TopologyLayout layOutNodes(const trace::RunInfo&, const trace::ClusterState&, const TopologyOptions&);
 
 /// The cluster at one instant: cards, links and messages under way. The trace has lost messages and
 /// what clients asked; it may be nullptr. Exactly the items that move with the instant have keys.
-Drawing drawTopology(const trace::About&, const trace::ClusterState&, const trace::Trace*,
+Drawing drawTopology(const trace::RunInfo&, const trace::ClusterState&, const trace::Trace*,
                  const TopologyOptions&, const TextMeasure&);
 
 } // namespace lightcone::render

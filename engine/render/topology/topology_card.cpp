@@ -284,7 +284,7 @@ private:
         if (!m_staging.showsField(path)) {
             return {};
         }
-        const auto* card = m_scope.choose(m_context.about.card.pictures.fields, path);
+        const auto* card = m_scope.firstMatching(m_context.about.card.pictures.fields, path);
         const bool covered = m_context.isHiddenByQuestion(path);
         const bool named = card != nullptr && !card->words.empty();
         if (card != nullptr && !named && !covered) {
@@ -358,7 +358,7 @@ private:
     [[nodiscard]] bool tells(const trace::ArmedTimer& timer) const
     {
         const auto* card =
-            m_scope.choose(m_context.about.card.pictures.fields, "timer." + timer.name);
+            m_scope.firstMatching(m_context.about.card.pictures.fields, "timer." + timer.name);
         return card != nullptr ? !card->words.empty() : isSilent();
     }
 

@@ -19,11 +19,11 @@ struct UnitLayout
     double factor = 1;
     Point offset{}; ///< in pixels, after the factor
 };
-UnitLayout layOutInUnits(const trace::About&, const trace::ClusterState&, const TopologyOptions&);
+UnitLayout layOutInUnits(const trace::RunInfo&, const trace::ClusterState&, const TopologyOptions&);
 
 /// The layout from the protocol's card, or tiers if the plan assigns some, because the best layout
 /// can depend on parameters.
-node::Layout layoutOf(const trace::About&);
+node::Layout layoutOf(const trace::RunInfo&);
 
 /// The room for the name of a region, above its cards.
 constexpr double regionHeading = 21;
@@ -44,7 +44,7 @@ inline double gaugeSpaceOf(const TopologyOptions& options, CardSize size)
 /// What drawing a card needs.
 struct CardContext
 {
-    const trace::About& about;
+    const trace::RunInfo& about;
     const trace::ClusterState& state;
     const TopologyOptions& options;
     const TextMeasure& measure;

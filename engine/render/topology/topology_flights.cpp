@@ -41,7 +41,7 @@ std::optional<trace::Kind> endOfMessage(const trace::Trace& trace, EventId send,
 }
 
 /// How far a message under way has come, from 0 to 1. Held ones wait in the middle.
-double shareOf(const trace::Flight& flight, Instant now)
+double shareOf(const trace::InFlightMessage& flight, Instant now)
 {
     const auto whole = static_cast<double>((flight.due - flight.sent).count());
     const auto gone = static_cast<double>((now - flight.sent).count());
@@ -60,7 +60,7 @@ public:
     {
     }
 
-    void add(const trace::Flight& flight, double share, const RequestStatus& status)
+    void add(const trace::InFlightMessage& flight, double share, const RequestStatus& status)
     {
         const auto row = static_cast<std::size_t>(flight.message.value) % rows;
         const auto place = static_cast<std::size_t>(share * m_length / dotStep) * rows + row;
@@ -172,7 +172,7 @@ private:
     /// A message under way: its way, its position and its appearance.
     struct VisibleMessage
     {
-        const trace::Flight* flight;
+        const trace::InFlightMessage* flight;
         LinkPath wire;
         MessageLabel label;
         double share = 0; ///< of its way
@@ -224,7 +224,7 @@ private:
             if (!id || id.value > last || (*trace)[id].kind != trace::Kind::Send
                 || m_ended.size() >= maxEnded
                 || !stagingOf(m_options.vocabulary).showsMessage(*trace, id)
-                || std::ranges::count(state.flights, id, &trace::Flight::message) > 0) {
+                || std::ranges::count(state.flights, id, &trace::InFlightMessage::message) > 0) {
                 continue;
             }
             const auto& sent = (*trace)[id];
@@ -234,7 +234,7 @@ private:
                 continue;
             }
             const bool lost = *end == trace::Kind::Drop;
-            auto& flight = m_ended.emplace_back(trace::Flight{id, sent.node, sent.peer});
+            auto& flight = m_ended.emplace_back(trace::InFlightMessage{id, sent.node, sent.peer});
             flight.held = lost; // it looks the same: dashed, and without a tail
             auto label = labelOf(*trace, id, m_options.vocabulary);
             sights.push_back({&flight, std::move(*wire),
@@ -293,23 +293,23 @@ private:
         });
     }
 
-    [[nodiscard]] NodePair linkOf(const trace::Flight& flight) const
+    [[nodiscard]] NodePair linkOf(const trace::InFlightMessage& flight) const
     {
         return pairOf(m_canvas.representativeOf(flight.from), m_canvas.representativeOf(flight.to));
     }
 
-    [[nodiscard]] bool isHovered(const trace::Flight& flight) const
+    [[nodiscard]] bool isHovered(const trace::InFlightMessage& flight) const
     {
         return m_options.hovered.kind == HitTarget::Kind::Flight
             && m_options.hovered.event == flight.message;
     }
 
-    [[nodiscard]] bool isEmphasised(const trace::Flight& flight) const
+    [[nodiscard]] bool isEmphasised(const trace::InFlightMessage& flight) const
     {
         return isHovered(flight) || m_highlights.hasMessage(flight.message);
     }
 
-    [[nodiscard]] MessageLabel read(const trace::Flight& flight) const
+    [[nodiscard]] MessageLabel read(const trace::InFlightMessage& flight) const
     {
         const auto* trace = m_canvas.trace;
         if (!flight.payload) {
@@ -324,7 +324,7 @@ private:
             : labelOf(m_canvas.context.about, *flight.payload, flight.channel, m_options.vocabulary);
     }
 
-    MessageLabel labelFor(const trace::Flight& flight)
+    MessageLabel labelFor(const trace::InFlightMessage& flight)
     {
         if (m_canvas.context.state.flights.size() <= maxRead || !flight.payload
             || isEmphasised(flight)) {
@@ -340,7 +340,7 @@ private:
         return {{}, known->second};
     }
 
-    void stream(const trace::Flight& flight)
+    void stream(const trace::InFlightMessage& flight)
     {
         const std::pair ends(m_canvas.representativeOf(flight.from), m_canvas.representativeOf(flight.to));
         auto known = m_streams.find(ends);
@@ -457,7 +457,7 @@ private:
     const HighlightSet& m_highlights;
     ReplayMoment m_moment;
     RequestStatusFinder m_requestStatuses;
-    std::list<trace::Flight> m_ended{};
+    std::list<trace::InFlightMessage> m_ended{};
     std::map<std::pair<const describe::Shape*, std::uint16_t>, ColorRole> m_colors{};
     std::map<std::pair<NodeId, NodeId>, MessageStream> m_streams{};
 };

@@ -16,7 +16,7 @@ constexpr std::size_t maxUnfoldedCards = 12;
 constexpr double areaPerCard = 17'000; ///< square pixels, with the distance to its neighbours
 
 /// Nothing if the card hides it now.
-std::optional<std::uint64_t> shownEpochOf(const trace::About& about, const trace::NodeState& node)
+std::optional<std::uint64_t> shownEpochOf(const trace::RunInfo& about, const trace::NodeState& node)
 {
     const auto field =
         node.state.exists() ? node.state.shape()->fieldWith(describe::Facet::Epoch) : std::nullopt;
@@ -25,7 +25,7 @@ std::optional<std::uint64_t> shownEpochOf(const trace::About& about, const trace
     }
     const auto* card =
         ValueFormatter(about, node)
-            .choose(about.card.pictures.fields, node.state.shape()->fields[*field].name);
+            .firstMatching(about.card.pictures.fields, node.state.shape()->fields[*field].name);
     return card != nullptr && card->words.empty()
         ? std::nullopt
         : numberIn(node.state.findFacet(describe::Facet::Epoch));
@@ -33,7 +33,7 @@ std::optional<std::uint64_t> shownEpochOf(const trace::About& about, const trace
 
 } // namespace
 
-std::map<NodeId, std::string> appearanceKeysOf(const trace::About& about,
+std::map<NodeId, std::string> appearanceKeysOf(const trace::RunInfo& about,
                                          const trace::ClusterState& state,
                                          const TopologyOptions& options)
 {
@@ -68,14 +68,14 @@ std::map<NodeId, std::string> appearanceKeysOf(const trace::About& about,
     return likeness;
 }
 
-bool isAlwaysDrawn(const trace::About& about, const trace::NodeState& node,
+bool isAlwaysDrawn(const trace::RunInfo& about, const trace::NodeState& node,
                    const TopologyOptions& options)
 {
     return node.id == options.selected || std::ranges::count(options.highlight.nodes, node.id) > 0
         || (node.life == trace::Life::Up && roleOf(about, node, {}).tone == describe::Tone::Strong);
 }
 
-ShownCluster::ShownCluster(const trace::About& about, const trace::ClusterState& state,
+ShownCluster::ShownCluster(const trace::RunInfo& about, const trace::ClusterState& state,
                            const TopologyOptions& options, const trace::Trace* trace)
     : m_about(about)
     , m_state(state)
@@ -123,7 +123,7 @@ void ShownCluster::removeHidden(const Staging& staging, const trace::Trace* trac
     std::erase_if(state.links, [&](const trace::LinkState& link) {
         return isHidden(link.from) || isHidden(link.to);
     });
-    std::erase_if(state.flights, [&](const trace::Flight& flight) {
+    std::erase_if(state.flights, [&](const trace::InFlightMessage& flight) {
         return trace != nullptr && flight.message && flight.message.value <= trace->size()
             && !staging.showsMessage(*trace, flight.message);
     });

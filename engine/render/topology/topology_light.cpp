@@ -77,7 +77,7 @@ HighlightSet::HighlightSet(const Highlight& highlight, const trace::ClusterState
         }
     };
     for (const auto id : highlight.messages) {
-        const auto flight = std::ranges::find(state.flights, id, &trace::Flight::message);
+        const auto flight = std::ranges::find(state.flights, id, &trace::InFlightMessage::message);
         if (flight != state.flights.end()) {
             shine(flight->from, flight->to, flight->payload);
         } else if (trace != nullptr && id && id.value <= trace->size()) {

@@ -91,7 +91,7 @@ private:
         for (const auto& member : m_members) {
             const auto* node = m_context.state.node(member.id);
             if (ValueFormatter(m_context.about, node != nullptr ? &node->state : nullptr, member.id)
-                    .holdsAbout(condition, other)) {
+                    .holdsForNode(condition, other)) {
                 nodes.push_back(member.id);
             }
         }

@@ -25,7 +25,7 @@ constexpr int maxHops = 3; ///< between a message and the one that named its req
 
 } // namespace
 
-Duration requestTimeoutOf(const trace::About& about)
+Duration requestTimeoutOf(const trace::RunInfo& about)
 {
     const auto* timeout = about.parameters.exists() ? about.parameters.find("timeout") : nullptr;
     const bool known = timeout != nullptr && timeout->held().exists()
@@ -39,7 +39,7 @@ ColorRole waitColor(Duration waited, Duration timeout)
     return waited * 4 < timeout ? ColorRole::Calm : waited * 3 < timeout * 2 ? ColorRole::Cursor : ColorRole::Bad;
 }
 
-RequestStatusFinder::RequestStatusFinder(const trace::About& about, const trace::Trace* trace,
+RequestStatusFinder::RequestStatusFinder(const trace::RunInfo& about, const trace::Trace* trace,
                                  EventId event, Instant now)
     : m_trace(trace)
     , m_event(event)
@@ -74,7 +74,7 @@ const RequestStatusFinder::FieldIndices& RequestStatusFinder::fieldsOf(const nod
     return place->second;
 }
 
-std::optional<RequestStatus> RequestStatusFinder::statusOf(const trace::Flight& flight)
+std::optional<RequestStatus> RequestStatusFinder::statusOf(const trace::InFlightMessage& flight)
 {
     const RequestStatus served{RequestStatus::Kind::Served, ColorRole::Good};
     const RequestStatus refused{RequestStatus::Kind::Refused, ColorRole::Bad};

@@ -15,7 +15,7 @@ namespace lightcone::render {
 
 /// How long a request can wait before somebody gives up: the protocol's parameter `timeout`, or a
 /// quarter of a second.
-Duration requestTimeoutOf(const trace::About&);
+Duration requestTimeoutOf(const trace::RunInfo&);
 
 /// The colour of a request that has waited that long: the longer, the warmer.
 ColorRole waitColor(Duration waited, Duration timeout);
@@ -33,10 +33,10 @@ class RequestStatusFinder
 {
 public:
     /// trace: finds out when requests began; may be nullptr.
-    RequestStatusFinder(const trace::About&, const trace::Trace*, EventId event, Instant now);
+    RequestStatusFinder(const trace::RunInfo&, const trace::Trace*, EventId event, Instant now);
 
     /// Nothing for messages that belong to no request.
-    [[nodiscard]] std::optional<RequestStatus> statusOf(const trace::Flight&);
+    [[nodiscard]] std::optional<RequestStatus> statusOf(const trace::InFlightMessage&);
 
     /// Whether clients have sent so many requests lately that nobody can read their names.
     [[nodiscard]] bool isUnderLoad() const;

@@ -32,7 +32,7 @@ struct MemberRows
 };
 
 /// Whether data goes past that tier, from an earlier one to a later one.
-bool isBypassed(const trace::About& about, std::uint32_t tier)
+bool isBypassed(const trace::RunInfo& about, std::uint32_t tier)
 {
     const ValueFormatter parameters(about, &about.parameters);
     return std::ranges::any_of(about.card.pictures.lines, [&](const node::LineCard& line) {
@@ -48,7 +48,7 @@ bool isBypassed(const trace::About& about, std::uint32_t tier)
 
 /// A row for each tier. But tiers of one node with the same role form a chain, and a node that data
 /// bypasses stands beside the tier before it.
-MemberRows castOf(const trace::About& about)
+MemberRows castOf(const trace::RunInfo& about)
 {
     MemberRows cast{{}, {}, about.card.pictures.facts.empty()};
     for (const auto& member : about.members) {
@@ -89,7 +89,7 @@ MemberRows castOf(const trace::About& about)
 }
 
 /// The planned clients, and those that have come.
-std::vector<NodeId> clientsIn(const trace::About& about, const trace::ClusterState& state,
+std::vector<NodeId> clientsIn(const trace::RunInfo& about, const trace::ClusterState& state,
                               const Staging& staging)
 {
     std::set<NodeId> all;
@@ -330,7 +330,7 @@ Zoom within(double factor, Point centre)
 
 } // namespace
 
-node::Layout layoutOf(const trace::About& about)
+node::Layout layoutOf(const trace::RunInfo& about)
 {
     const bool tiers =
         std::ranges::any_of(about.members, [](const auto& member) { return member.tier != 0; });
@@ -373,7 +373,7 @@ Zoom Zoom::moved(Point by, double width, double height) const
                    centre.y - by.y / factor / std::max(1.0, height)});
 }
 
-UnitLayout layOutInUnits(const trace::About& about, const trace::ClusterState& state,
+UnitLayout layOutInUnits(const trace::RunInfo& about, const trace::ClusterState& state,
                         const TopologyOptions& options)
 {
     UnitLayout placed;
@@ -409,7 +409,7 @@ UnitLayout layOutInUnits(const trace::About& about, const trace::ClusterState& s
     return placed;
 }
 
-TopologyLayout layOutNodes(const trace::About& about, const trace::ClusterState& state,
+TopologyLayout layOutNodes(const trace::RunInfo& about, const trace::ClusterState& state,
                           const TopologyOptions& options)
 {
     const ShownCluster shown(about, state, options);

@@ -10,7 +10,7 @@ class NamingPort : public RunPort
 public:
     /// What nameNode() has named so far.
     [[nodiscard]] virtual const parser::NamedNodes& namedNodes() const = 0;
-    [[nodiscard]] virtual const trace::About& about() const = 0;
+    [[nodiscard]] virtual const trace::RunInfo& about() const = 0;
 };
 
 } // namespace lightcone::scenario::interpreter

@@ -37,7 +37,7 @@ parser::Act faultAsHit(const parser::PlannedLine& line, std::size_t index, const
 }
 
 /// Empty for other faults, and for a cut that names a region, a role or a query.
-LinkSet linksCutBy(const parser::Act& act, const trace::About& about)
+LinkSet linksCutBy(const parser::Act& act, const trace::RunInfo& about)
 {
     std::vector<NodeId> members;
     std::vector<NodeId> clients;
@@ -83,7 +83,7 @@ LinkSet linksCutBy(const parser::Act& act, const trace::About& about)
 }
 
 LinkSet linksHealedBy(const faults::actions::LinkAction& heal, LinkSet cuts,
-                      const trace::About& about)
+                      const trace::RunInfo& about)
 {
     const auto from = heal.from ? about.names().find(heal.from->source.text) : std::nullopt;
     const auto to = heal.to ? about.names().find(heal.to->source.text) : std::nullopt;
@@ -98,7 +98,7 @@ LinkSet linksHealedBy(const faults::actions::LinkAction& heal, LinkSet cuts,
 
 /// The plain repair, and then ever narrower acts that heal the first of the links.
 std::vector<faults::actions::LinkAction> healsToTry(const faults::actions::LinkAction& plain,
-                                                    const LinkSet& links, const trace::About& about)
+                                                    const LinkSet& links, const trace::RunInfo& about)
 {
     if (links.empty()) {
         return {plain};

@@ -142,7 +142,7 @@ std::vector<NodeId> nodesInRole(const trace::Trace& trace, EventId text, std::st
     const auto role =
         about.card.state ? about.card.state->fieldWith(describe::Facet::Role) : std::nullopt;
     std::map<NodeId, trace::LaneChange> looks;
-    const auto changes = trace.lanes().after(text);
+    const auto changes = trace.lanes().firstIndexAfter(text);
     for (std::uint64_t i = 0; i < changes; ++i) {
         looks[trace.lanes()[i].node] = trace.lanes()[i];
     }

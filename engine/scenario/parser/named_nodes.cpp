@@ -68,7 +68,7 @@ std::optional<Error> roleComparedIn(const std::vector<analysis::query::Token>& t
 } // namespace
 
 Result<analysis::query::Query> queryWithNames(std::string_view text, const NamedNodes& named,
-                                              const trace::About& about,
+                                              const trace::RunInfo& about,
                                               analysis::query::Scope scope)
 {
     auto context = analysis::query::QueryContext::forRun(about, scope);
@@ -96,7 +96,7 @@ Result<analysis::query::Query> queryWithNames(std::string_view text, const Named
     return read;
 }
 
-NodeReference withNameResolved(NodeReference who, const NamedNodes& named, const trace::About& about)
+NodeReference withNameResolved(NodeReference who, const NamedNodes& named, const trace::RunInfo& about)
 {
     auto& text = who.source.text;
     if (!who.query || named.empty()) {
@@ -147,7 +147,7 @@ std::vector<NodeReference*> referencesIn(Act& act)
     return all;
 }
 
-Act withNamesResolved(Act act, const NamedNodes& named, const trace::About& about)
+Act withNamesResolved(Act act, const NamedNodes& named, const trace::RunInfo& about)
 {
     for (auto* who : referencesIn(act)) {
         *who = withNameResolved(*who, named, about);

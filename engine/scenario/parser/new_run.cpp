@@ -32,7 +32,7 @@ PlanPtr draftOf(const ClusterLine& cluster)
 }
 
 /// The board that draws regions says which parameters hold them, and whose they are.
-std::vector<Setting> regionParameters(const trace::About& about, const node::BoardCard& board)
+std::vector<Setting> regionParameters(const trace::RunInfo& about, const node::BoardCard& board)
 {
     std::map<std::string, std::string_view> paths;
     for (const auto& field : board.fields) {
@@ -42,7 +42,7 @@ std::vector<Setting> regionParameters(const trace::About& about, const node::Boa
     for (const auto& member : about.members) {
         for (const auto& region : about.regions) {
             if (std::ranges::count(region.nodes, member.id) > 0
-                && trace::CardScope(about, nullptr, member.id).holds(paths["rows"])) {
+                && trace::CardEvaluator(about, nullptr, member.id).holds(paths["rows"])) {
                 homes.push_back(region.name);
             }
         }
@@ -69,7 +69,7 @@ std::vector<Setting> regionParameters(const trace::About& about, const node::Boa
     return settings;
 }
 
-std::vector<Setting> proposedParameters(const trace::About& about, bool isFar)
+std::vector<Setting> proposedParameters(const trace::RunInfo& about, bool isFar)
 {
     const auto& pictures = about.card.pictures;
     std::vector<Setting> settings;
@@ -131,7 +131,7 @@ NewRunDefaults newRunDefaultsFor(const ClusterLine& cluster)
                       .timeout = plan->settings.clientPatience};
     const auto& rows = about.card.pictures.traffic;
     const auto row = std::ranges::find_if(rows, [&](const node::TrafficCard& each) {
-        return trace::CardScope(about, &about.parameters).holds(each.when);
+        return trace::CardEvaluator(about, &about.parameters).holds(each.when);
     });
     if (row != rows.end()) {
         proposal.description = row->words;

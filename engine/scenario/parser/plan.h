@@ -42,7 +42,7 @@ struct Plan
     const node::Protocol* protocol = nullptr; ///< nullptr, as `setup`, if programs are the nodes
     node::SetupPtr setup{};
     sim::Settings settings{};
-    trace::About about{};
+    trace::RunInfo about{};
     std::vector<PlannedLine> lines{}; ///< in order
     std::vector<PlannedLine> interventions{}; ///< the interventions (`at #N` lines), by event
     NamedNodes provisionalNames{}; ///< with these, lines are checked before the run

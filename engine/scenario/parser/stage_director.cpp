@@ -177,7 +177,7 @@ std::vector<render::Gauge> StageDirector::gaugesAt(const trace::ClusterState& st
     return gauges;
 }
 
-Result<void> checkStageLines(const Scenario& scenario, const trace::About& about)
+Result<void> checkStageLines(const Scenario& scenario, const trace::RunInfo& about)
 {
     if (scenario.stage) {
         if (const auto steps = stageStepsOf(*scenario.stage, about, untranslated); !steps) {

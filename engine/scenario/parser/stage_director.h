@@ -48,7 +48,7 @@ private:
 };
 
 /// Checks the names and queries of the stage lines against a run.
-Result<void> checkStageLines(const Scenario&, const trace::About&);
+Result<void> checkStageLines(const Scenario&, const trace::RunInfo&);
 
 /// The texts of the stage lines as a translation lists them: with {} for each value.
 std::vector<std::string> stageTexts(const Scenario&);

@@ -46,7 +46,7 @@ std::string gaugeTime(double nanoseconds)
                                   static_cast<std::int64_t>(std::clamp(kept, -longest, longest))));
 }
 
-const describe::FieldShape* roleFieldOf(const trace::About& about)
+const describe::FieldShape* roleFieldOf(const trace::RunInfo& about)
 {
     const auto& state = about.card.state;
     const auto index = state ? state->fieldWith(describe::Facet::Role) : std::nullopt;
@@ -75,7 +75,7 @@ std::string substituteValues(std::string_view pattern, const std::vector<std::st
     return text;
 }
 
-std::vector<std::string> roleNamesOf(const trace::About& about)
+std::vector<std::string> roleNamesOf(const trace::RunInfo& about)
 {
     std::vector<std::string> names;
     if (const auto* field = roleFieldOf(about)) {
@@ -91,7 +91,7 @@ std::vector<std::string> roleNamesOf(const trace::About& about)
     return names;
 }
 
-BoundGauge::BoundGauge(const DrawLine& draw, const StageLine& line, const trace::About& about,
+BoundGauge::BoundGauge(const DrawLine& draw, const StageLine& line, const trace::RunInfo& about,
                        StageDirector::Translate translate)
     : m_blank{.kind = draw.kind, .key = draw.key ? draw.key->text : "", .line = line.position.line}
     , m_moment(line.moment)
@@ -127,7 +127,7 @@ BoundGauge::BoundGauge(const DrawLine& draw, const StageLine& line, const trace:
     m_context.card = nullptr; // the run's description may move; only the names are kept
 }
 
-void BoundGauge::bindNodes(const NodeReference& on, const trace::About& about)
+void BoundGauge::bindNodes(const NodeReference& on, const trace::RunInfo& about)
 {
     const auto& word = on.source.text;
     const auto named = on.query ? std::nullopt : about.names().find(word);

@@ -18,7 +18,7 @@ namespace lightcone::scenario::parser {
 std::string substituteValues(std::string_view pattern, const std::vector<std::string>& values);
 
 /// The enumerators of the state's role, and the members' fixed roles.
-std::vector<std::string> roleNamesOf(const trace::About&);
+std::vector<std::string> roleNamesOf(const trace::RunInfo&);
 
 /// The moment at which gauges are read.
 struct GaugeContext
@@ -27,7 +27,7 @@ struct GaugeContext
     const analysis::query::ClusterView& cluster;
     EventId event;
     EventId begun; ///< the text with or after which the line took effect
-    const trace::About& shown; ///< with the lesson's names
+    const trace::RunInfo& shown; ///< with the lesson's names
 };
 
 /// A `draw` line whose expressions fit a run.
@@ -35,7 +35,7 @@ class BoundGauge
 {
 public:
     /// Throws an error with its position.
-    BoundGauge(const DrawLine&, const StageLine&, const trace::About&, StageDirector::Translate);
+    BoundGauge(const DrawLine&, const StageLine&, const trace::RunInfo&, StageDirector::Translate);
 
     [[nodiscard]] std::size_t moment() const { return m_moment; }
     [[nodiscard]] bool isMark() const { return m_blank.kind == render::GaugeKind::Mark; }
@@ -50,7 +50,7 @@ public:
 private:
     using Formula = std::optional<analysis::query::Expression>;
 
-    void bindNodes(const NodeReference&, const trace::About&);
+    void bindNodes(const NodeReference&, const trace::RunInfo&);
     [[nodiscard]] Formula formulaOf(const std::optional<SourceText>&, bool isCondition) const;
     [[nodiscard]] bool isOn(const analysis::query::ClusterView&, std::size_t index) const;
     [[nodiscard]] analysis::query::Datum valueOf(const Formula&, const analysis::query::ClusterView&,

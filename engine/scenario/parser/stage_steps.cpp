@@ -53,7 +53,7 @@ std::string_view withoutNumber(std::string_view name)
 class StageBuilder
 {
 public:
-    StageBuilder(const trace::About& about, const StageDirector::Translate& translate)
+    StageBuilder(const trace::RunInfo& about, const StageDirector::Translate& translate)
         : m_about(about)
         , m_translate(translate)
     {
@@ -338,14 +338,14 @@ private:
         return names;
     }
 
-    const trace::About& m_about;
+    const trace::RunInfo& m_about;
     const StageDirector::Translate& m_translate;
     const StageLine* m_line = nullptr;
     std::string m_lastDrawn; ///< the name in the previous line
 };
 
 /// Raises the counts of `room` to what these gauges need.
-void reserveSpaceFor(const std::vector<GaugeSlot>& gauges, const trace::About& about, Staging& room)
+void reserveSpaceFor(const std::vector<GaugeSlot>& gauges, const trace::RunInfo& about, Staging& room)
 {
     const auto slotsWith = [&](const auto& fits) {
         return static_cast<std::size_t>(std::ranges::count_if(gauges, [&](const GaugeSlot& slot) {
@@ -370,7 +370,7 @@ bool hasSamePictures(const Staging& a, const Staging& b)
 
 } // namespace
 
-Result<std::vector<StageStep>> stageStepsOf(const StageLines& stage, const trace::About& about,
+Result<std::vector<StageStep>> stageStepsOf(const StageLines& stage, const trace::RunInfo& about,
                                             const StageDirector::Translate& translate)
 {
     std::vector<StageStep> steps(1);

@@ -26,7 +26,7 @@ struct StageStep
 };
 
 /// The steps in order; the first has moment 0. Neighbours with equal stagings share one.
-Result<std::vector<StageStep>> stageStepsOf(const StageLines&, const trace::About&,
+Result<std::vector<StageStep>> stageStepsOf(const StageLines&, const trace::RunInfo&,
                                             const StageDirector::Translate&);
 
 } // namespace lightcone::scenario::parser

@@ -374,7 +374,7 @@ Result<void> checkMeasure(const MeasureCard& card, const scenario::parser::Plan&
         : Result<void>();
 }
 
-bool isFault(const trace::About& about, const trace::Event& event)
+bool isFault(const trace::RunInfo& about, const trace::Event& event)
 {
     if (event.kind != trace::Kind::Act) {
         return false;

@@ -36,7 +36,7 @@ std::span<const MeasureCard> measureCards();
 Result<void> checkMeasure(const MeasureCard&, const scenario::parser::Plan& cluster);
 
 /// No measure reads marks or reasons, so the protocol is spared them.
-class EventsOnlySink final : public trace::Sink
+class EventsOnlySink final : public trace::EventSink
 {
 public:
     explicit EventsOnlySink(trace::Trace& trace)
@@ -81,6 +81,6 @@ Result<Sample> runAndMeasure(const scenario::parser::PlanPtr&, const MeasureCard
                         const Progress&);
 
 /// Whether an act disturbs the cluster or mends it, and is no traffic.
-bool isFault(const trace::About&, const trace::Event&);
+bool isFault(const trace::RunInfo&, const trace::Event&);
 
 } // namespace lightcone::search::experiment

@@ -490,7 +490,7 @@ std::map<NodeId, std::string> changingRoles(const session::ScenarioRunner& run)
     return different.size() > 1 ? roles : std::map<NodeId, std::string>();
 }
 
-void leaveLargestGroupUnnamed(faults::actions::Partition& partition, const trace::About& about)
+void leaveLargestGroupUnnamed(faults::actions::Partition& partition, const trace::RunInfo& about)
 {
     const auto isMember = [&](const faults::actions::NodeReference& who) {
         return std::ranges::count(about.members, who.source.text, &node::Member::name) > 0;

@@ -22,6 +22,6 @@ std::vector<std::string> targetsOf(const scenario::parser::Plan& cluster);
 std::map<NodeId, std::string> changingRoles(const session::ScenarioRunner&);
 
 /// Members that are not named form a group, also in a cluster of another size.
-void leaveLargestGroupUnnamed(faults::actions::Partition&, const trace::About&);
+void leaveLargestGroupUnnamed(faults::actions::Partition&, const trace::RunInfo&);
 
 } // namespace lightcone::search::experiment

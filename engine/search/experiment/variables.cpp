@@ -270,7 +270,7 @@ std::vector<Variable> variablesOf(const ExperimentDesign& design, const scenario
     std::vector<Variable> all;
     for (auto& card : cards) {
         const auto first = single(card.parameters.empty() ? card.name : card.parameters.front());
-        if (first == singles.end() || !trace::CardScope(cluster.about, nullptr).holds(card.when)) {
+        if (first == singles.end() || !trace::CardEvaluator(cluster.about, nullptr).holds(card.when)) {
             continue;
         }
         card.parameters = card.parameters.empty() ? first->card.parameters : card.parameters;

@@ -108,7 +108,7 @@ private:
     [[nodiscard]] std::uint64_t epochOf(NodeId node, EventId last) const
     {
         const auto& lanes = m_trace.lanes();
-        for (auto i = lanes.after(last); i > 0; --i) {
+        for (auto i = lanes.firstIndexAfter(last); i > 0; --i) {
             if (lanes[i - 1].node == node) {
                 return lanes[i - 1].epoch;
             }

@@ -163,7 +163,7 @@ Result<EditedRun> runWholePlan(const RunPrefix& old, const scenario::parser::Pla
 }
 
 /// Whether views can keep what they know of the nodes and of the lesson.
-bool continuesScenario(const trace::About& old, const scenario::parser::Scenario& edited)
+bool continuesScenario(const trace::RunInfo& old, const scenario::parser::Scenario& edited)
 {
     const auto narrates = [](const scenario::parser::Scenario& scenario) {
         return scenario.stage || std::ranges::any_of(scenario.lines, [](const auto& line) {

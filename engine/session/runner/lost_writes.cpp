@@ -20,7 +20,7 @@ std::string someKeysOf(const std::vector<std::string>& keys)
 } // namespace
 
 void addIfAcknowledged(const node::Loss& loss, const std::function<bool(RequestId)>& wasDone,
-                       std::vector<trace::Loss>& list)
+                       std::vector<trace::WriteLoss>& list)
 {
     std::vector<RequestId> writes;
     std::vector<std::string> keys;

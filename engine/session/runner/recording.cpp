@@ -23,10 +23,10 @@ constexpr std::uint64_t betweenReports = 8192;
 /// The flight recording of a system that is only polled has no inputs.
 bool isPlainRecording(const std::string& path)
 {
-    std::string mark(trace::formats::fileMark.size(), '\0');
+    std::string mark(trace::formats::fileMagic.size(), '\0');
     std::ifstream(path, std::ios::binary)
         .read(mark.data(), static_cast<std::streamsize>(mark.size()));
-    return mark == trace::formats::fileMark;
+    return mark == trace::formats::fileMagic;
 }
 
 /// Stage lines are no events, so a lesson can change them without a new recording.

@@ -25,7 +25,7 @@ namespace lightcone::session {
 /// events that the history already contains.
 struct RunOutput
 {
-    trace::Sink* sink = nullptr;
+    trace::EventSink* sink = nullptr;
     trace::TracePtr history{};
 };
 

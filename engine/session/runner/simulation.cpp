@@ -49,7 +49,7 @@ StatePtr SimulationView::stateAt(EventId event, const ScenarioRunner& run) const
     state->event = event;
     state->now = event ? (*trace)[event].at : Instant{};
     // Messages that the rest of the step sends have not left yet.
-    std::erase_if(state->flights, [&](const trace::Flight& each) { return each.message > event; });
+    std::erase_if(state->flights, [&](const trace::InFlightMessage& each) { return each.message > event; });
     return state;
 }
 
@@ -158,7 +158,7 @@ void TracedSimulation::recordLanes(EventId before)
         case Kind::Restart:
         case Kind::Pause:
         case Kind::Resume:
-            m_lanes.lived(EventId(number), event.node, event.kind);
+            m_lanes.recordLifeChange(EventId(number), event.node, event.kind);
             break;
         default:
             break;
@@ -168,7 +168,7 @@ void TracedSimulation::recordLanes(EventId before)
         }
         for (const auto& sight : m_run->simulation().sights()) {
             if (sight.id == event.node && sight.node != nullptr) {
-                m_lanes.stepped(EventId(number), sight.id, sight.node->field(m_lanes.roleField()),
+                m_lanes.recordStep(EventId(number), sight.id, sight.node->field(m_lanes.roleField()),
                                 sight.node->field(m_lanes.epochField()));
             }
         }

@@ -50,7 +50,7 @@ private:
             if (sight != sights.end() && sight->node != nullptr) {
                 auto condition = details ? run.simulation().conditionOf(node) : trace::NodeState{node};
                 condition.life = run.simulation().lifeOf(node);
-                m_recorder->machine(shown, condition, run.plan().protocol->card().state,
+                m_recorder->recordMachine(shown, condition, run.plan().protocol->card().state,
                                     sight->node->object());
                 continue;
             }
@@ -61,13 +61,13 @@ private:
         if (m_network) {
             const auto state = run.simulation().networkState();
             m_recorder->recordLinks(shown, state.links);
-            m_recorder->rules(shown, state.rules);
+            m_recorder->recordRules(shown, state.rules);
             tellFlights(state.flights, shown, last);
         }
     }
 
     /// Messages that the step itself sent can be reported only after their Send.
-    void tellFlights(const std::vector<trace::Flight>& flights, EventId shown, EventId last)
+    void tellFlights(const std::vector<trace::InFlightMessage>& flights, EventId shown, EventId last)
     {
         for (const auto& flight : flights) {
             if (flight.message <= shown) {
@@ -195,7 +195,7 @@ void SimulationStates::visitFields(
     }
 }
 
-void SimulationStates::tell(EventId first, EventId last, trace::StateRecorder& recorder) const
+void SimulationStates::replayChanges(EventId first, EventId last, trace::StateRecorder& recorder) const
 {
     const EventId before(first.value - 1);
     auto run = m_view.replayTo(before);

@@ -25,7 +25,7 @@ public:
                 const std::function<bool(EventId, const trace::MemberFields&)>& see) const override;
 
     /// Repeats the whole run once and reports only the nodes that each step changed.
-    void tell(EventId first, EventId last, trace::StateRecorder&) const override;
+    void replayChanges(EventId first, EventId last, trace::StateRecorder&) const override;
 
 private:
     SimulationView m_view;

@@ -34,7 +34,7 @@ public:
     {
         return m_runner.m_named;
     }
-    [[nodiscard]] const trace::About& about() const override { return m_runner.plan().about; }
+    [[nodiscard]] const trace::RunInfo& about() const override { return m_runner.plan().about; }
     [[nodiscard]] const faults::network::Network* network() const override
     {
         return &m_runner.m_simulation.network();

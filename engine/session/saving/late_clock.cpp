@@ -42,7 +42,7 @@ std::string correctLateClocks(Recording& file)
 {
     const auto& trace = *file.trace;
     if (trace.about().origin != trace::realNodesOrigin || !file.states || trace.size() == 0
-        || trace::beginningOf(trace)) {
+        || trace::startTimeOf(trace)) {
         return {};
     }
     auto lags = clockLags(trace, *file.states);

@@ -33,7 +33,7 @@ std::vector<scenario::parser::PlanPtr> plansForAllReleases(const scenario::parse
     return plans;
 }
 
-std::string releaseOf(const trace::About& about)
+std::string releaseOf(const trace::RunInfo& about)
 {
     const auto* release =
         node::hasReleases(about.card) ? about.parameters.find(node::releaseParameter) : nullptr;

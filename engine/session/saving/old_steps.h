@@ -17,6 +17,6 @@ scenario::parser::PlanPtr withBehaviourOfRelease(const scenario::parser::PlanPtr
 std::vector<scenario::parser::PlanPtr> plansForAllReleases(const scenario::parser::PlanPtr&);
 
 /// The release whose steps a plan takes; empty: those of this build.
-std::string releaseOf(const trace::About&);
+std::string releaseOf(const trace::RunInfo&);
 
 } // namespace lightcone::session

@@ -55,7 +55,7 @@ public:
     Result<void> flush()
     {
         if (m_written != m_run.last()) {
-            m_run.states()->tell(EventId(m_written.value + 1), m_run.last(), m_writer.states());
+            m_run.states()->replayChanges(EventId(m_written.value + 1), m_run.last(), m_writer.states());
             m_written = m_run.last();
             m_writer.checkpoint(m_written);
         }
@@ -77,7 +77,7 @@ private:
     EventId m_written{};
 };
 
-PollRecorder::PollRecorder(trace::About about, trace::TimeOfDay began, Instant origin,
+PollRecorder::PollRecorder(trace::RunInfo about, trace::TimeOfDay began, Instant origin,
                            const WatchSettings& settings)
     : m_run(std::move(about), began, origin)
     , m_folder(settings, m_run.trace()->about().card.id)

@@ -14,7 +14,7 @@ namespace lightcone::session {
 class PollRecorder
 {
 public:
-    PollRecorder(trace::About, trace::TimeOfDay began, Instant origin, const WatchSettings&);
+    PollRecorder(trace::RunInfo, trace::TimeOfDay began, Instant origin, const WatchSettings&);
     PollRecorder(const PollRecorder&) = delete;
     PollRecorder& operator=(const PollRecorder&) = delete;
 

@@ -17,7 +17,7 @@ bool hasSample(const trace::Event& event)
     return event.kind == trace::Kind::Timer || event.kind == trace::Kind::Gap;
 }
 
-describe::Value polledValue(const trace::About& about, BytesView state)
+describe::Value polledValue(const trace::RunInfo& about, BytesView state)
 {
     return state.empty() ? describe::Value()
                          : describe::decodeValue(about.card.state, state).value();
@@ -33,12 +33,12 @@ EventId endOfPoll(const trace::Trace& trace, EventId event, EventId last)
     return event;
 }
 
-PolledRun::PolledRun(trace::About about, trace::TimeOfDay began, Instant origin)
+PolledRun::PolledRun(trace::RunInfo about, trace::TimeOfDay began, Instant origin)
     : m_trace(std::make_shared<trace::Trace>(std::move(about)))
     , m_lanes(m_trace->lanes(), m_trace->about().card.state)
 {
     renewStates(began, origin);
-    record({}, trace::beginningNote(began + origin.time_since_epoch()));
+    record({}, trace::startTimeNote(began + origin.time_since_epoch()));
 }
 
 void PolledRun::renewStates(trace::TimeOfDay began, Instant origin)
@@ -128,7 +128,7 @@ void PolledRun::addPoll(const PollSample& poll)
         event.kind = poll.state.exists() ? trace::Kind::Timer : trace::Kind::Gap;
         storeState(EventId(last().value + 1), node, poll.state);
         if (std::exchange(m_hasLinks, !poll.links.empty()) || m_hasLinks) {
-            m_log->network(EventId(last().value + 1), poll.links, {});
+            m_log->recordNetwork(EventId(last().value + 1), poll.links, {});
         }
         event.cause = record(event, poll.whyNoResponse);
     }
@@ -136,8 +136,8 @@ void PolledRun::addPoll(const PollSample& poll)
     for (const auto& note : poll.notes) {
         if (node && note == trace::removalNote) {
             const EventId next(last().value + 1);
-            m_lanes.removed(next, node);
-            m_log->life(next, node, trace::Life::NotStarted);
+            m_lanes.recordRemoval(next, node);
+            m_log->recordLife(next, node, trace::Life::NotStarted);
         }
         record(event, note);
     }
@@ -170,17 +170,17 @@ void PolledRun::storeState(EventId event, NodeId node, const describe::Value& st
             return found != nullptr ? *found : describe::Value();
         };
         if (before == trace::Life::Crashed) {
-            m_lanes.lived(event, node, trace::Kind::Restart);
+            m_lanes.recordLifeChange(event, node, trace::Kind::Restart);
         }
-        m_lanes.stepped(event, node, field(m_lanes.roleField()), field(m_lanes.epochField()));
+        m_lanes.recordStep(event, node, field(m_lanes.roleField()), field(m_lanes.epochField()));
     } else {
-        m_lanes.lived(event, node, trace::Kind::Crash);
+        m_lanes.recordLifeChange(event, node, trace::Kind::Crash);
     }
     if (life != before) {
-        m_log->life(event, node, life);
+        m_log->recordLife(event, node, life);
     }
     m_bytes += 2 * sizeof(trace::ChangeLog<Bytes>::Change) + bytes.size();
-    m_log->state(event, node, std::move(bytes));
+    m_log->recordState(event, node, std::move(bytes));
 }
 
 EventId PolledRun::record(trace::Event event, std::string text)

@@ -41,7 +41,7 @@ class PolledRun
 public:
     /// began: the time of day at the watch's time 0. origin: the watch's time at which this run
     /// begins.
-    PolledRun(trace::About, trace::TimeOfDay began, Instant origin);
+    PolledRun(trace::RunInfo, trace::TimeOfDay began, Instant origin);
 
     /// A run that begins with the states after one event of another, and has its events from there
     /// up to `last`. `note` becomes an event after the step of `noted`.

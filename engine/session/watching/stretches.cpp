@@ -46,7 +46,7 @@ void CaptureManager::finishRebuild()
 
 trace::TimeOfDay CaptureManager::timeOf(EventId event) const
 {
-    return trace::beginningOf(*m_trace).value_or(trace::TimeOfDay{})
+    return trace::startTimeOf(*m_trace).value_or(trace::TimeOfDay{})
         + (event ? (*m_trace)[event].at.time_since_epoch() : Duration{});
 }
 

@@ -10,7 +10,7 @@ namespace {
 
 /// Each part has a number and a size, so that a reader can skip unknown parts. Numbers are never
 /// reused.
-enum class Part : std::uint8_t {
+enum class AboutPart : std::uint8_t {
     Shapes = 1,
     Id,
     Title,
@@ -61,7 +61,7 @@ public:
     {
     }
 
-    void text(Part part, BytesView bytes)
+    void text(AboutPart part, BytesView bytes)
     {
         ByteWriter writer(written);
         writer.varint(static_cast<std::uint64_t>(part));
@@ -70,7 +70,7 @@ public:
 
     /// A part with several fields.
     template <class Fill>
-    void record(Part part, Fill fill)
+    void record(AboutPart part, Fill fill)
     {
         Bytes fields;
         ByteWriter writer(fields);
@@ -78,7 +78,7 @@ public:
         text(part, fields);
     }
 
-    void shape(Part part, const describe::ShapePtr& shape)
+    void shape(AboutPart part, const describe::ShapePtr& shape)
     {
         if (shape) {
             record(part, [&](ByteWriter& writer) { writer.varint(m_shapes->add(shape)); });
@@ -104,12 +104,12 @@ private:
 
 void writeCard(AboutWriter& out, const node::Card& card)
 {
-    out.text(Part::Id, card.id);
-    out.text(Part::Title, card.title);
-    out.text(Part::Family, card.family);
-    out.text(Part::Summary, card.summary);
+    out.text(AboutPart::Id, card.id);
+    out.text(AboutPart::Title, card.title);
+    out.text(AboutPart::Family, card.family);
+    out.text(AboutPart::Summary, card.summary);
     for (const auto& source : card.sources) {
-        out.text(Part::Source, source);
+        out.text(AboutPart::Source, source);
     }
     const auto texts = [](std::initializer_list<BytesView> all) {
         return [all](ByteWriter& writer) {
@@ -119,19 +119,19 @@ void writeCard(AboutWriter& out, const node::Card& card)
         };
     };
     for (const auto& role : card.roles) {
-        out.record(Part::Role, texts({role.name, role.text}));
+        out.record(AboutPart::Role, texts({role.name, role.text}));
     }
-    out.record(Part::Layout,
+    out.record(AboutPart::Layout,
                [&](ByteWriter& writer) { writer.byte(static_cast<std::uint8_t>(card.layout)); });
     for (const auto& parameter : card.parameters) {
-        out.record(Part::Parameter, [&](ByteWriter& writer) {
+        out.record(AboutPart::Parameter, [&](ByteWriter& writer) {
             writer.text(parameter.name);
             writer.text(parameter.text);
             out.value(writer, parameter.byDefault);
         });
     }
     for (const auto& request : card.requests) {
-        out.record(Part::Request, [&](ByteWriter& writer) {
+        out.record(AboutPart::Request, [&](ByteWriter& writer) {
             writer.text(request.name);
             writer.text(request.text);
             writer.text(request.sample);
@@ -140,32 +140,32 @@ void writeCard(AboutWriter& out, const node::Card& card)
         });
     }
     for (const auto& invariant : card.invariants) {
-        out.record(Part::Invariant, texts({invariant.name, invariant.text, invariant.source}));
+        out.record(AboutPart::Invariant, texts({invariant.name, invariant.text, invariant.source}));
     }
     for (const auto& mistake : card.mistakes) {
-        out.record(Part::Mistake, texts({mistake.name, mistake.text, mistake.caughtBy}));
+        out.record(AboutPart::Mistake, texts({mistake.name, mistake.text, mistake.caughtBy}));
     }
     for (const auto& timer : card.timers) {
-        out.text(Part::Timer, timer);
+        out.text(AboutPart::Timer, timer);
     }
-    out.shape(Part::State, card.state);
-    out.shape(Part::Message, card.message);
-    out.shape(Part::RequestShape, card.request);
-    out.shape(Part::Reply, card.reply);
-    out.shape(Part::Write, card.write);
+    out.shape(AboutPart::State, card.state);
+    out.shape(AboutPart::Message, card.message);
+    out.shape(AboutPart::RequestShape, card.request);
+    out.shape(AboutPart::Reply, card.reply);
+    out.shape(AboutPart::Write, card.write);
 }
 
 /// A rule belongs to the group before it.
 void writeAlgorithm(AboutWriter& out, const node::Pictures& pictures)
 {
     for (const auto& group : pictures.algorithm) {
-        out.record(Part::RuleGroup, [&](ByteWriter& writer) {
+        out.record(AboutPart::RuleGroup, [&](ByteWriter& writer) {
             writer.text(group.title);
             writer.text(group.when);
             writer.byte(group.isFolded ? 1 : 0);
         });
         for (const auto& rule : group.rules) {
-            out.record(Part::Rule, [&](ByteWriter& writer) {
+            out.record(AboutPart::Rule, [&](ByteWriter& writer) {
                 for (const auto* text : {&rule.name, &rule.text, &rule.purpose, &rule.source,
                                          &rule.told, &rule.when}) {
                     writer.text(*text);
@@ -180,7 +180,7 @@ void writeAlgorithm(AboutWriter& out, const node::Pictures& pictures)
 
 void writePictures(AboutWriter& out, const node::Pictures& pictures)
 {
-    const auto withFields = [&](Part part, const std::string& name, const auto& card) {
+    const auto withFields = [&](AboutPart part, const std::string& name, const auto& card) {
         out.record(part, [&](ByteWriter& writer) {
             writer.text(name);
             writer.text(card.when);
@@ -191,20 +191,20 @@ void writePictures(AboutWriter& out, const node::Pictures& pictures)
         });
     };
     for (const auto& board : pictures.boards) {
-        withFields(Part::Board, board.kind, board);
+        withFields(AboutPart::Board, board.kind, board);
     }
     for (const auto& episode : pictures.episodes) {
-        withFields(Part::Episode, episode.name, episode);
+        withFields(AboutPart::Episode, episode.name, episode);
     }
     for (const auto& offer : pictures.offers) {
-        out.record(Part::Offer, [&](ByteWriter& writer) {
+        out.record(AboutPart::Offer, [&](ByteWriter& writer) {
             for (const auto* text : {&offer.words, &offer.when, &offer.request, &offer.to}) {
                 writer.text(*text);
             }
         });
     }
     for (const auto& row : pictures.evidence) {
-        out.record(Part::Evidence, [&](ByteWriter& writer) {
+        out.record(AboutPart::Evidence, [&](ByteWriter& writer) {
             writer.text(row.invariant);
             writer.text(row.when);
             for (const auto& name : row.events) {
@@ -213,7 +213,7 @@ void writePictures(AboutWriter& out, const node::Pictures& pictures)
         });
     }
     for (const auto& meter : pictures.meters) {
-        out.record(Part::Meter, [&](ByteWriter& writer) {
+        out.record(AboutPart::Meter, [&](ByteWriter& writer) {
             for (const auto* text : {&meter.words, &meter.nodes, &meter.kind}) {
                 writer.text(*text);
             }
@@ -223,7 +223,7 @@ void writePictures(AboutWriter& out, const node::Pictures& pictures)
         });
     }
     for (const auto& wait : pictures.waits) {
-        out.record(Part::Wait, [&](ByteWriter& writer) {
+        out.record(AboutPart::Wait, [&](ByteWriter& writer) {
             writer.text(wait.name);
             writer.text(wait.words);
             writer.byte(wait.isLock ? 1 : 0);
@@ -234,7 +234,7 @@ void writePictures(AboutWriter& out, const node::Pictures& pictures)
     }
     for (std::size_t list = 0; list < wordLists.size(); ++list) {
         for (const auto& words : pictures.*wordLists[list]) {
-            out.record(Part::Phrase, [&](ByteWriter& writer) {
+            out.record(AboutPart::Phrase, [&](ByteWriter& writer) {
                 writer.byte(static_cast<std::uint8_t>(list));
                 writer.text(words.name);
                 writer.text(words.when);
@@ -244,7 +244,7 @@ void writePictures(AboutWriter& out, const node::Pictures& pictures)
         }
     }
     for (const auto& line : pictures.lines) {
-        out.record(Part::Line, [&](ByteWriter& writer) {
+        out.record(AboutPart::Line, [&](ByteWriter& writer) {
             writer.text(line.from);
             writer.text(line.to);
             writer.text(line.when);
@@ -252,10 +252,10 @@ void writePictures(AboutWriter& out, const node::Pictures& pictures)
     }
 }
 
-void writeRun(AboutWriter& out, const About& about)
+void writeRun(AboutWriter& out, const RunInfo& about)
 {
     for (const auto& member : about.members) {
-        out.record(Part::Member, [&](ByteWriter& writer) {
+        out.record(AboutPart::Member, [&](ByteWriter& writer) {
             writer.varint(member.id.value);
             writer.text(member.name);
             writer.text(member.role);
@@ -265,10 +265,10 @@ void writeRun(AboutWriter& out, const About& about)
         });
     }
     for (const auto& client : about.clients) {
-        out.text(Part::Client, client);
+        out.text(AboutPart::Client, client);
     }
     for (const auto& region : about.regions) {
-        out.record(Part::Region, [&](ByteWriter& writer) {
+        out.record(AboutPart::Region, [&](ByteWriter& writer) {
             writer.text(region.name);
             writer.varint(region.nodes.size());
             for (const auto node : region.nodes) {
@@ -280,14 +280,14 @@ void writeRun(AboutWriter& out, const About& about)
             }
         });
     }
-    out.record(Part::Parameters, [&](ByteWriter& writer) { out.value(writer, about.parameters); });
-    out.record(Part::Seed, [&](ByteWriter& writer) { writer.fixed64(about.seed); });
-    out.text(Part::Scenario, about.scenario);
-    out.text(Part::Origin, about.origin);
+    out.record(AboutPart::Parameters, [&](ByteWriter& writer) { out.value(writer, about.parameters); });
+    out.record(AboutPart::Seed, [&](ByteWriter& writer) { writer.fixed64(about.seed); });
+    out.text(AboutPart::Scenario, about.scenario);
+    out.text(AboutPart::Origin, about.origin);
 }
 
 /// The limits are those of a scenario's regions line.
-bool hasSoundRegions(const About& about)
+bool hasSoundRegions(const RunInfo& about)
 {
     constexpr std::size_t maxStoredRegions = 16;
     std::set<NodeId> unplaced;
@@ -317,7 +317,7 @@ bool hasSoundRegions(const About& about)
 class AboutReader
 {
 public:
-    ReadAbout whole;
+    DecodedAbout whole;
 
     /// False when the part is damaged.
     bool take(std::uint64_t part, BytesView bytes)
@@ -334,8 +334,8 @@ private:
     void takeText(std::uint64_t part, BytesView bytes)
     {
         auto& card = whole.about.card;
-        switch (static_cast<Part>(part)) {
-        case Part::Shapes: {
+        switch (static_cast<AboutPart>(part)) {
+        case AboutPart::Shapes: {
             auto shapes = describe::ShapeTable::decode(bytes);
             m_ok = m_ok && shapes.has_value();
             if (shapes) {
@@ -343,31 +343,31 @@ private:
             }
             break;
         }
-        case Part::Id:
+        case AboutPart::Id:
             card.id = bytes;
             break;
-        case Part::Title:
+        case AboutPart::Title:
             card.title = bytes;
             break;
-        case Part::Family:
+        case AboutPart::Family:
             card.family = bytes;
             break;
-        case Part::Summary:
+        case AboutPart::Summary:
             card.summary = bytes;
             break;
-        case Part::Source:
+        case AboutPart::Source:
             card.sources.emplace_back(bytes);
             break;
-        case Part::Timer:
+        case AboutPart::Timer:
             card.timers.emplace_back(bytes);
             break;
-        case Part::Client:
+        case AboutPart::Client:
             whole.about.clients.emplace_back(bytes);
             break;
-        case Part::Scenario:
+        case AboutPart::Scenario:
             whole.about.scenario = bytes;
             break;
-        case Part::Origin:
+        case AboutPart::Origin:
             whole.about.origin = bytes;
             break;
         default:
@@ -379,19 +379,19 @@ private:
     {
         auto& card = whole.about.card;
         const auto text = [&] { return std::string(reader.text()); };
-        switch (static_cast<Part>(part)) {
-        case Part::Role: {
+        switch (static_cast<AboutPart>(part)) {
+        case AboutPart::Role: {
             auto name = text();
             card.roles.push_back({std::move(name), text()});
             break;
         }
-        case Part::Layout: {
+        case AboutPart::Layout: {
             const auto layout = reader.byte();
             const auto last = static_cast<std::uint8_t>(node::Layout::Tiers);
             card.layout = layout <= last ? static_cast<node::Layout>(layout) : node::Layout::Ring;
             break;
         }
-        case Part::Parameter: {
+        case AboutPart::Parameter: {
             node::ParameterCard parameter;
             parameter.name = text();
             parameter.text = text();
@@ -399,7 +399,7 @@ private:
             card.parameters.push_back(std::move(parameter));
             break;
         }
-        case Part::Request: {
+        case AboutPart::Request: {
             node::RequestCard request;
             request.name = text();
             request.text = text();
@@ -409,7 +409,7 @@ private:
             card.requests.push_back(std::move(request));
             break;
         }
-        case Part::Invariant: {
+        case AboutPart::Invariant: {
             node::InvariantCard invariant;
             invariant.name = text();
             invariant.text = text();
@@ -417,7 +417,7 @@ private:
             card.invariants.push_back(std::move(invariant));
             break;
         }
-        case Part::Mistake: {
+        case AboutPart::Mistake: {
             node::MistakeCard mistake;
             mistake.name = text();
             mistake.text = text();
@@ -425,19 +425,19 @@ private:
             card.mistakes.push_back(std::move(mistake));
             break;
         }
-        case Part::State:
+        case AboutPart::State:
             card.state = shape(reader);
             break;
-        case Part::Message:
+        case AboutPart::Message:
             card.message = shape(reader);
             break;
-        case Part::RequestShape:
+        case AboutPart::RequestShape:
             card.request = shape(reader);
             break;
-        case Part::Reply:
+        case AboutPart::Reply:
             card.reply = shape(reader);
             break;
-        case Part::Write:
+        case AboutPart::Write:
             card.write = shape(reader);
             break;
         default:
@@ -456,39 +456,39 @@ private:
             }
             return all;
         };
-        if (part == static_cast<std::uint64_t>(Part::Board)) {
+        if (part == static_cast<std::uint64_t>(AboutPart::Board)) {
             pictures.boards.push_back({text(), text(), fields()});
-        } else if (part == static_cast<std::uint64_t>(Part::Episode)) {
+        } else if (part == static_cast<std::uint64_t>(AboutPart::Episode)) {
             pictures.episodes.push_back({text(), text(), fields()});
-        } else if (part == static_cast<std::uint64_t>(Part::Offer)) {
+        } else if (part == static_cast<std::uint64_t>(AboutPart::Offer)) {
             pictures.offers.push_back({text(), text(), text(), text()});
-        } else if (part == static_cast<std::uint64_t>(Part::Evidence)) {
+        } else if (part == static_cast<std::uint64_t>(AboutPart::Evidence)) {
             node::EvidenceCard row{text(), text()};
             while (reader.ok() && !reader.atEnd()) {
                 row.events.push_back(text());
             }
             pictures.evidence.push_back(std::move(row));
-        } else if (part == static_cast<std::uint64_t>(Part::Meter)) {
+        } else if (part == static_cast<std::uint64_t>(AboutPart::Meter)) {
             node::MeterCard meter{text(), text(), text()};
             while (reader.ok() && !reader.atEnd()) {
                 meter.names.push_back(text());
             }
             pictures.meters.push_back(std::move(meter));
-        } else if (part == static_cast<std::uint64_t>(Part::Wait)) {
+        } else if (part == static_cast<std::uint64_t>(AboutPart::Wait)) {
             node::WaitCard wait{text(), text(), {}, reader.byte() != 0};
             while (reader.ok() && !reader.atEnd()) {
                 wait.messages.push_back(text());
             }
             pictures.waits.push_back(std::move(wait));
-        } else if (part == static_cast<std::uint64_t>(Part::RuleGroup)) {
+        } else if (part == static_cast<std::uint64_t>(AboutPart::RuleGroup)) {
             pictures.algorithm.push_back({text(), {}, text(), reader.byte() != 0});
-        } else if (part == static_cast<std::uint64_t>(Part::Rule) && !pictures.algorithm.empty()) {
+        } else if (part == static_cast<std::uint64_t>(AboutPart::Rule) && !pictures.algorithm.empty()) {
             node::RuleCard rule{text(), text(), text(), text(), text(), text()};
             while (reader.ok() && !reader.atEnd()) {
                 rule.mistakes.push_back(text());
             }
             pictures.algorithm.back().rules.push_back(std::move(rule));
-        } else if (part == static_cast<std::uint64_t>(Part::Phrase)) {
+        } else if (part == static_cast<std::uint64_t>(AboutPart::Phrase)) {
             const auto list = reader.byte();
             node::WordsCard words{text(), text(), text()};
             const auto voice = reader.byte();
@@ -498,7 +498,7 @@ private:
             if (list < wordLists.size()) {
                 (pictures.*wordLists[list]).push_back(std::move(words));
             }
-        } else if (part == static_cast<std::uint64_t>(Part::Line)) {
+        } else if (part == static_cast<std::uint64_t>(AboutPart::Line)) {
             pictures.lines.push_back({text(), text(), text()});
         }
     }
@@ -506,8 +506,8 @@ private:
     void takeRun(std::uint64_t part, ByteReader& reader)
     {
         auto& about = whole.about;
-        switch (static_cast<Part>(part)) {
-        case Part::Member: {
+        switch (static_cast<AboutPart>(part)) {
+        case AboutPart::Member: {
             node::Member member;
             const auto id = reader.varint();
             member.name = reader.text();
@@ -523,13 +523,13 @@ private:
             about.members.push_back(std::move(member));
             break;
         }
-        case Part::Region:
+        case AboutPart::Region:
             about.regions.push_back(regionOf(reader));
             break;
-        case Part::Parameters:
+        case AboutPart::Parameters:
             about.parameters = value(reader);
             break;
-        case Part::Seed:
+        case AboutPart::Seed:
             about.seed = reader.fixed64();
             break;
         default:
@@ -580,7 +580,7 @@ private:
 
 } // namespace
 
-Bytes encodeAbout(const About& about, describe::ShapeTable& shapes)
+Bytes encodeAbout(const RunInfo& about, describe::ShapeTable& shapes)
 {
     AboutWriter parts(shapes);
     writeCard(parts, about.card);
@@ -588,11 +588,11 @@ Bytes encodeAbout(const About& about, describe::ShapeTable& shapes)
     writeAlgorithm(parts, about.card.pictures);
     writeRun(parts, about);
     AboutWriter out(shapes);
-    out.text(Part::Shapes, shapes.encode());
+    out.text(AboutPart::Shapes, shapes.encode());
     return out.written + parts.written;
 }
 
-std::optional<ReadAbout> decodeAbout(BytesView bytes)
+std::optional<DecodedAbout> decodeAbout(BytesView bytes)
 {
     AboutReader about;
     ByteReader reader(bytes);

@@ -9,15 +9,15 @@
 namespace lightcone::trace::formats {
 
 /// Encodes a trace's description as an About block, and adds the types that it uses to the table.
-Bytes encodeAbout(const About&, describe::ShapeTable&);
+Bytes encodeAbout(const RunInfo&, describe::ShapeTable&);
 
-struct ReadAbout
+struct DecodedAbout
 {
-    About about;
+    RunInfo about;
     describe::ShapeTable shapes;
 };
 
 /// Skips parts that a newer build added. Nothing if the bytes are not an About block.
-std::optional<ReadAbout> decodeAbout(BytesView);
+std::optional<DecodedAbout> decodeAbout(BytesView);
 
 } // namespace lightcone::trace::formats

@@ -48,7 +48,7 @@ std::optional<Bytes> pack(BytesView raw)
 
 Bytes preamble()
 {
-    Bytes out(fileMark);
+    Bytes out(fileMagic);
     ByteWriter writer(out);
     writer.byte(fileVersion & 0xFF);
     writer.byte(fileVersion >> 8);
@@ -66,9 +66,9 @@ Bytes makeBlock(BlockKind kind, EventId first, std::uint32_t count, BytesView ra
     Bytes out;
     out.reserve(blockHeaderSize + stored.size());
     ByteWriter writer(out);
-    writer.raw(blockMark);
+    writer.raw(blockMagic);
     writer.byte(static_cast<std::uint8_t>(kind));
-    writer.byte(static_cast<std::uint8_t>(packed ? Packing::Zstd : Packing::Plain));
+    writer.byte(static_cast<std::uint8_t>(packed ? Compression::Zstd : Compression::Plain));
     writer.byte(0);
     writer.byte(0);
     writer.fixed32(static_cast<std::uint32_t>(stored.size()));
@@ -83,21 +83,21 @@ Bytes makeBlock(BlockKind kind, EventId first, std::uint32_t count, BytesView ra
 
 std::optional<BlockHeader> readHeader(BytesView bytes)
 {
-    if (bytes.size() < blockHeaderSize || bytes.substr(0, blockMark.size()) != blockMark) {
+    if (bytes.size() < blockHeaderSize || bytes.substr(0, blockMagic.size()) != blockMagic) {
         return std::nullopt;
     }
     constexpr std::size_t checked = 28;
-    ByteReader reader(bytes.substr(blockMark.size(), blockHeaderSize - blockMark.size()));
+    ByteReader reader(bytes.substr(blockMagic.size(), blockHeaderSize - blockMagic.size()));
     BlockHeader header;
     header.kind = static_cast<BlockKind>(reader.byte());
-    header.packing = static_cast<Packing>(reader.byte());
+    header.packing = static_cast<Compression>(reader.byte());
     reader.raw(2);
-    header.stored = reader.fixed32();
-    header.raw = reader.fixed32();
+    header.storedSize = reader.fixed32();
+    header.rawSize = reader.fixed32();
     header.first = EventId(reader.fixed64());
     header.count = reader.fixed32();
     const auto headerCheck = reader.fixed32();
-    header.check = reader.fixed64();
+    header.checksum = reader.fixed64();
     if (headerCheck != static_cast<std::uint32_t>(xxh64(bytes.substr(0, checked)))) {
         return std::nullopt;
     }
@@ -107,13 +107,13 @@ std::optional<BlockHeader> readHeader(BytesView bytes)
 std::optional<Bytes> unpack(const Block& block)
 {
     const auto& header = block.header;
-    if (header.packing == Packing::Plain) {
-        return header.raw == header.stored ? std::optional(Bytes(block.stored)) : std::nullopt;
+    if (header.packing == Compression::Plain) {
+        return header.rawSize == header.storedSize ? std::optional(Bytes(block.stored)) : std::nullopt;
     }
-    if (header.packing != Packing::Zstd || header.raw > maxExpansion * header.stored) {
+    if (header.packing != Compression::Zstd || header.rawSize > maxExpansion * header.storedSize) {
         return std::nullopt;
     }
-    Bytes raw(header.raw, '\0');
+    Bytes raw(header.rawSize, '\0');
     const auto size =
         ZSTD_decompress(raw.data(), raw.size(), block.stored.data(), block.stored.size());
     if (ZSTD_isError(size) != 0 || size != raw.size()) {

@@ -13,13 +13,13 @@ namespace lightcone::trace::formats {
 
 /// The structure of a .lightcone file: a preamble, then blocks. README.md in this folder describes
 /// it.
-constexpr std::string_view fileMark("\x89LCONE\r\n", 8);
+constexpr std::string_view fileMagic("\x89LCONE\r\n", 8);
 constexpr std::uint16_t fileVersion = 1;
 constexpr std::size_t preambleSize = 16;
 
-constexpr std::string_view blockMark("LCbk", 4);
+constexpr std::string_view blockMagic("LCbk", 4);
 constexpr std::size_t blockHeaderSize = 40;
-constexpr std::string_view endMark("LCONEend", 8);
+constexpr std::string_view endMagic("LCONEend", 8);
 constexpr std::size_t trailerSize = 16;
 
 enum class BlockKind : std::uint8_t {
@@ -39,18 +39,18 @@ enum class BlockKind : std::uint8_t {
     MoreStates = 14,
 };
 
-enum class Packing : std::uint8_t { Plain = 0, Zstd = 1 };
+enum class Compression : std::uint8_t { Plain = 0, Zstd = 1 };
 
 /// The header of a block.
 struct BlockHeader
 {
     BlockKind kind = BlockKind::About;
-    Packing packing = Packing::Plain;
-    std::uint32_t stored = 0; ///< bytes in the file after the header
-    std::uint32_t raw = 0; ///< bytes after unpacking
+    Compression packing = Compression::Plain;
+    std::uint32_t storedSize = 0; ///< bytes in the file after the header
+    std::uint32_t rawSize = 0; ///< bytes after unpacking
     EventId first{}; ///< of its first event
     std::uint32_t count = 0; ///< the number of events
-    std::uint64_t check = 0; ///< xxh64 of the stored bytes
+    std::uint64_t checksum = 0; ///< xxh64 of the stored bytes
 
     [[nodiscard]] EventId last() const { return EventId(first.value + count - 1); }
     [[nodiscard]] bool holdsStates() const

@@ -35,7 +35,7 @@ std::string microseconds(Instant at)
 }
 
 /// A field of a node's state that becomes a curve.
-struct Curve
+struct CounterSample
 {
     EventId event;
     NodeId node;
@@ -44,22 +44,22 @@ struct Curve
 };
 
 /// Finds the changes of epochs and commit indices, without describing the rest of the states.
-class CurveReader final : public StateRecorder, public FieldChooser
+class CounterReader final : public StateRecorder, public FieldFilter
 {
 public:
     void read(const StateSource& states, EventId first, EventId last)
     {
         changes.clear();
-        states.tell(first, last, *this);
+        states.replayChanges(first, last, *this);
     }
 
     void recordNode(EventId event, const NodeState& node, const describe::ShapePtr& shape,
               BytesView state) override
     {
-        patched(event, node, shape, state, {});
+        recordPatch(event, node, shape, state, {});
     }
 
-    void patched(EventId event, const NodeState& node, const describe::ShapePtr& shape,
+    void recordPatch(EventId event, const NodeState& node, const describe::ShapePtr& shape,
                  BytesView state, describe::Pieces pieces) override
     {
         auto& known = knownOf(node.id, shape);
@@ -76,7 +76,7 @@ public:
         }
     }
 
-    void machine(EventId event, const NodeState& node, const describe::ShapePtr& shape,
+    void recordMachine(EventId event, const NodeState& node, const describe::ShapePtr& shape,
                  describe::Object state) override
     {
         for (const auto index : knownOf(node.id, shape).fields) {
@@ -92,19 +92,19 @@ public:
 
     void recordFlight(EventId, EventId, Instant, bool) override { }
     void recordLinks(EventId, const std::vector<LinkState>&) override { }
-    void rules(EventId, const std::vector<std::string>&) override { }
+    void recordRules(EventId, const std::vector<std::string>&) override { }
 
-    std::vector<Curve> changes;
+    std::vector<CounterSample> changes;
 
 private:
-    struct Known
+    struct NodeFields
     {
         describe::ShapePtr shape{};
         std::vector<std::size_t> fields{};
         FieldFinder finder{};
     };
 
-    Known& knownOf(NodeId node, const describe::ShapePtr& shape)
+    NodeFields& knownOf(NodeId node, const describe::ShapePtr& shape)
     {
         auto& known = m_known[node];
         if (known.shape != shape) {
@@ -131,7 +131,7 @@ private:
         }
     }
 
-    std::map<NodeId, Known> m_known;
+    std::map<NodeId, NodeFields> m_known;
     std::map<std::pair<NodeId, std::string>, std::int64_t> m_newest;
 };
 
@@ -142,13 +142,13 @@ constexpr int noteThread = 3; ///< Perfetto hides an instant that begins with a 
 class ChromeWriter
 {
 public:
-    ChromeWriter(const Excerpt& excerpt, std::ostream& out)
+    ChromeWriter(const ExportRange& excerpt, std::ostream& out)
         : m_excerpt(&excerpt)
         , m_out(&out)
         , m_formatter(excerpt.trace->about())
         , m_index(TracePtr(TracePtr{}, excerpt.trace))
     {
-        m_index.grow();
+        m_index.readEvents();
     }
 
     Result<void> write()
@@ -158,7 +158,7 @@ public:
                << ",\"seed\":" << jsonText(std::to_string(m_excerpt->trace->about().seed))
                << "},\n\"traceEvents\":[";
         nameProcesses();
-        auto written = forEachAsked(*m_excerpt, *m_out, [this](EventId id, const Event& event) {
+        auto written = forEachExported(*m_excerpt, *m_out, [this](EventId id, const Event& event) {
             writeCurves(id);
             writeEvent(id, event);
         });
@@ -214,7 +214,7 @@ private:
     [[nodiscard]] bool asked(EventId id) const
     {
         return id && id >= m_excerpt->first && id <= m_excerpt->last
-            && (!m_excerpt->where || m_excerpt->where(id, (*m_excerpt->trace)[id]));
+            && (!m_excerpt->filter || m_excerpt->filter(id, (*m_excerpt->trace)[id]));
     }
 
     /// A step takes no virtual time. It is drawn one microsecond long, or shorter if the next event
@@ -241,7 +241,7 @@ private:
             isCauseGuessed(*m_excerpt->trace, id)   ? R"(,"causeIsGuess":true)"
                 : isInferred(*m_excerpt->trace, id) ? R"(,"inferred":true)"
                                                     : "",
-            jsonText(m_formatter.whole(event))));
+            jsonText(m_formatter.payloadText(event))));
     }
 
     void flow(char phase, EventId message, const Event& at, int thread)
@@ -296,8 +296,8 @@ private:
             slice(id, event, stepThread, "step");
             break;
         case Kind::Request:
-            if (m_open.emplace(event.request, m_formatter.brief(event)).second) {
-                operation('b', event.request, m_formatter.brief(event), event.at);
+            if (m_open.emplace(event.request, m_formatter.payloadSummary(event)).second) {
+                operation('b', event.request, m_formatter.payloadSummary(event), event.at);
             }
             break;
         case Kind::Reply:
@@ -352,23 +352,23 @@ private:
         }
     }
 
-    const Excerpt* m_excerpt;
+    const ExportRange* m_excerpt;
     std::ostream* m_out;
     EventTextFormatter m_formatter;
-    Index m_index;
+    EventIndex m_index;
     bool m_first = true;
     Instant m_now{};
     std::map<RequestId, std::string> m_open;
-    CurveReader m_curves;
+    CounterReader m_curves;
     std::size_t m_nextCurve = 0;
     EventId m_heard{};
 };
 
 } // namespace
 
-Result<void> writeChrome(const Excerpt& asked, std::ostream& out)
+Result<void> writeChrome(const ExportRange& asked, std::ostream& out)
 {
-    const auto excerpt = bounded(asked);
+    const auto excerpt = clampedToTrace(asked);
     return ChromeWriter(excerpt, out).write();
 }
 

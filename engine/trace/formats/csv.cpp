@@ -12,15 +12,15 @@ namespace lightcone::trace::formats {
 
 using describe::csvField;
 
-Result<void> writeCsv(const Excerpt& asked, std::ostream& out)
+Result<void> writeCsv(const ExportRange& asked, std::ostream& out)
 {
-    const auto excerpt = bounded(asked);
+    const auto excerpt = clampedToTrace(asked);
     const EventTextFormatter formatter(excerpt.trace->about());
-    const auto beginning = beginningOf(*excerpt.trace);
+    const auto beginning = startTimeOf(*excerpt.trace);
     const bool guesses = guessesCauses(excerpt.trace->about());
     out << "event,nanoseconds,kind,node,peer,cause,detail,request,what,payload"
         << (beginning ? ",timeOfDay" : "") << (guesses ? ",causeIsGuess\r\n" : "\r\n");
-    return forEachAsked(excerpt, out, [&](EventId id, const Event& event) {
+    return forEachExported(excerpt, out, [&](EventId id, const Event& event) {
         const auto node = [&](NodeId each) { return each ? formatter.name(each) : std::string{}; };
         const auto tag = formatter.tag(event);
         const auto what = !tag.empty()                 ? tag
@@ -30,7 +30,7 @@ Result<void> writeCsv(const Excerpt& asked, std::ostream& out)
             "{},{},{},{},{},{},{},{},{},{}", id.value, event.at.time_since_epoch().count(),
             kindName(event.kind), csvField(node(event.node)), csvField(node(event.peer)),
             event.cause ? std::to_string(event.cause.value) : "", formatter.detail(event),
-            csvField(formatter.request(event)), csvField(what), csvField(formatter.whole(event))));
+            csvField(formatter.request(event)), csvField(what), csvField(formatter.payloadText(event))));
         const auto time = timeOfDay(beginning, event.at);
         out << (beginning ? "," : "") << (time ? toIso(*time) : "");
         if (guesses) {

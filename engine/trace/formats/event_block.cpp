@@ -161,7 +161,7 @@ private:
         std::vector<PayloadEntry> entries;
         std::uint64_t offset = 0;
         const std::uint64_t raw =
-            m_context->payloads != nullptr ? m_context->payloads->header.raw : 0;
+            m_context->payloads != nullptr ? m_context->payloads->header.rawSize : 0;
         auto& shapes = column(Column::Shape);
         entries.reserve(shapes.left());
         while (!shapes.atEnd()) {

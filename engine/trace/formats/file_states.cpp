@@ -26,7 +26,7 @@ std::optional<PartHead> headOfPart(const PatchedBytes& part, Bytes& scratch, Ins
                                    const Trace& trace,
                                    const std::vector<describe::ShapePtr>& shapes)
 {
-    ReadNode read;
+    DecodedNode read;
     const auto end = decodeFrom(part, 0, scratch, [&](ByteReader& reader) {
         read = decodeNode(reader, now, trace, shapes);
     });
@@ -43,12 +43,12 @@ std::optional<PartHead> headOfPart(const PatchedBytes& part, Bytes& scratch, Ins
 class FileStates::Cursor
 {
 public:
-    struct Part
+    struct NodePart
     {
         NodeId node;
         PatchedBytes bytes; ///< empty if the file's states are lost
         Life life = Life::NotStarted; ///< used only if `bytes` is empty
-        Skipper skipper{};
+        ValueSkipper skipper{};
     };
 
     /// Without a segment it starts at the run's beginning and uses only events.
@@ -85,7 +85,7 @@ public:
     }
 
     EventId reached{};
-    std::vector<Part> parts;
+    std::vector<NodePart> parts;
     PatchedBytes links;
     PatchedBytes rules;
     InFlightTracker inFlight;
@@ -97,7 +97,7 @@ private:
             return;
         }
         forEach(*m_trace, EventId(reached.value + 1), to, [this](EventId id, const Event& event) {
-            inFlight.pass(id, event);
+            inFlight.observe(id, event);
             if (m_segment == nullptr) {
                 live(event);
             }
@@ -108,7 +108,7 @@ private:
     void live(const Event& event)
     {
         const auto part = std::find_if(parts.begin(), parts.end(),
-                                       [&](const Part& each) { return each.node == event.node; });
+                                       [&](const NodePart& each) { return each.node == event.node; });
         if (part == parts.end()) {
             return;
         }
@@ -166,7 +166,7 @@ private:
                 m_reader.fail();
             }
             const auto flags = m_reader.byte();
-            FlightNote note;
+            FlightStatus note;
             note.held = (flags & 1) != 0;
             if ((flags & 2) != 0 && m_reader.ok()) {
                 note.due = due(message);
@@ -212,16 +212,16 @@ private:
     {
         const auto what = m_reader.varint();
         EventId message;
-        switch (static_cast<Change>(std::min<std::uint64_t>(what, 4))) {
-        case Change::Links:
+        switch (static_cast<ChangeTarget>(std::min<std::uint64_t>(what, 4))) {
+        case ChangeTarget::Links:
             patch(links);
             break;
-        case Change::Rules:
+        case ChangeTarget::Rules:
             patch(rules);
             break;
-        case Change::Flight: {
+        case ChangeTarget::Flight: {
             message = earlier(m_reader.varint(), m_next);
-            FlightNote note;
+            FlightStatus note;
             note.held = m_reader.byte() != 0;
             note.due = due(message);
             const auto found = inFlight.flights.find(message);
@@ -230,7 +230,7 @@ private:
             }
             break;
         }
-        case Change::NewNode: {
+        case ChangeTarget::NewNode: {
             const auto node = nodeFromCode(m_reader);
             parts.push_back({node, PatchedBytes(m_reader.text())});
             break;
@@ -268,10 +268,10 @@ private:
 };
 
 /// Decodes the members' states at a cursor on demand, and again only after they change.
-class FileStates::Fields final : public MemberFields
+class FileStates::LazyFields final : public MemberFields
 {
 public:
-    explicit Fields(const FileStates& states)
+    explicit LazyFields(const FileStates& states)
         : m_states(states)
     {
     }
@@ -286,12 +286,12 @@ public:
             m_known.clear();
         }
         const auto isPart = [&](std::uint64_t what) {
-            return what >= static_cast<std::uint64_t>(Change::FirstNode);
+            return what >= static_cast<std::uint64_t>(ChangeTarget::FirstNode);
         };
         m_cursor->advance(id, [&](EventId, std::uint64_t what, EventId) {
             if (isPart(what)) {
-                auto& part = m_cursor->parts[what - static_cast<std::uint64_t>(Change::FirstNode)];
-                part.skipper.follow(part.bytes.pieces());
+                auto& part = m_cursor->parts[what - static_cast<std::uint64_t>(ChangeTarget::FirstNode)];
+                part.skipper.applyPatch(part.bytes.pieces());
                 m_known.erase(part.node);
             }
         });
@@ -339,14 +339,14 @@ public:
 
 private:
     /// Only the fields that are asked for get decoded, because a log can be long.
-    struct Encoded
+    struct EncodedState
     {
         describe::ShapePtr shape{}; ///< nullptr unless the member is up
         std::size_t part = 0; ///< of the cursor
         mutable std::vector<std::size_t> begins{0}; ///< of the first fields
     };
 
-    [[nodiscard]] Encoded stateOf(const Cursor::Part& part, EventId id) const
+    [[nodiscard]] EncodedState stateOf(const Cursor::NodePart& part, EventId id) const
     {
         const auto head = headOfPart(part.bytes, m_scratch, m_states.instantOf(id),
                                      *m_states.m_trace, *m_states.m_shapes);
@@ -361,7 +361,7 @@ private:
     const FileStates& m_states;
     std::unique_ptr<Cursor> m_cursor;
     std::vector<NodeId> m_changed;
-    std::map<NodeId, Encoded> m_known;
+    std::map<NodeId, EncodedState> m_known;
     mutable Bytes m_scratch;
 };
 
@@ -406,8 +406,8 @@ Instant FileStates::instantOf(EventId id) const
 Instant FileStates::dueOf(EventId message) const
 {
     if (!m_index) {
-        m_index = std::make_unique<Index>(m_trace);
-        m_index->grow();
+        m_index = std::make_unique<EventIndex>(m_trace);
+        m_index->readEvents();
     }
     const auto end = m_index->endOf(message);
     return end ? (*m_trace)[end].at : Instant::max();
@@ -417,10 +417,10 @@ ClusterState FileStates::at(EventId id) const
 {
     const std::lock_guard lock(m_mutex);
     id = std::min(id, EventId(m_trace->size()));
-    return show(cursorAt(id), id);
+    return clusterStateAt(cursorAt(id), id);
 }
 
-ClusterState FileStates::show(const Cursor& cursor, EventId id) const
+ClusterState FileStates::clusterStateAt(const Cursor& cursor, EventId id) const
 {
     ClusterState state;
     state.event = id;
@@ -445,7 +445,7 @@ ClusterState FileStates::show(const Cursor& cursor, EventId id) const
     }
     for (const auto& [message, note] : cursor.inFlight.flights) {
         const auto& event = (*m_trace)[message];
-        Flight flight;
+        InFlightMessage flight;
         flight.message = message;
         flight.from = event.node;
         flight.to = event.peer;
@@ -458,7 +458,7 @@ ClusterState FileStates::show(const Cursor& cursor, EventId id) const
         flight.held = note.held;
         state.flights.push_back(std::move(flight));
     }
-    std::sort(state.flights.begin(), state.flights.end(), [](const Flight& a, const Flight& b) {
+    std::sort(state.flights.begin(), state.flights.end(), [](const InFlightMessage& a, const InFlightMessage& b) {
         return std::pair(a.due, a.message) < std::pair(b.due, b.message);
     });
     ByteReader links(cursor.links.read(scratch));
@@ -471,7 +471,7 @@ ClusterState FileStates::show(const Cursor& cursor, EventId id) const
 void FileStates::visitFields(std::span<const EventId> events,
                              const std::function<bool(EventId, const MemberFields&)>& see) const
 {
-    Fields fields(*this);
+    LazyFields fields(*this);
     for (const auto event : events) {
         fields.follow(event);
         if (!see(event, fields)) {
@@ -481,15 +481,15 @@ void FileStates::visitFields(std::span<const EventId> events,
 }
 
 /// Passes what a cursor reads on to a recorder.
-class FileStates::Relay
+class FileStates::ChangeForwarder
 {
 public:
-    Relay(const FileStates& states, Cursor& cursor, StateRecorder& recorder)
+    ChangeForwarder(const FileStates& states, Cursor& cursor, StateRecorder& recorder)
         : m_states(states)
         , m_cursor(cursor)
         , m_recorder(recorder)
         , m_readsStates(dynamic_cast<StateEncoder*>(&recorder) == nullptr)
-        , m_chooser(cursor.segment()->blocks.size() > 1 ? dynamic_cast<FieldChooser*>(&recorder)
+        , m_chooser(cursor.segment()->blocks.size() > 1 ? dynamic_cast<FieldFilter*>(&recorder)
                                                         : nullptr)
     {
     }
@@ -502,20 +502,20 @@ public:
         for (const auto& [message, note] : m_cursor.inFlight.flights) {
             flight(id, message);
         }
-        change(id, static_cast<std::uint64_t>(Change::Links), {});
-        change(id, static_cast<std::uint64_t>(Change::Rules), {});
+        change(id, static_cast<std::uint64_t>(ChangeTarget::Links), {});
+        change(id, static_cast<std::uint64_t>(ChangeTarget::Rules), {});
     }
 
     void change(EventId id, std::uint64_t what, EventId message)
     {
-        constexpr auto firstNode = static_cast<std::uint64_t>(Change::FirstNode);
-        if (what == static_cast<std::uint64_t>(Change::Links)) {
+        constexpr auto firstNode = static_cast<std::uint64_t>(ChangeTarget::FirstNode);
+        if (what == static_cast<std::uint64_t>(ChangeTarget::Links)) {
             ByteReader links(m_cursor.links.view());
             m_recorder.recordLinks(id, decodeLinks(links));
-        } else if (what == static_cast<std::uint64_t>(Change::Rules)) {
+        } else if (what == static_cast<std::uint64_t>(ChangeTarget::Rules)) {
             ByteReader rules(m_cursor.rules.view());
-            m_recorder.rules(id, decodeRules(rules));
-        } else if (what == static_cast<std::uint64_t>(Change::Flight)) {
+            m_recorder.recordRules(id, decodeRules(rules));
+        } else if (what == static_cast<std::uint64_t>(ChangeTarget::Flight)) {
             flight(id, message);
         } else {
             node(id, what < firstNode ? m_cursor.parts.size() - 1 : what - firstNode);
@@ -538,7 +538,7 @@ private:
         }
     }
 
-    void chosenFields(EventId id, const PartHead& head, Cursor::Part& part)
+    void chosenFields(EventId id, const PartHead& head, Cursor::NodePart& part)
     {
         auto& chosen = m_chosen[head.shape];
         if (!chosen && head.shape && head.shape->kind == describe::ShapeKind::Record) {
@@ -567,7 +567,7 @@ private:
     void node(EventId id, std::size_t place)
     {
         auto& part = m_cursor.parts[place];
-        part.skipper.follow(part.bytes.pieces());
+        part.skipper.applyPatch(part.bytes.pieces());
         auto head = headOfPart(part.bytes, m_scratch, m_states.instantOf(id), *m_states.m_trace,
                                *m_states.m_shapes);
         if (!head) {
@@ -586,7 +586,7 @@ private:
                             part.bytes.read(m_scratch, now.stateBegin));
         } else {
             tailOf(part.bytes, reported->second.stateBegin, now.stateBegin, m_scratch, m_pieces);
-            m_recorder.patched(
+            m_recorder.recordPatch(
                 id, head->node, head->shape,
                 m_readsStates ? part.bytes.view().substr(now.stateBegin) : BytesView(), m_pieces);
         }
@@ -597,14 +597,14 @@ private:
     Cursor& m_cursor;
     StateRecorder& m_recorder;
     bool m_readsStates; ///< a file needs only the pieces
-    const FieldChooser* m_chooser; ///< if the states are large
+    const FieldFilter* m_chooser; ///< if the states are large
     std::map<describe::ShapePtr, describe::ShapePtr> m_chosen;
     Bytes m_scratch;
     std::map<NodeId, ReportedState> m_reported;
     std::vector<describe::Piece> m_pieces;
 };
 
-void FileStates::tell(EventId first, EventId last, StateRecorder& recorder) const
+void FileStates::replayChanges(EventId first, EventId last, StateRecorder& recorder) const
 {
     // Uses its own cursor, so that other readers keep their position.
     last = std::min(last, EventId(m_trace->size()));
@@ -616,7 +616,7 @@ void FileStates::tell(EventId first, EventId last, StateRecorder& recorder) cons
         }
         Cursor cursor(*m_trace, segment);
         cursor.advance(EventId(number), [](EventId, std::uint64_t, EventId) {});
-        Relay relay(*this, cursor, recorder);
+        ChangeForwarder relay(*this, cursor, recorder);
         relay.all(EventId(number));
         const auto end = std::min(last, segment->last);
         cursor.advance(end, [&](EventId id, std::uint64_t what, EventId message) {

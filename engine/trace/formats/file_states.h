@@ -36,16 +36,16 @@ public:
     [[nodiscard]] ClusterState at(EventId) const override;
     void visitFields(std::span<const EventId>,
                      const std::function<bool(EventId, const MemberFields&)>& see) const override;
-    void tell(EventId first, EventId last, StateRecorder&) const override;
+    void replayChanges(EventId first, EventId last, StateRecorder&) const override;
 
 private:
     class Cursor;
-    class Fields;
-    class Relay;
+    class LazyFields;
+    class ChangeForwarder;
 
     [[nodiscard]] const Segment* segmentAt(EventId) const;
     Cursor& cursorAt(EventId) const;
-    [[nodiscard]] ClusterState show(const Cursor&, EventId) const;
+    [[nodiscard]] ClusterState clusterStateAt(const Cursor&, EventId) const;
     [[nodiscard]] Instant instantOf(EventId) const;
     [[nodiscard]] Instant dueOf(EventId message) const;
 
@@ -55,7 +55,7 @@ private:
     std::vector<Segment> m_segments;
     mutable std::mutex m_mutex;
     mutable std::unique_ptr<Cursor> m_cursor;
-    mutable std::unique_ptr<Index> m_index; ///< created on first use
+    mutable std::unique_ptr<EventIndex> m_index; ///< created on first use
 };
 
 } // namespace lightcone::trace::formats

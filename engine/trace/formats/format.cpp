@@ -7,26 +7,26 @@
 
 namespace lightcone::trace::formats {
 
-std::span<const Format> formats()
+std::span<const ExportFormat> formats()
 {
     static constexpr std::array all{
-        Format{"chrome", "json",
+        ExportFormat{"chrome", "json",
                "Chrome trace for Perfetto: a process per node, arrows for messages.", writeChrome},
-        Format{"csv", "csv", "A row per event for spreadsheets (RFC 4180).", writeCsv},
-        Format{"json", "json", "The complete trace, in a documented and stable format for scripts.",
+        ExportFormat{"csv", "csv", "A row per event for spreadsheets (RFC 4180).", writeCsv},
+        ExportFormat{"json", "json", "The complete trace, in a documented and stable format for scripts.",
                writeJson},
-        Format{"mermaid", "mmd", "A sequence diagram for documents.", writeMermaid},
-        Format{"shiviz", "log", "A log with vector clocks for ShiViz, in its default format.",
+        ExportFormat{"mermaid", "mmd", "A sequence diagram for documents.", writeMermaid},
+        ExportFormat{"shiviz", "log", "A log with vector clocks for ShiViz, in its default format.",
                writeShiviz},
     };
     return all;
 }
 
-const Format* findFormat(std::string_view name)
+const ExportFormat* findFormat(std::string_view name)
 {
     const auto all = formats();
     const auto found = std::find_if(all.begin(), all.end(),
-                                    [&](const Format& format) { return format.name == name; });
+                                    [&](const ExportFormat& format) { return format.name == name; });
     return found != all.end() ? &*found : nullptr;
 }
 

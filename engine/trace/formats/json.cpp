@@ -17,7 +17,7 @@ namespace {
 
 namespace json = boost::json;
 
-json::object aboutOf(const About& about, const EventTextFormatter& formatter)
+json::object aboutOf(const RunInfo& about, const EventTextFormatter& formatter)
 {
     json::array members;
     for (const auto& member : about.members) {
@@ -73,16 +73,16 @@ json::object eventOf(EventId id, const Event& event, const EventTextFormatter& f
 
 } // namespace
 
-Result<void> writeJson(const Excerpt& asked, std::ostream& out)
+Result<void> writeJson(const ExportRange& asked, std::ostream& out)
 {
-    const auto excerpt = bounded(asked);
+    const auto excerpt = clampedToTrace(asked);
     const auto& about = excerpt.trace->about();
     const EventTextFormatter formatter(about);
     out << "{\"format\":\"lightcone\",\"version\":1,\n\"about\":"
         << describe::printable(json::serialize(aboutOf(about, formatter))) << ",\n\"events\":[";
     bool first = true;
-    const auto beginning = beginningOf(*excerpt.trace);
-    auto written = forEachAsked(excerpt, out, [&](EventId id, const Event& event) {
+    const auto beginning = startTimeOf(*excerpt.trace);
+    auto written = forEachExported(excerpt, out, [&](EventId id, const Event& event) {
         auto object = eventOf(id, event, formatter);
         if (isCauseGuessed(*excerpt.trace, id)) {
             object["causeIsGuess"] = true;

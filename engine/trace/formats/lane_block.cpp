@@ -10,7 +10,7 @@ Bytes encodeLanes(const LaneTrack& lanes, EventId last)
 {
     Bytes out;
     ByteWriter writer(out);
-    const auto count = lanes.after(last);
+    const auto count = lanes.firstIndexAfter(last);
     EventId before;
     writer.varint(count);
     for (std::uint64_t i = 0; i < count; ++i) {

@@ -15,7 +15,7 @@
 namespace lightcone::trace::formats {
 
 /// The readable part of an opened file.
-struct Opened
+struct LoadedTrace
 {
     std::shared_ptr<Trace> trace;
     std::shared_ptr<const StateSource> states; ///< nullptr when the file has none
@@ -25,15 +25,15 @@ struct Opened
 
 /// Opens a .lightcone file up to its first damage. Payloads and states are unpacked on access. The
 /// error says why nothing can be shown.
-Result<Opened> openLightcone(const std::string& path, const Progress& = {});
+Result<LoadedTrace> openLightcone(const std::string& path, const Progress& = {});
 
 /// The same for a file's bytes; `name` is for errors.
-Result<Opened> readLightcone(Bytes file, const std::string& name, const Progress& = {});
+Result<LoadedTrace> readLightcone(Bytes file, const std::string& name, const Progress& = {});
 
 /// The information that a file list shows, without reading the whole file.
 struct FileSummary
 {
-    About about;
+    RunInfo about;
     std::optional<std::uint64_t> events; ///< unknown if the file was not completed
 };
 Result<FileSummary> readSummary(const std::string& path);
@@ -46,7 +46,7 @@ public:
     LightconeWriter(std::ostream&, const Trace&);
 
     /// Writes a description that differs from the trace's own.
-    LightconeWriter(std::ostream&, const Trace&, const About&);
+    LightconeWriter(std::ostream&, const Trace&, const RunInfo&);
     ~LightconeWriter();
     LightconeWriter(const LightconeWriter&) = delete;
     LightconeWriter& operator=(const LightconeWriter&) = delete;
@@ -68,8 +68,8 @@ public:
     Result<void> finish(EventId last);
 
 private:
-    class Work;
-    std::unique_ptr<Work> m_work;
+    class Impl;
+    std::unique_ptr<Impl> m_impl;
 };
 
 struct SaveOptions

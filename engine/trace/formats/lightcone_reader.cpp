@@ -25,13 +25,13 @@ namespace lightcone::trace::formats {
 namespace {
 
 /// Cards of earlier releases name the replies that report a failure only in their episodes.
-std::vector<node::WordsCard> failuresOfEpisodes(const About& about)
+std::vector<node::WordsCard> failuresOfEpisodes(const RunInfo& about)
 {
     std::vector<node::WordsCard> failures;
     for (const auto& row : about.card.pictures.episodes) {
-        auto reply = meaningOf(row, "reply");
-        if (!reply.empty() && meaningOf(row, "is") == "failure"
-            && CardScope(about, &about.parameters).holds(row.when)) {
+        auto reply = fieldPathOf(row, "reply");
+        if (!reply.empty() && fieldPathOf(row, "is") == "failure"
+            && CardEvaluator(about, &about.parameters).holds(row.when)) {
             const auto type = takeUpTo(reply, " ");
             failures.push_back({std::string(type), std::string(reply), "answered with a failure"});
         }
@@ -43,24 +43,24 @@ std::vector<node::WordsCard> failuresOfEpisodes(const About& about)
 constexpr std::uint64_t largestFile = std::uint64_t{16} << 30U;
 
 /// A position where the expected block is missing.
-struct Hole
+struct MissingBlock
 {
     std::size_t offset = 0;
     bool fileEnds = false; ///< the file ends within the block
     std::optional<BlockHeader> header; ///< set if at least the header is valid
 };
 
-struct Scan
+struct BlockScan
 {
     std::vector<Block> blocks;
-    std::vector<Hole> holes;
+    std::vector<MissingBlock> holes;
     bool ended = false; ///< the End block was reached
 };
 
 std::optional<std::size_t> nextBlock(BytesView file, std::size_t from)
 {
-    for (auto at = file.find(blockMark, from); at != BytesView::npos;
-         at = file.find(blockMark, at + 1)) {
+    for (auto at = file.find(blockMagic, from); at != BytesView::npos;
+         at = file.find(blockMagic, at + 1)) {
         if (readHeader(file.substr(at))) {
             return at;
         }
@@ -69,9 +69,9 @@ std::optional<std::size_t> nextBlock(BytesView file, std::size_t from)
 }
 
 /// Finds all blocks. After a damaged one it searches for the next block mark.
-Scan scan(BytesView file)
+BlockScan scan(BytesView file)
 {
-    Scan found;
+    BlockScan found;
     auto offset = preambleSize;
     while (offset < file.size() && !found.ended) {
         const auto rest = file.substr(offset);
@@ -85,33 +85,33 @@ Scan scan(BytesView file)
             offset = *next;
             continue;
         }
-        if (header->stored > rest.size() - blockHeaderSize) {
+        if (header->storedSize > rest.size() - blockHeaderSize) {
             found.holes.push_back({offset, true, header});
             break;
         }
-        const Block block{*header, offset, rest.substr(blockHeaderSize, header->stored)};
-        if (xxh64(block.stored) == header->check) {
+        const Block block{*header, offset, rest.substr(blockHeaderSize, header->storedSize)};
+        if (xxh64(block.stored) == header->checksum) {
             found.blocks.push_back(block);
             found.ended = header->kind == BlockKind::End;
         } else {
             found.holes.push_back({offset, false, header});
         }
-        offset += blockHeaderSize + header->stored;
+        offset += blockHeaderSize + header->storedSize;
     }
     return found;
 }
 
-struct End
+struct EndBlock
 {
     std::uint64_t events = 0;
     std::uint64_t hash = 0;
 };
 
-std::optional<End> readEnd(const Block& block)
+std::optional<EndBlock> readEnd(const Block& block)
 {
     const auto raw = unpack(block);
     ByteReader reader(raw ? BytesView(*raw) : BytesView{});
-    End end;
+    EndBlock end;
     end.events = reader.varint();
     end.hash = reader.fixed64();
     return reader.ok() ? std::optional(end) : std::nullopt;
@@ -119,14 +119,14 @@ std::optional<End> readEnd(const Block& block)
 
 std::optional<std::string> refusal(BytesView file)
 {
-    if (file.substr(0, fileMark.size()) != fileMark.substr(0, file.size()) || file.empty()) {
+    if (file.substr(0, fileMagic.size()) != fileMagic.substr(0, file.size()) || file.empty()) {
         return "is not a Lightcone file: it does not begin with the Lightcone signature";
     }
     if (file.size() < preambleSize) {
         return fmt::format("ends at byte {}, inside its {}-byte header: nothing can be read",
                            file.size(), preambleSize);
     }
-    ByteReader reader(file.substr(fileMark.size(), preambleSize - fileMark.size()));
+    ByteReader reader(file.substr(fileMagic.size(), preambleSize - fileMagic.size()));
     const auto version = static_cast<std::uint16_t>(reader.byte() | reader.byte() << 8);
     reader.raw(2);
     if (reader.fixed32() != static_cast<std::uint32_t>(xxh64(file.substr(0, 12)))) {
@@ -149,17 +149,17 @@ std::string grouped(std::uint64_t number)
     return digits;
 }
 
-class Opening
+class TraceLoader
 {
 public:
-    Opening(FileBytes file, const Progress& progress)
+    TraceLoader(FileBytes file, const Progress& progress)
         : m_file(std::move(file))
         , m_progress(&progress)
         , m_scan(scan(*m_file))
     {
     }
 
-    Result<Opened> open()
+    Result<LoadedTrace> open()
     {
         auto about = readAbout();
         if (!about) {
@@ -209,7 +209,7 @@ public:
     }
 
 private:
-    std::optional<ReadAbout> readAbout() const
+    std::optional<DecodedAbout> readAbout() const
     {
         if (m_scan.blocks.empty() || m_scan.blocks.front().header.kind != BlockKind::About) {
             return std::nullopt;
@@ -288,7 +288,7 @@ private:
                                / static_cast<double>(m_file->size()));
         }
         std::sort(m_scan.holes.begin(), m_scan.holes.end(),
-                  [](const Hole& a, const Hole& b) { return a.offset < b.offset; });
+                  [](const MissingBlock& a, const MissingBlock& b) { return a.offset < b.offset; });
         const auto size = m_opened.trace->size();
         while (!m_segments.empty() && m_segments.back().first.value > size) {
             m_segments.pop_back();
@@ -350,7 +350,7 @@ private:
         if (!isClient(node)) {
             return node.value <= maximum || m_members.contains(node);
         }
-        if (!isDrawn(node) || m_clients.contains(node)) {
+        if (!hasRandomId(node) || m_clients.contains(node)) {
             return true;
         }
         return m_clients.size() < maxClients && m_clients.insert(node).second;
@@ -450,14 +450,14 @@ private:
 
     FileBytes m_file;
     const Progress* m_progress;
-    Scan m_scan;
-    Opened m_opened;
+    BlockScan m_scan;
+    LoadedTrace m_opened;
     std::set<NodeId> m_members;
     std::set<NodeId> m_clients; ///< clients with random numbers so far
     std::shared_ptr<const std::vector<describe::ShapePtr>> m_shapes;
     std::vector<FileStates::Segment> m_segments;
     std::optional<Bytes> m_lanes;
-    std::optional<End> m_end;
+    std::optional<EndBlock> m_end;
     bool m_eventsEnd = false;
 };
 
@@ -473,13 +473,13 @@ std::optional<Bytes> readBytes(std::istream& in, std::uint64_t offset, std::uint
 }
 
 /// A file stream and its size.
-struct Source
+struct InputFile
 {
     std::ifstream in;
     std::uint64_t size = 0;
 };
 
-Result<Source> openSource(const std::string& path)
+Result<InputFile> openSource(const std::string& path)
 {
     std::error_code error;
     const auto status = std::filesystem::status(path, error);
@@ -489,7 +489,7 @@ Result<Source> openSource(const std::string& path)
     if (!std::filesystem::is_regular_file(status)) {
         return Error{"is not a file", path};
     }
-    Source source{std::ifstream(path, std::ios::binary), std::filesystem::file_size(path, error)};
+    InputFile source{std::ifstream(path, std::ios::binary), std::filesystem::file_size(path, error)};
     if (!source.in || error) {
         return Error{"cannot be opened for reading", path};
     }
@@ -498,19 +498,19 @@ Result<Source> openSource(const std::string& path)
 
 } // namespace
 
-Result<Opened> readLightcone(Bytes file, const std::string& name, const Progress& progress)
+Result<LoadedTrace> readLightcone(Bytes file, const std::string& name, const Progress& progress)
 {
     if (const auto why = refusal(file)) {
         return Error{*why, name};
     }
-    auto opened = Opening(std::make_shared<const Bytes>(std::move(file)), progress).open();
+    auto opened = TraceLoader(std::make_shared<const Bytes>(std::move(file)), progress).open();
     if (!opened) {
         return Error{opened.error().message, name};
     }
     return opened;
 }
 
-Result<Opened> openLightcone(const std::string& path, const Progress& progress)
+Result<LoadedTrace> openLightcone(const std::string& path, const Progress& progress)
 {
     auto source = openSource(path);
     if (!source) {
@@ -564,11 +564,11 @@ Result<FileSummary> readSummary(const std::string& path)
         in.clear();
         const auto head = readBytes(in, offset, blockHeaderSize);
         const auto header = head ? readHeader(*head) : std::nullopt;
-        if (!header || header->stored > size - offset - blockHeaderSize) {
+        if (!header || header->storedSize > size - offset - blockHeaderSize) {
             return std::nullopt;
         }
-        auto stored = readBytes(in, offset + blockHeaderSize, header->stored);
-        if (!stored || xxh64(*stored) != header->check) {
+        auto stored = readBytes(in, offset + blockHeaderSize, header->storedSize);
+        if (!stored || xxh64(*stored) != header->checksum) {
             return std::nullopt;
         }
         bytes = std::move(*stored);
@@ -586,7 +586,7 @@ Result<FileSummary> readSummary(const std::string& path)
     in.clear();
     const auto trailer =
         size >= trailerSize ? readBytes(in, size - trailerSize, trailerSize) : std::nullopt;
-    if (trailer && trailer->substr(8) == endMark) {
+    if (trailer && trailer->substr(8) == endMagic) {
         const auto end = blockAt(ByteReader(*trailer).fixed64(), bytes);
         const auto read = end && end->header.kind == BlockKind::End ? readEnd(*end) : std::nullopt;
         summary.events = read ? std::optional(read->events) : std::nullopt;

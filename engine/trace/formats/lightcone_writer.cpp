@@ -21,10 +21,10 @@ constexpr std::size_t maxPayloadBytes = std::size_t{4} << 20;
 
 } // namespace
 
-class LightconeWriter::Work
+class LightconeWriter::Impl
 {
 public:
-    Work(std::ostream& out, const Trace& trace, const About& about)
+    Impl(std::ostream& out, const Trace& trace, const RunInfo& about)
         : m_out(&out)
         , m_trace(&trace)
         , m_events(trace, m_shapes)
@@ -159,7 +159,7 @@ private:
         Bytes trailer;
         ByteWriter tail(trailer);
         tail.fixed64(offset);
-        tail.raw(endMark);
+        tail.raw(endMagic);
         put(trailer);
     }
 
@@ -182,8 +182,8 @@ LightconeWriter::LightconeWriter(std::ostream& out, const Trace& trace)
 {
 }
 
-LightconeWriter::LightconeWriter(std::ostream& out, const Trace& trace, const About& about)
-    : m_work(std::make_unique<Work>(out, trace, about))
+LightconeWriter::LightconeWriter(std::ostream& out, const Trace& trace, const RunInfo& about)
+    : m_impl(std::make_unique<Impl>(out, trace, about))
 {
 }
 
@@ -191,27 +191,27 @@ LightconeWriter::~LightconeWriter() = default;
 
 StateRecorder& LightconeWriter::states()
 {
-    return m_work->states();
+    return m_impl->states();
 }
 
 void LightconeWriter::advance(EventId last)
 {
-    m_work->advance(last);
+    m_impl->advance(last);
 }
 
 void LightconeWriter::flush(EventId last)
 {
-    m_work->flush(last);
+    m_impl->flush(last);
 }
 
 void LightconeWriter::checkpoint(EventId last)
 {
-    m_work->checkpoint(last);
+    m_impl->checkpoint(last);
 }
 
 Result<void> LightconeWriter::finish(EventId last)
 {
-    return m_work->finish(last);
+    return m_impl->finish(last);
 }
 
 Result<void> saveLightcone(std::ostream& out, const Trace& trace, EventId last,
@@ -227,7 +227,7 @@ Result<void> saveLightcone(std::ostream& out, const Trace& trace, EventId last,
         }
         const EventId end(std::min(first + slice - 1, last.value));
         if (options.states != nullptr) {
-            options.states->tell(EventId(first), end, writer.states());
+            options.states->replayChanges(EventId(first), end, writer.states());
         }
         writer.advance(end);
         options.progress.report(static_cast<double>(end.value) / static_cast<double>(last.value));

@@ -25,16 +25,16 @@ bool beginsMermaidWord(std::string_view rest, bool isFirst)
             && std::ranges::any_of(wraps, [&](auto word) { return rest.starts_with(word); }));
 }
 
-class Diagram
+class MermaidWriter
 {
 public:
-    Diagram(const Excerpt& excerpt, std::ostream& out)
+    MermaidWriter(const ExportRange& excerpt, std::ostream& out)
         : m_excerpt(&excerpt)
         , m_out(&out)
         , m_formatter(excerpt.trace->about())
         , m_index(TracePtr(TracePtr{}, excerpt.trace))
     {
-        m_index.grow();
+        m_index.readEvents();
     }
 
     Result<void> write()
@@ -51,10 +51,10 @@ public:
         for (const auto node : m_index.nodes()) {
             declare(node, isClient(node) ? "actor" : "participant");
         }
-        auto done = forEachAsked(*m_excerpt, *m_out,
+        auto done = forEachExported(*m_excerpt, *m_out,
                                  [this](EventId id, const Event& event) { line(id, event); });
-        if (done && m_characters > maxMermaidCharacters && m_excerpt->tooLong) {
-            m_excerpt->tooLong(m_characters, maxMermaidCharacters);
+        if (done && m_characters > maxMermaidCharacters && m_excerpt->onTooLong) {
+            m_excerpt->onTooLong(m_characters, maxMermaidCharacters);
         }
         return done;
     }
@@ -109,20 +109,20 @@ private:
         switch (event.kind) {
         case Kind::Deliver:
             if (isInferred(*m_excerpt->trace, id)) {
-                arrow(event.peer, "-->>", event.node, m_formatter.brief(event) + " (inferred)");
+                arrow(event.peer, "-->>", event.node, m_formatter.payloadSummary(event) + " (inferred)");
             } else {
-                arrow(event.peer, "->>", event.node, m_formatter.brief(event));
+                arrow(event.peer, "->>", event.node, m_formatter.payloadSummary(event));
             }
             return;
         case Kind::Drop:
             arrow(event.node, isDeliveryUnknown(event) ? "--)" : "--x", event.peer,
-                  fmt::format("{} ({})", m_formatter.brief(event), m_formatter.detail(event)));
+                  fmt::format("{} ({})", m_formatter.payloadSummary(event), m_formatter.detail(event)));
             return;
         case Kind::Send: {
             // A message is shown where it ends, if that is part of the excerpt.
             const auto end = m_index.endOf(id);
             if (!end || end > m_excerpt->last) {
-                arrow(event.node, "-)", event.peer, m_formatter.brief(event) + " (in flight)");
+                arrow(event.node, "-)", event.peer, m_formatter.payloadSummary(event) + " (in flight)");
             }
             return;
         }
@@ -144,10 +144,10 @@ private:
         }
     }
 
-    const Excerpt* m_excerpt;
+    const ExportRange* m_excerpt;
     std::ostream* m_out;
     EventTextFormatter m_formatter;
-    Index m_index;
+    EventIndex m_index;
     std::map<NodeId, bool> m_declared;
     std::size_t m_characters = 0;
 };
@@ -180,10 +180,10 @@ std::string mermaidText(const std::string& given)
     return out.find_first_not_of(" \t") == std::string::npos ? "#32;" : out;
 }
 
-Result<void> writeMermaid(const Excerpt& asked, std::ostream& out)
+Result<void> writeMermaid(const ExportRange& asked, std::ostream& out)
 {
-    const auto excerpt = bounded(asked);
-    return Diagram(excerpt, out).write();
+    const auto excerpt = clampedToTrace(asked);
+    return MermaidWriter(excerpt, out).write();
 }
 
 } // namespace lightcone::trace::formats

@@ -54,10 +54,10 @@ void encodeNode(const NodeState& node, Instant now, const Trace& trace, std::uin
     writer.raw(state);
 }
 
-ReadNode decodeNode(ByteReader& reader, Instant now, const Trace& trace,
+DecodedNode decodeNode(ByteReader& reader, Instant now, const Trace& trace,
                     const std::vector<describe::ShapePtr>& shapes)
 {
-    ReadNode read;
+    DecodedNode read;
     auto& node = read.node;
     const auto life = reader.byte();
     if (life > static_cast<std::uint8_t>(Life::Crashed)) {

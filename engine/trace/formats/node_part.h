@@ -14,7 +14,7 @@ namespace lightcone::trace::formats {
 void encodeNode(const NodeState&, Instant now, const Trace&, std::uint64_t shapeCode,
                 BytesView state, Bytes& out);
 
-struct ReadNode
+struct DecodedNode
 {
     NodeState node; ///< without `id`, `state` and `lastStep`
     describe::ShapePtr shape;
@@ -22,7 +22,7 @@ struct ReadNode
 };
 
 /// Fails the reader if the bytes are invalid.
-ReadNode decodeNode(ByteReader&, Instant now, const Trace&, const std::vector<describe::ShapePtr>&);
+DecodedNode decodeNode(ByteReader&, Instant now, const Trace&, const std::vector<describe::ShapePtr>&);
 
 void encodeLinks(const std::vector<LinkState>&, Bytes& out);
 std::vector<LinkState> decodeLinks(ByteReader&);

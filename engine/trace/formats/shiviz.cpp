@@ -54,7 +54,7 @@ std::string oneLine(const std::string& given)
 }
 
 /// ShiViz expects each host to count 1, 2, 3 …, so clocks count written events only.
-class Counts
+class WrittenEventCounts
 {
 public:
     /// The node's next event is written or left out.
@@ -79,18 +79,18 @@ private:
 
 } // namespace
 
-Result<void> writeShiviz(const Excerpt& asked, std::ostream& out)
+Result<void> writeShiviz(const ExportRange& asked, std::ostream& out)
 {
-    const auto excerpt = bounded(asked);
+    const auto excerpt = clampedToTrace(asked);
     const auto& trace = *excerpt.trace;
     const EventTextFormatter formatter(trace.about());
     // The trace outlives the excerpt, so no ownership is needed.
     const TracePtr borrowed(TracePtr{}, &trace);
     Causality causality(borrowed);
-    Counts counts;
+    WrittenEventCounts counts;
     bool begun = false;
     const auto write = [&](EventId id, const Event& event, const auto& clock) {
-        const bool asks = id >= excerpt.first && (!excerpt.where || excerpt.where(id, event));
+        const bool asks = id >= excerpt.first && (!excerpt.filter || excerpt.filter(id, event));
         counts.add(event.node, asks);
         if (!asks) {
             return;
@@ -116,7 +116,7 @@ Result<void> writeShiviz(const Excerpt& asked, std::ostream& out)
             return fail("could not be written: is the disk full?");
         }
         const EventId last(std::min(first + slice - 1, excerpt.last.value));
-        causality.walk(EventId(first), last, [&](EventId id, const auto& clock) {
+        causality.forEachClock(EventId(first), last, [&](EventId id, const auto& clock) {
             if (isLocal(trace[id])) {
                 write(id, trace[id], clock);
             }

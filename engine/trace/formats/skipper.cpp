@@ -8,7 +8,7 @@ namespace lightcone::trace::formats {
 
 using describe::ShapeKind;
 
-void Skipper::follow(describe::Pieces pieces)
+void ValueSkipper::applyPatch(describe::Pieces pieces)
 {
     auto span = m_spans.begin();
     auto kept = span;
@@ -27,7 +27,7 @@ void Skipper::follow(describe::Pieces pieces)
     m_spans.erase(kept, m_spans.end());
 }
 
-std::optional<std::size_t> Skipper::endOf(const describe::Shape& shape, const PatchedBytes& bytes,
+std::optional<std::size_t> ValueSkipper::endOf(const describe::Shape& shape, const PatchedBytes& bytes,
                                           std::size_t from)
 {
     if (shape.kind == ShapeKind::Record) {
@@ -48,13 +48,13 @@ std::optional<std::size_t> Skipper::endOf(const describe::Shape& shape, const Pa
                                                    : std::nullopt;
 }
 
-std::optional<std::size_t> Skipper::endOfElements(const describe::Shape& shape,
+std::optional<std::size_t> ValueSkipper::endOfElements(const describe::Shape& shape,
                                                   const PatchedBytes& bytes, std::size_t from,
                                                   std::uint64_t count)
 {
     constexpr std::size_t longestSpan = std::size_t{64} << 10;
     while (count > 0) {
-        auto next = std::ranges::lower_bound(m_spans, from, {}, &Span::from);
+        auto next = std::ranges::lower_bound(m_spans, from, {}, &ElementRange::from);
         for (; next != m_spans.end() && next->from == from && next->container == &shape
              && next->elements <= count;
              ++next) {
@@ -68,7 +68,7 @@ std::optional<std::size_t> Skipper::endOfElements(const describe::Shape& shape,
             next != m_spans.end() && next->from > from ? next->from - from : longestSpan;
         ByteReader reader(bytes.read(m_scratch, from,
                                      std::min<std::uint64_t>({room, longestSpan, 1024 * count})));
-        Span span{from, 0, 0, &shape};
+        ElementRange span{from, 0, 0, &shape};
         for (; span.elements < count; ++span.elements, span.size = reader.position()) {
             if (shape.key) {
                 describe::skip(*shape.key, reader);

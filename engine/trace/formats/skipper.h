@@ -29,18 +29,18 @@ std::optional<std::size_t> decodeFrom(const PatchedBytes& bytes, std::size_t fro
 
 /// Finds the ends of encoded values in bytes that patches change. It does not read the unchanged
 /// elements of long containers again.
-class Skipper
+class ValueSkipper
 {
 public:
     /// Call this after each patch.
-    void follow(describe::Pieces);
+    void applyPatch(describe::Pieces);
 
     /// Nothing if no such value begins there.
     std::optional<std::size_t> endOf(const describe::Shape&, const PatchedBytes&, std::size_t from);
 
 private:
     /// Whole elements of a container.
-    struct Span
+    struct ElementRange
     {
         std::size_t from = 0;
         std::size_t size = 0;
@@ -51,7 +51,7 @@ private:
     std::optional<std::size_t> endOfElements(const describe::Shape&, const PatchedBytes&,
                                              std::size_t from, std::uint64_t count);
 
-    std::vector<Span> m_spans; ///< by `from`
+    std::vector<ElementRange> m_spans; ///< by `from`
     Bytes m_scratch;
 };
 

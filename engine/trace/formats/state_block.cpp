@@ -17,12 +17,12 @@ constexpr std::size_t maxRepeatedBytes = std::size_t{4} << 20;
 
 } // namespace
 
-void InFlightTracker::pass(EventId id, const Event& event)
+void InFlightTracker::observe(EventId id, const Event& event)
 {
     switch (event.kind) {
     case Kind::Send:
     case Kind::Duplicate:
-        flights.emplace(id, FlightNote{});
+        flights.emplace(id, FlightStatus{});
         break;
     case Kind::Deliver:
     case Kind::Drop:
@@ -76,7 +76,7 @@ void StateEncoder::writeKeyframe()
         }
     }
     // Larger states are repeated more rarely, so that they cost each event the same.
-    m_length = std::max<std::uint64_t>(usualEvents, m_block.size() / 8);
+    m_length = std::max<std::uint64_t>(defaultBlockEvents, m_block.size() / 8);
 }
 
 void StateEncoder::begin(EventId id)
@@ -85,16 +85,16 @@ void StateEncoder::begin(EventId id)
           "states told in the order of events");
     m_hasStates = true;
     while (id.value >= m_first.value + m_length) {
-        cut(EventId(m_first.value + m_length - 1));
+        finishBlock(EventId(m_first.value + m_length - 1));
     }
     const bool isFull = (!m_continues && m_written > maxWrittenBytes(m_block.size()))
         || (m_block.size() > maxRepeatedBytes && stateBytes() > maxRepeatedBytes);
     if (isFull && id > m_newest && id > m_first) {
-        cut(EventId(id.value - 1));
+        finishBlock(EventId(id.value - 1));
     }
 }
 
-void StateEncoder::cut(EventId last)
+void StateEncoder::finishBlock(EventId last)
 {
     constexpr auto maxPatched = std::uint64_t{128} << 20; // in a block of the kind States
     const auto kind = m_continues ? BlockKind::MoreStates
@@ -104,7 +104,7 @@ void StateEncoder::cut(EventId last)
     m_ready.push_back({m_first, last, std::move(m_block), kind});
     m_block.clear();
     forEach(*m_trace, m_first, last,
-            [this](EventId id, const Event& event) { m_inFlight.pass(id, event); });
+            [this](EventId id, const Event& event) { m_inFlight.observe(id, event); });
     for (const auto& [message, note] : m_notes) {
         const auto found = m_inFlight.flights.find(message);
         if (found != m_inFlight.flights.end()) {
@@ -116,7 +116,7 @@ void StateEncoder::cut(EventId last)
     m_newest = last;
     m_patched = 0;
     m_written = 0;
-    m_length = usualEvents;
+    m_length = defaultBlockEvents;
     m_continues = stateBytes() > maxRepeatedBytes && m_sinceKeyframe < 4 * stateBytes();
     if (!m_continues) {
         writeKeyframe();
@@ -126,10 +126,10 @@ void StateEncoder::cut(EventId last)
 void StateEncoder::finish(EventId last)
 {
     while (m_hasStates && m_first.value + m_length <= last.value) {
-        cut(EventId(m_first.value + m_length - 1));
+        finishBlock(EventId(m_first.value + m_length - 1));
     }
     if (m_hasStates && m_first <= last) {
-        cut(last);
+        finishBlock(last);
     }
 }
 
@@ -147,7 +147,7 @@ void StateEncoder::beginChange(EventId id, std::uint64_t what)
     m_newest = id;
 }
 
-void StateEncoder::change(EventId id, std::uint64_t what, PatchedBytes& known, describe::Pieces now)
+void StateEncoder::writeChange(EventId id, std::uint64_t what, PatchedBytes& known, describe::Pieces now)
 {
     const auto size = m_block.size();
     const auto newest = m_newest;
@@ -164,20 +164,20 @@ void StateEncoder::change(EventId id, std::uint64_t what, PatchedBytes& known, d
     check(patch.ok(), "a patch fits the bytes that it was made for");
 }
 
-StateEncoder::Part& StateEncoder::partOf(EventId id, NodeId node)
+StateEncoder::NodePart& StateEncoder::partOf(EventId id, NodeId node)
 {
     begin(id);
-    const auto known = std::ranges::find(m_parts, node, &Part::node);
-    return known != m_parts.end() ? *known : m_parts.emplace_back(Part{node});
+    const auto known = std::ranges::find(m_parts, node, &NodePart::node);
+    return known != m_parts.end() ? *known : m_parts.emplace_back(NodePart{node});
 }
 
 void StateEncoder::recordNode(EventId id, const NodeState& node, const describe::ShapePtr& shape,
                         BytesView state)
 {
-    patched(id, node, shape, state, std::array{describe::Piece{state}});
+    recordPatch(id, node, shape, state, std::array{describe::Piece{state}});
 }
 
-void StateEncoder::patched(EventId id, const NodeState& node, const describe::ShapePtr& shape,
+void StateEncoder::recordPatch(EventId id, const NodeState& node, const describe::ShapePtr& shape,
                            BytesView, describe::Pieces pieces)
 {
     auto& part = partOf(id, node.id);
@@ -185,7 +185,7 @@ void StateEncoder::patched(EventId id, const NodeState& node, const describe::Sh
     write(id, part, node, shape, pieces);
 }
 
-void StateEncoder::machine(EventId id, const NodeState& node, const describe::ShapePtr& shape,
+void StateEncoder::recordMachine(EventId id, const NodeState& node, const describe::ShapePtr& shape,
                            describe::Object state)
 {
     auto& part = partOf(id, node.id);
@@ -199,7 +199,7 @@ void StateEncoder::machine(EventId id, const NodeState& node, const describe::Sh
     }
 }
 
-void StateEncoder::write(EventId id, Part& part, const NodeState& node,
+void StateEncoder::write(EventId id, NodePart& part, const NodeState& node,
                          const describe::ShapePtr& shape, describe::Pieces state)
 {
     m_scratch.clear();
@@ -211,7 +211,7 @@ void StateEncoder::write(EventId id, Part& part, const NodeState& node,
     const auto oldBegin = std::exchange(part.stateBegin, m_scratch.size() - fresh.size());
     if (isNew) {
         check(state.size() == 1, "the first state of a node is reported whole");
-        beginChange(id, static_cast<std::uint64_t>(Change::NewNode));
+        beginChange(id, static_cast<std::uint64_t>(ChangeTarget::NewNode));
         ByteWriter writer(m_block);
         writer.varint(nodeCode(node.id));
         writer.text(m_scratch);
@@ -227,14 +227,14 @@ void StateEncoder::write(EventId id, Part& part, const NodeState& node,
         piece.from += oldBegin;
     }
     const auto place = static_cast<std::uint64_t>(&part - m_parts.data());
-    change(id, static_cast<std::uint64_t>(Change::FirstNode) + place, part.bytes, m_pieces);
+    writeChange(id, static_cast<std::uint64_t>(ChangeTarget::FirstNode) + place, part.bytes, m_pieces);
 }
 
 void StateEncoder::recordFlight(EventId id, EventId message, Instant due, bool held)
 {
     begin(id);
     check(message && message <= id, "a message that was sent");
-    const FlightNote note{due, held};
+    const FlightStatus note{due, held};
     const auto reported = m_notes.find(message);
     const auto old = m_inFlight.flights.find(message);
     const bool same = reported != m_notes.end()
@@ -244,7 +244,7 @@ void StateEncoder::recordFlight(EventId id, EventId message, Instant due, bool h
         return;
     }
     m_notes[message] = note;
-    beginChange(id, static_cast<std::uint64_t>(Change::Flight));
+    beginChange(id, static_cast<std::uint64_t>(ChangeTarget::Flight));
     ByteWriter writer(m_block);
     writer.varint(id.value - message.value);
     writer.byte(held ? 1 : 0);
@@ -256,16 +256,16 @@ void StateEncoder::recordLinks(EventId id, const std::vector<LinkState>& links)
     begin(id);
     m_scratch.clear();
     encodeLinks(links, m_scratch);
-    change(id, static_cast<std::uint64_t>(Change::Links), m_links,
+    writeChange(id, static_cast<std::uint64_t>(ChangeTarget::Links), m_links,
            std::array{describe::Piece{m_scratch}});
 }
 
-void StateEncoder::rules(EventId id, const std::vector<std::string>& rules)
+void StateEncoder::recordRules(EventId id, const std::vector<std::string>& rules)
 {
     begin(id);
     m_scratch.clear();
     encodeRules(rules, m_scratch);
-    change(id, static_cast<std::uint64_t>(Change::Rules), m_rules,
+    writeChange(id, static_cast<std::uint64_t>(ChangeTarget::Rules), m_rules,
            std::array{describe::Piece{m_scratch}});
 }
 

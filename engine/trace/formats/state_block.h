@@ -16,24 +16,24 @@
 namespace lightcone::trace::formats {
 
 /// What is known about a message under way besides its own event.
-struct FlightNote
+struct FlightStatus
 {
     std::optional<Instant> due; ///< unknown: it ends when the trace says so
     bool held = false;
-    friend bool operator==(const FlightNote&, const FlightNote&) = default;
+    friend bool operator==(const FlightStatus&, const FlightStatus&) = default;
 };
 
 /// The messages under way at some event, by Send or Duplicate, and the newest step of each node.
 struct InFlightTracker
 {
-    std::map<EventId, FlightNote> flights;
+    std::map<EventId, FlightStatus> flights;
     std::map<NodeId, EventId> steps;
 
-    void pass(EventId, const Event&);
+    void observe(EventId, const Event&);
 };
 
 /// The subject of a change in a States block. Numbers from firstNode on stand for nodes.
-enum class Change : std::uint8_t { Links = 0, Rules = 1, Flight = 2, NewNode = 3, FirstNode = 4 };
+enum class ChangeTarget : std::uint8_t { Links = 0, Rules = 1, Flight = 2, NewNode = 3, FirstNode = 4 };
 
 /// Encodes the states of a run as blocks: the complete state at a block's beginning, then only
 /// changes. Large states are seldom repeated: most of their blocks continue the one before.
@@ -43,12 +43,12 @@ public:
     StateEncoder(const Trace&, describe::ShapeTable&);
 
     void recordNode(EventId, const NodeState&, const describe::ShapePtr&, BytesView state) override;
-    void patched(EventId, const NodeState&, const describe::ShapePtr&, BytesView state,
+    void recordPatch(EventId, const NodeState&, const describe::ShapePtr&, BytesView state,
                  describe::Pieces) override;
-    void machine(EventId, const NodeState&, const describe::ShapePtr&, describe::Object) override;
+    void recordMachine(EventId, const NodeState&, const describe::ShapePtr&, describe::Object) override;
     void recordFlight(EventId, EventId message, Instant due, bool held) override;
     void recordLinks(EventId, const std::vector<LinkState>&) override;
-    void rules(EventId, const std::vector<std::string>&) override;
+    void recordRules(EventId, const std::vector<std::string>&) override;
 
     struct Segment
     {
@@ -65,7 +65,7 @@ public:
     std::vector<Segment> takeReady();
 
     /// The events of a block, unless the states are large.
-    static constexpr std::uint64_t usualEvents = 16384;
+    static constexpr std::uint64_t defaultBlockEvents = 16384;
 
     /// How many bytes the patches of a block of that size may write.
     static constexpr std::uint64_t maxWrittenBytes(std::uint64_t blockSize)
@@ -74,7 +74,7 @@ public:
     }
 
 private:
-    struct Part
+    struct NodePart
     {
         NodeId node;
         PatchedBytes bytes{};
@@ -82,14 +82,14 @@ private:
         std::unique_ptr<describe::ChangeEncoder> changes{}; ///< while only machine() reports it
     };
 
-    Part& partOf(EventId, NodeId);
-    void write(EventId, Part&, const NodeState&, const describe::ShapePtr&, describe::Pieces state);
+    NodePart& partOf(EventId, NodeId);
+    void write(EventId, NodePart&, const NodeState&, const describe::ShapePtr&, describe::Pieces state);
     void begin(EventId);
-    void cut(EventId last);
+    void finishBlock(EventId last);
     [[nodiscard]] std::size_t stateBytes() const;
     void writeKeyframe();
     void beginChange(EventId, std::uint64_t what);
-    void change(EventId, std::uint64_t what, PatchedBytes& known, describe::Pieces now);
+    void writeChange(EventId, std::uint64_t what, PatchedBytes& known, describe::Pieces now);
 
     const Trace* m_trace;
     describe::ShapeTable* m_shapes;
@@ -99,14 +99,14 @@ private:
     Bytes m_block;
     bool m_continues = false; ///< m_block has no keyframe
     std::uint64_t m_sinceKeyframe = 0; ///< the bytes of the blocks that it continues
-    std::uint64_t m_length = usualEvents; ///< of the block, in events
+    std::uint64_t m_length = defaultBlockEvents; ///< of the block, in events
     std::uint64_t m_patched = 0; ///< the sum of the sizes of what its patches change
     std::uint64_t m_written = 0; ///< the bytes that they write
-    std::vector<Part> m_parts;
+    std::vector<NodePart> m_parts;
     PatchedBytes m_links;
     PatchedBytes m_rules;
     InFlightTracker m_inFlight; ///< before m_first
-    std::map<EventId, FlightNote> m_notes; ///< reported since then
+    std::map<EventId, FlightStatus> m_notes; ///< reported since then
     std::vector<Segment> m_ready;
     Bytes m_scratch;
     std::vector<describe::Piece> m_pieces;

@@ -8,11 +8,11 @@
 /// One function for each format. README.md in this folder describes them.
 namespace lightcone::trace::formats {
 
-Result<void> writeChrome(const Excerpt&, std::ostream&);
-Result<void> writeCsv(const Excerpt&, std::ostream&);
-Result<void> writeJson(const Excerpt&, std::ostream&);
-Result<void> writeMermaid(const Excerpt&, std::ostream&);
-Result<void> writeShiviz(const Excerpt&, std::ostream&);
+Result<void> writeChrome(const ExportRange&, std::ostream&);
+Result<void> writeCsv(const ExportRange&, std::ostream&);
+Result<void> writeJson(const ExportRange&, std::ostream&);
+Result<void> writeMermaid(const ExportRange&, std::ostream&);
+Result<void> writeShiviz(const ExportRange&, std::ostream&);
 
 /// Replaces characters that Mermaid would read as syntax by entities.
 std::string mermaidText(const std::string&);

@@ -331,7 +331,7 @@ private:
 
     const PageState& m_page;
     const PageSession& m_session;
-    const trace::About& m_about;
+    const trace::RunInfo& m_about;
     session::StatePtr m_state;
     const render::Staging& m_staging;
     Blocks m_blocks;

@@ -60,7 +60,7 @@ bool LiveStage::follow(const PageSession& session, const Choices& choices)
 }
 
 /// A large stage shows all that the lesson asks for. A small one shows two pictures, or one.
-std::array<Rect, 4> LiveStage::layOutPictures(const trace::About& about, const Choices& choices)
+std::array<Rect, 4> LiveStage::layOutPictures(const trace::RunInfo& about, const Choices& choices)
 {
     const auto& staged = render::stagingOf(m_vocabulary);
     const std::array isStaged{staged.nodesPicture,

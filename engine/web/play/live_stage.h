@@ -68,7 +68,7 @@ private:
     };
 
     bool follow(const PageSession&, const Choices&);
-    std::array<render::Rect, 4> layOutPictures(const trace::About&, const Choices&);
+    std::array<render::Rect, 4> layOutPictures(const trace::RunInfo&, const Choices&);
     [[nodiscard]] Moment momentOf(const PageSession&, const Choices&, Duration passed);
     void redraw(Picture, const Scene&, const Choices&, bool glides);
     [[nodiscard]] render::Drawing painted(Picture, const Choices&) const;

@@ -32,7 +32,7 @@ public:
     [[nodiscard]] const lessons::LessonMachine& machine() const { return m_machine; }
     [[nodiscard]] const session::SessionView& view() const { return *m_view; }
     [[nodiscard]] const session::Branch& branch() const { return m_view->snapshot.branch(); }
-    [[nodiscard]] const trace::About& about() const { return branch().trace->about(); }
+    [[nodiscard]] const trace::RunInfo& about() const { return branch().trace->about(); }
 
     /// The end of the run, as far as the lesson has uncovered it.
     [[nodiscard]] lessons::LessonCursor end() const;

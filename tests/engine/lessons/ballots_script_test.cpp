@@ -204,7 +204,7 @@ TEST(PaxosAndReplication, HaveWordsForEveryMessageAndAReasonForEveryRefusal)
             }
             const auto type = event.payload->name();
             EXPECT_NE(std::ranges::find(cards, type, &node::WordsCard::name), cards.end()) << type;
-            EXPECT_TRUE((type != "Nack" && type != "Outdated") || trace.reasons().of(event.cause))
+            EXPECT_TRUE((type != "Nack" && type != "Outdated") || trace.reasons().find(event.cause))
                 << name << ": " << type;
         });
     }

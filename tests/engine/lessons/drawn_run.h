@@ -46,7 +46,7 @@ struct DrawnRun
     }
 
     session::Recording recording;
-    trace::About about;
+    trace::RunInfo about;
     trace::ClusterState state;
 };
 

@@ -34,7 +34,7 @@ session::Recording raftRun(const std::string& text)
         .value();
 }
 
-Board logsAtTheEnd(const session::Recording& run, const trace::About& about)
+Board logsAtTheEnd(const session::Recording& run, const trace::RunInfo& about)
 {
     TopologyOptions options;
     options.width = 470;

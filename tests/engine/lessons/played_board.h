@@ -26,7 +26,7 @@ public:
         options.now = m_recording.run->now();
     }
 
-    trace::About about;
+    trace::RunInfo about;
     trace::ClusterState state;
     TopologyOptions options;
     bool withTrace = true;

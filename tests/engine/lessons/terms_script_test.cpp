@@ -31,7 +31,7 @@ const Terms paperTerms{
 /// Roles whose names everybody knows.
 const std::set<std::string> plainRoles{"client", "down", "node", "server", "service", "up"};
 
-Terms termsOf(const trace::About& about, const Vocabulary& vocabulary)
+Terms termsOf(const trace::RunInfo& about, const Vocabulary& vocabulary)
 {
     auto terms = paperTerms;
     const auto add = [&](const std::string& name) {

@@ -26,7 +26,7 @@ struct RuledRun : FreeRun
 
     [[nodiscard]] EventId use(std::string_view rule, std::uint64_t index = 0) const
     {
-        return trace->marks().rules().use(rule, index);
+        return trace->marks().rules().nthStepOf(rule, index);
     }
 
     [[nodiscard]] ExplanationContext source() const

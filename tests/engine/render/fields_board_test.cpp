@@ -50,7 +50,7 @@ protected:
         return all;
     }
 
-    trace::About about;
+    trace::RunInfo about;
     trace::ClusterState state;
 };
 

@@ -47,7 +47,7 @@ struct FreeRun
     [[nodiscard]] NodeId leader() const
     {
         std::map<NodeId, trace::LaneChange> newest;
-        for (std::uint64_t i = 0; i < trace->lanes().after(state.event); ++i) {
+        for (std::uint64_t i = 0; i < trace->lanes().firstIndexAfter(state.event); ++i) {
             newest[trace->lanes()[i].node] = trace->lanes()[i];
         }
         trace::LaneChange best;

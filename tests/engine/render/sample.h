@@ -109,9 +109,9 @@ public:
     }
 };
 
-inline trace::About about(std::uint32_t nodes)
+inline trace::RunInfo about(std::uint32_t nodes)
 {
-    trace::About about;
+    trace::RunInfo about;
     about.card.id = "sample";
     about.card.title = "Sample";
     about.card.state = describe::shapeOf<State>();
@@ -132,7 +132,7 @@ public:
     {
     }
 
-    explicit Author(trace::About about)
+    explicit Author(trace::RunInfo about)
         : m_trace(std::make_shared<trace::Trace>(std::move(about)))
         , m_lanes(m_trace->lanes(), describe::shapeOf<State>())
     {
@@ -153,7 +153,7 @@ public:
         event.payload = std::move(payload);
         const EventId id(m_trace->size() + 1);
         m_trace->record(id, event);
-        m_lanes.lived(id, node, kind);
+        m_lanes.recordLifeChange(id, node, kind);
         return id;
     }
 
@@ -164,7 +164,7 @@ public:
 
     void is(EventId step, NodeId node, Role role, std::uint64_t term)
     {
-        m_lanes.stepped(step, node, describe::toValue(role), describe::toValue(term));
+        m_lanes.recordStep(step, node, describe::toValue(role), describe::toValue(term));
     }
 
     [[nodiscard]] std::shared_ptr<trace::Trace> trace() const { return m_trace; }

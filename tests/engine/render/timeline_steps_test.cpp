@@ -66,11 +66,11 @@ protected:
             const auto step = author.put(at + 1ms + i * 10us, NodeId(i), Kind::Deliver,
                                          EventId(timer.value + i - 1), leader, 0, asks);
             if (withReasons && i == 2) {
-                author.trace()->explain(step, {node::Reason::Kind::Refuses, "its log is longer"});
+                author.trace()->recordReason(step, {node::Reason::Kind::Refuses, "its log is longer"});
                 refusal = EventId(step.value + 1);
             }
             if (withReasons && i == 3) {
-                author.trace()->explain(step, {node::Reason::Kind::Ignores, "term 3 is over"});
+                author.trace()->recordReason(step, {node::Reason::Kind::Ignores, "term 3 is over"});
                 ignoring = step;
                 continue;
             }

@@ -49,7 +49,7 @@ struct Answer
 BOOST_DESCRIBE_STRUCT(Answer, (), (outcome))
 using Message = std::variant<Ask, Forward, Answer>;
 
-trace::About about()
+trace::RunInfo about()
 {
     auto about = sample::about(5);
     about.parameters = describe::toValue(Limits{});
@@ -85,9 +85,9 @@ protected:
         return id;
     }
 
-    [[nodiscard]] trace::Flight flight(EventId message, node::PayloadPtr payload) const
+    [[nodiscard]] trace::InFlightMessage flight(EventId message, node::PayloadPtr payload) const
     {
-        trace::Flight flight;
+        trace::InFlightMessage flight;
         flight.message = message;
         flight.from = NodeId(1);
         flight.to = NodeId(2);

@@ -138,7 +138,7 @@ TEST(TopologySize, NamesOfMessagesMoveSmoothly)
     state.links.clear();
     state.flights.clear();
     for (const std::uint32_t to : {1, 2, 3, 5}) {
-        trace::Flight flight;
+        trace::InFlightMessage flight;
         flight.message = EventId(to);
         flight.from = NodeId(4);
         flight.to = NodeId(to);

@@ -97,7 +97,7 @@ protected:
     }
 
     TopologyOptions options{460, 340};
-    trace::About about;
+    trace::RunInfo about;
     trace::ClusterState state;
     TopologyLayout layout;
     Drawing drawing;

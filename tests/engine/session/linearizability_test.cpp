@@ -99,7 +99,7 @@ TEST(Linearizability, FollowsAGrowingRun)
 
 TEST(Linearizability, IsNotApplicableToOtherRequests)
 {
-    auto trace = std::make_shared<trace::Trace>(trace::About{});
+    auto trace = std::make_shared<trace::Trace>(trace::RunInfo{});
     trace->record(EventId(1), {.kind = trace::Kind::Note});
     LinearizabilityChecker desk;
     EXPECT_FALSE(checkedBy(desk, trace, 1)->applies);
@@ -110,7 +110,7 @@ TEST(Linearizability, IsNotApplicableToOtherRequests)
 trace::TracePtr hardRun()
 {
     using Request = std::variant<kv::Put, kv::Get, kv::Cas>;
-    trace::About about;
+    trace::RunInfo about;
     about.card.request = describe::shapeOf<Request>();
     auto trace = std::make_shared<trace::Trace>(std::move(about));
     const auto record = [&](trace::Kind kind, std::uint32_t client, std::uint32_t sequence,

@@ -175,7 +175,7 @@ constexpr auto replacedPrimary = "cluster replication acknowledge=async clients=
                                  "load rate=40/s keys=50\nat 1s cut n1 n2\ncut n1 n3\n"
                                  "at 2s disk n1 replace\nat 4s expect no write lost\n";
 
-std::vector<trace::Loss> lossesIn(const trace::Trace& trace)
+std::vector<trace::WriteLoss> lossesIn(const trace::Trace& trace)
 {
     return trace.losses().upTo(EventId(trace.size()));
 }

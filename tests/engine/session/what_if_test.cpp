@@ -292,7 +292,7 @@ TEST(AlignedRuns, RunsThatCannotGoOnAreComparedOverTheSpanThatBothHave)
 TEST(AlignedRuns, ALateRunIsComparedFromItsStartOrAsAWhole)
 {
     const auto between = [](Duration from, Duration to) {
-        auto trace = std::make_shared<trace::Trace>(trace::About{});
+        auto trace = std::make_shared<trace::Trace>(trace::RunInfo{});
         trace->record(EventId(1), {{}, Instant(from)});
         trace->record(EventId(2), {{}, Instant(to)});
         return RunPrefix::from(Recording{trace, nullptr});

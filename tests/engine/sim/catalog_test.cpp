@@ -80,13 +80,13 @@ struct Driver
         return settings;
     }
 
-    void begin(trace::Sink* sink)
+    void begin(trace::EventSink* sink)
     {
         const Load load{world.clients().ids(), samples(world), 20ms, {}};
         ASSERT_TRUE(frames.apply(world, load, "load", sink));
     }
 
-    void until(Duration time, trace::Sink* sink)
+    void until(Duration time, trace::EventSink* sink)
     {
         while (world.instant() < at(time)) {
             const auto due = world.nextDue();

@@ -103,7 +103,7 @@ TEST(Limits, aBurstMayQueueLongerThanALastingOverload)
 // Pollaczek and Khinchine: the mean wait is ρ / (2 (1 − ρ)) service times.
 TEST(Limits, aSingleQueueAgreesWithMD1)
 {
-    struct Latencies final : trace::Sink
+    struct Latencies final : trace::EventSink
     {
         void record(EventId, trace::Event event) override
         {

@@ -69,7 +69,7 @@ TEST(OpenLoop, OperationsQueueWhenAllClientsAreBusy)
     EXPECT_EQ(fourth.at, at(110ms));
     EXPECT_EQ(fourth.cause, waits.front());
     EXPECT_EQ(run.trace[fourth.cause].at, at(40ms));
-    EXPECT_EQ(run.trace[fourth.cause].detail, trace::waitsInLine);
+    EXPECT_EQ(run.trace[fourth.cause].detail, trace::queuedDetail);
     EXPECT_EQ(run.trace[fourth.cause].tag, fourth.tag);
     std::set<EventId> causes;
     for (const auto id : begun) {

@@ -34,7 +34,7 @@ struct RingDriver
     {
     }
 
-    void begin(trace::Sink* sink)
+    void begin(trace::EventSink* sink)
     {
         Load load;
         load.clients = world.clients().ids();
@@ -46,7 +46,7 @@ struct RingDriver
         ASSERT_TRUE(world.apply(load, "load", sink));
     }
 
-    void until(Duration time, trace::Sink* sink)
+    void until(Duration time, trace::EventSink* sink)
     {
         while (chaos.due() <= at(time)) {
             world.advanceTo(chaos.due(), sink);

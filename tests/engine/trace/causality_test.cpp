@@ -144,7 +144,7 @@ TEST(Causality, VisitsTheClocksOfARange)
         synthetic::makeTrace({.seed = 12, .loss = 0.1, .duplicates = 0.15}, 2 * Causality::stride);
     Causality causality(trace);
     EventId next(Causality::stride - 50);
-    causality.walk(next, EventId(Causality::stride + 400), [&](EventId id, const auto& clock) {
+    causality.forEachClock(next, EventId(Causality::stride + 400), [&](EventId id, const auto& clock) {
         ASSERT_EQ(id, next);
         next.value++;
         Causality other(trace);
@@ -213,7 +213,7 @@ TEST(Causality, GrowsWithTheTraceAndAnswersManyThreads)
     for (auto& asker : askers) {
         asker.join();
     }
-    causality.grow();
+    causality.readEvents();
     EXPECT_GT(causality.lamport(EventId(run.trace->size())), 100U);
 }
 

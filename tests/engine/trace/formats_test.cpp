@@ -18,7 +18,7 @@ namespace {
 
 namespace json = boost::json;
 
-std::string written(std::string_view format, const Excerpt& excerpt)
+std::string written(std::string_view format, const ExportRange& excerpt)
 {
     std::ostringstream out;
     const auto result = findFormat(format)->write(excerpt, out);
@@ -28,7 +28,7 @@ std::string written(std::string_view format, const Excerpt& excerpt)
 
 std::string written(std::string_view format, const Trace& trace)
 {
-    Excerpt excerpt;
+    ExportRange excerpt;
     excerpt.trace = &trace;
     return written(format, excerpt);
 }
@@ -51,7 +51,7 @@ TEST(Formats, WriteTheExampleUnchanged)
     const synthetic::Example example;
     const auto opened = readLightcone(example.file(), "example.lightcone");
     ASSERT_TRUE(opened);
-    Excerpt excerpt;
+    ExportRange excerpt;
     excerpt.trace = opened->trace.get();
     excerpt.states = opened->states.get();
     for (const auto& format : formats()) {
@@ -65,7 +65,7 @@ TEST(Formats, StopWhenCancelledAndWhenTheDiskIsFull)
 {
     const auto trace = synthetic::makeTrace({}, 20000);
     for (const auto& format : formats()) {
-        Excerpt excerpt;
+        ExportRange excerpt;
         excerpt.trace = trace.get();
         int asked = 0;
         excerpt.progress.cancelled = [&] { return ++asked > 1; };
@@ -143,11 +143,11 @@ TEST(JsonFormat, HoldsEveryEvent)
 TEST(JsonFormat, SupportsARangeAndAFilter)
 {
     const auto trace = synthetic::makeTrace({.seed = 3}, 3000);
-    Excerpt excerpt;
+    ExportRange excerpt;
     excerpt.trace = trace.get();
     excerpt.first = EventId(100);
     excerpt.last = EventId(999);
-    excerpt.where = [](EventId, const Event& event) { return event.kind == Kind::Deliver; };
+    excerpt.filter = [](EventId, const Event& event) { return event.kind == Kind::Deliver; };
     const auto document = json::parse(written("json", excerpt));
     std::uint64_t expected = 0;
     forEach(*trace, EventId(100), EventId(999),
@@ -275,11 +275,11 @@ TEST(ShivizFormat, IsParsedByItsDefaultExpressionAndKeepsTheClockRules)
 TEST(ShivizFormat, KeepsTheClockRulesOfAnExcerpt)
 {
     const auto trace = synthetic::makeTrace({.seed = 2, .loss = 0.1}, 9000);
-    Excerpt excerpt;
+    ExportRange excerpt;
     excerpt.trace = trace.get();
     excerpt.first = EventId(3000);
     excerpt.last = EventId(7000);
-    excerpt.where = [](EventId id, const Event& event) {
+    excerpt.filter = [](EventId id, const Event& event) {
         return event.kind == Kind::Send || event.kind == Kind::Deliver || id.value % 3 == 0;
     };
     const auto events = parseShiviz(written("shiviz", excerpt));
@@ -366,11 +366,11 @@ TEST(ChromeFormat, BalancesArrowsAndGoesForwardInTime)
     }
     EXPECT_EQ(processes.size(), 5U + 2U);
 
-    Excerpt excerpt;
+    ExportRange excerpt;
     excerpt.trace = trace.get();
     excerpt.first = EventId(2000);
     excerpt.last = EventId(6000);
-    excerpt.where = [](EventId id, const Event&) { return id.value % 5 != 0; };
+    excerpt.filter = [](EventId id, const Event&) { return id.value % 5 != 0; };
     const auto part = json::parse(written("chrome", excerpt));
     expectSoundChrome(part.at("traceEvents").as_array());
 }
@@ -394,7 +394,7 @@ TEST(ChromeFormat, DrawsEpochAndCommitIndex)
     ASSERT_TRUE(writer.finish(EventId(run.trace->size())));
     const auto opened = readLightcone(out.str(), "run.lightcone");
     ASSERT_TRUE(opened);
-    Excerpt excerpt;
+    ExportRange excerpt;
     excerpt.trace = opened->trace.get();
     excerpt.states = opened->states.get();
     const auto document = json::parse(written("chrome", excerpt));

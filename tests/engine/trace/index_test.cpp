@@ -23,8 +23,8 @@ std::vector<EventId> eventsOf(const Trace& trace, NodeId node)
 TEST(Index, KnowsTheEventsOfEachNodeInOrder)
 {
     const auto trace = synthetic::makeTrace({.seed = 3}, 9000);
-    Index index(trace);
-    index.grow();
+    EventIndex index(trace);
+    index.readEvents();
     EXPECT_EQ(index.size(), trace->size());
     const auto nodes = index.nodes();
     EXPECT_EQ(nodes.size(), 5U + 2U + 1U);
@@ -52,8 +52,8 @@ TEST(Index, KnowsTheEventsOfEachNodeInOrder)
 TEST(Index, ManyPositionsEqualSingleOnes)
 {
     const auto trace = synthetic::makeTrace({.seed = 4}, 9000);
-    Index index(trace);
-    index.grow();
+    EventIndex index(trace);
+    index.readEvents();
     Dice dice(4);
     for (const auto node : index.nodes()) {
         std::vector<EventId> sorted;
@@ -74,8 +74,8 @@ TEST(Index, ManyPositionsEqualSingleOnes)
 TEST(Index, KnowsEffectsAndBothEndsOfMessages)
 {
     const auto trace = synthetic::makeTrace({.seed = 5, .loss = 0.2, .duplicates = 0.2}, 6000);
-    Index index(trace);
-    index.grow();
+    EventIndex index(trace);
+    index.readEvents();
     std::map<EventId, std::vector<EventId>> effects;
     std::map<EventId, EventId> ends;
     unsigned copies = 0;
@@ -110,7 +110,7 @@ TEST(Index, KnowsEffectsAndBothEndsOfMessages)
 TEST(Index, AnswersWhileTheTraceGrows)
 {
     synthetic::Run run({.seed = 2});
-    Index index(run.trace);
+    EventIndex index(run.trace);
     constexpr std::uint64_t goal = 12000;
     std::atomic<int> looking{0};
     const auto look = [&](NodeId node) {
@@ -143,7 +143,7 @@ TEST(Index, AnswersWhileTheTraceGrows)
     }
     for (std::uint64_t size = 50; size <= goal; size += 50) {
         run.until(size);
-        index.grow();
+        index.readEvents();
     }
     for (auto& reader : readers) {
         reader.join();

@@ -30,7 +30,7 @@ constexpr auto facets(describe::Tag<Machine>)
 
 void step(LaneRecorder& recorder, std::uint64_t event, std::uint32_t node, const Machine& machine)
 {
-    recorder.stepped(EventId(event), NodeId(node),
+    recorder.recordStep(EventId(event), NodeId(node),
                      describe::fieldToValue(machine, recorder.roleField()),
                      describe::fieldToValue(machine, recorder.epochField()));
 }
@@ -39,27 +39,27 @@ TEST(Lanes, KeepsOnlyChanges)
 {
     LaneTrack track;
     LaneRecorder recorder(track, describe::shapeOf<Machine>());
-    recorder.lived(EventId(1), NodeId(1), Kind::Start);
+    recorder.recordLifeChange(EventId(1), NodeId(1), Kind::Start);
     step(recorder, 1, 1, {Role::Follower, 0});
     step(recorder, 2, 1, {Role::Follower, 0});
     step(recorder, 5, 1, {Role::Leader, 1});
     step(recorder, 6, 2, {Role::Follower, 1});
     step(recorder, 7, 1, {Role::Leader, 1});
-    recorder.lived(EventId(9), NodeId(1), Kind::Crash);
-    recorder.lived(EventId(10), NodeId(1), Kind::Send);
+    recorder.recordLifeChange(EventId(9), NodeId(1), Kind::Crash);
+    recorder.recordLifeChange(EventId(10), NodeId(1), Kind::Send);
     ASSERT_EQ(track.size(), 4U);
     EXPECT_EQ(track[1].tone, describe::Tone::Strong);
     EXPECT_EQ(track[1].epoch, 1U);
     EXPECT_EQ(track[2].life, Life::Up);
     EXPECT_EQ(track[3].life, Life::Crashed);
     EXPECT_EQ(track[3].epoch, 1U) << "a crashed node keeps the epoch it died in";
-    EXPECT_EQ(track.after(EventId(5)), 2U);
-    EXPECT_EQ(track.after(EventId(0)), 0U);
+    EXPECT_EQ(track.firstIndexAfter(EventId(5)), 2U);
+    EXPECT_EQ(track.firstIndexAfter(EventId(0)), 0U);
 }
 
 TEST(Lanes, ForkKeepsTheSharedPart)
 {
-    Trace trace{About{}};
+    Trace trace{RunInfo{}};
     for (std::uint64_t id = 1; id <= 10; ++id) {
         trace.record(EventId(id), {});
     }
@@ -83,7 +83,7 @@ TEST(Lanes, ManyChangesStayReadable)
     }
     ASSERT_EQ(track.size(), 5000U);
     EXPECT_EQ(track[4999].epoch, 4999U);
-    EXPECT_EQ(track.after(EventId(4096)), 4096U);
+    EXPECT_EQ(track.firstIndexAfter(EventId(4096)), 4096U);
 }
 
 } // namespace

@@ -64,7 +64,7 @@ struct Recording
             states.recordFlight(id, id, flight->second.due, flight->second.held);
         }
         states.recordLinks(id, run.links());
-        states.rules(id, rulesAt(id));
+        states.recordRules(id, rulesAt(id));
     }
 
     std::ostringstream out;
@@ -75,7 +75,7 @@ struct Recording
     Bytes bytes;
 };
 
-Opened openBytes(const Bytes& bytes)
+LoadedTrace openBytes(const Bytes& bytes)
 {
     auto opened = readLightcone(bytes, "run.lightcone");
     EXPECT_TRUE(opened) << opened.error().text();
@@ -108,7 +108,7 @@ TEST(LightconeFile, GivesBackEveryEvent)
 /// A run in which each of many clients has one note. Their numbers are arbitrary.
 Bytes ofClients(std::uint32_t count)
 {
-    Trace trace(About{});
+    Trace trace(RunInfo{});
     for (std::uint32_t i = 0; i < count; ++i) {
         Event event;
         event.kind = Kind::Note;

@@ -10,14 +10,14 @@
 namespace lightcone::trace {
 namespace {
 
-std::vector<std::string> linesOfMarks(const Marks& marks)
+std::vector<std::string> linesOfMarks(const MarkLog& marks)
 {
     std::vector<std::string> lines;
     for (std::uint64_t i = 0; i < marks.size(); ++i) {
         const auto& mark = marks[i];
         lines.push_back(fmt::format("#{} {} {}:{} {} {}:{} {} of", mark.step,
-                                    static_cast<int>(mark.kind), marks.word(mark.subjectName),
-                                    mark.subject, marks.word(mark.what), marks.word(mark.otherName),
+                                    static_cast<int>(mark.kind), marks.nameAt(mark.subjectName),
+                                    mark.subject, marks.nameAt(mark.what), marks.nameAt(mark.otherName),
                                     mark.other, mark.needed));
         for (const auto peer : marks.peersOf(mark)) {
             lines.back() += fmt::format(" {}", peer.value);
@@ -45,7 +45,7 @@ protected:
         return node::Marker(trace.markerOf(EventId(step)));
     }
 
-    Trace m_trace{About{}};
+    Trace m_trace{RunInfo{}};
     std::uint64_t m_hash = 0;
     std::vector<std::string> m_lines{"#1 0 entry:7 votes :0 1 of 2 3",
                                      "#2 9 down:3 probes :500 1 of 3",
@@ -88,7 +88,7 @@ TEST_F(MarkedTrace, RulesKeepTheirValuesInForksAndFiles)
         EXPECT_EQ(rules.count("sends", EventId(1)), 0U);
         EXPECT_EQ(rules.count("sends", EventId(3)), 1U);
         using testing::FieldsAre;
-        EXPECT_THAT(rules.of(EventId(2)).at(0).values,
+        EXPECT_THAT(rules.appliedAt(EventId(2)).at(0).values,
                     testing::ElementsAre(FieldsAre(minimum, false), FieldsAre(3, true),
                                          FieldsAre(300, false)));
     }
@@ -104,7 +104,7 @@ TEST(MarksOfRules, BlocksStandAloneAndAnyDamageIsSafe)
     many.encode(EventId(1 << 17), [&](BytesView block) { last = block; });
     RuleMarks read;
     ASSERT_TRUE(read.decode(last));
-    EXPECT_EQ(read.use("even", 0), EventId((1 << 16) + 2));
+    EXPECT_EQ(read.nthStepOf("even", 0), EventId((1 << 16) + 2));
     EXPECT_FALSE(RuleMarks().decode(last.substr(0, last.size() - 1)));
     for (std::size_t i = 0; i < last.size() * 256; ++i) {
         auto damaged = last;
@@ -124,7 +124,7 @@ TEST_F(MarkedTrace, ALaterBlockCanBeReadAlone)
     }
     Bytes last;
     m_trace.marks().encode(EventId(3), [&](BytesView block) { last = block; });
-    Marks read;
+    MarkLog read;
     ASSERT_TRUE(read.decode(last));
     EXPECT_THAT(linesOfMarks(read), testing::ElementsAre(m_lines[2]));
 }
@@ -135,13 +135,13 @@ TEST_F(MarkedTrace, DamagedBytesGiveOnlyMarksThatCanBeRead)
     m_trace.marks().encode(EventId(3), [&](BytesView block) { whole = block; });
     int accepted = 0;
     for (std::size_t place = 0; place < whole.size(); ++place) {
-        Marks cut;
+        MarkLog cut;
         accepted += cut.decode(BytesView(whole).substr(0, place)) ? 1 : 0;
         EXPECT_THAT(linesOfMarks(cut), testing::ElementsAreArray(m_lines.data(), cut.size()));
         for (const char byte : {'\0', '\x7f', '\xff'}) {
             auto bytes = whole;
             bytes[place] = byte;
-            Marks changed;
+            MarkLog changed;
             changed.decode(bytes);
             EXPECT_THAT(linesOfMarks(changed), testing::Each(testing::ContainsRegex("^#[1-9]")));
         }

@@ -119,7 +119,7 @@ TEST(Patch, ASkipperFindsTheEndAfterEachOne)
     Dice dice(8);
     std::map<std::uint64_t, std::vector<std::string>> lists;
     PatchedBytes bytes;
-    Skipper skipper;
+    ValueSkipper skipper;
     for (int i = 0; i < 600; ++i) {
         auto& list = lists[dice.below(3)];
         const auto place = list.begin() + static_cast<std::ptrdiff_t>(dice.below(list.size() + 1));
@@ -133,7 +133,7 @@ TEST(Patch, ASkipperFindsTheEndAfterEachOne)
         makePatch(bytes, std::vector<describe::Piece>{{encoded + "rest"}}, patch);
         ByteReader reader(patch);
         bytes.apply(reader);
-        skipper.follow(bytes.pieces());
+        skipper.applyPatch(bytes.pieces());
         ASSERT_EQ(skipper.endOf(*describe::shapeOf<decltype(lists)>(), bytes, 0), encoded.size())
             << i;
     }
@@ -203,11 +203,11 @@ TEST(Blocks, UnpackToTheOriginal)
             const auto bytes = makeBlock(BlockKind::Events, EventId(7), 9, raw);
             const auto header = readHeader(bytes);
             ASSERT_TRUE(header);
-            EXPECT_EQ(header->stored, bytes.size() - blockHeaderSize);
-            EXPECT_EQ(header->raw, size);
+            EXPECT_EQ(header->storedSize, bytes.size() - blockHeaderSize);
+            EXPECT_EQ(header->rawSize, size);
             EXPECT_EQ(header->first, EventId(7));
             EXPECT_EQ(header->last(), EventId(15));
-            EXPECT_LE(size, maxExpansion * (header->stored + 1));
+            EXPECT_LE(size, maxExpansion * (header->storedSize + 1));
             EXPECT_EQ(unpack({*header, 0, BytesView(bytes).substr(blockHeaderSize)}), raw);
         }
     }
@@ -219,11 +219,11 @@ TEST(Blocks, WithAWrongSizeAreNotUnpacked)
     auto header = *readHeader(bytes);
     const auto stored = BytesView(bytes).substr(blockHeaderSize);
     EXPECT_TRUE(unpack({header, 0, stored}));
-    header.raw = 1U << 31;
+    header.rawSize = 1U << 31;
     EXPECT_FALSE(unpack({header, 0, stored}));
-    header.raw = 99999;
+    header.rawSize = 99999;
     EXPECT_FALSE(unpack({header, 0, stored}));
-    header.packing = static_cast<Packing>(2);
+    header.packing = static_cast<Compression>(2);
     EXPECT_FALSE(unpack({header, 0, stored}));
 }
 

@@ -18,7 +18,7 @@ namespace {
 /// The run in the README's example: two events of one node.
 std::shared_ptr<Trace> tinyRun()
 {
-    About about;
+    RunInfo about;
     about.card.id = "tiny";
     about.members.push_back({NodeId(1), "n1", "", 0});
     about.seed = 7;

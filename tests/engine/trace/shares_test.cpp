@@ -56,10 +56,10 @@ Spreader spreader(double third, double fourth)
 
 TEST(Shares, AreFoundByTheirFacet)
 {
-    EXPECT_EQ(shareIn(describe::shapeOf<Spreader>()), "parts.part");
-    EXPECT_EQ(shareIn(describe::shapeOf<Worker>()), "");
-    EXPECT_EQ(shareIn(describe::shapeOf<std::uint64_t>()), "");
-    EXPECT_EQ(shareIn(nullptr), "");
+    EXPECT_EQ(shareFieldPath(describe::shapeOf<Spreader>()), "parts.part");
+    EXPECT_EQ(shareFieldPath(describe::shapeOf<Worker>()), "");
+    EXPECT_EQ(shareFieldPath(describe::shapeOf<std::uint64_t>()), "");
+    EXPECT_EQ(shareFieldPath(nullptr), "");
 }
 
 TEST(Shares, AreTheMeanOfTheReportingNodes)

@@ -24,7 +24,7 @@ TEST(LoggedStates, AreThoseOfEachMomentInAnyOrder)
 {
     using Moment =
         std::pair<std::uint64_t, std::map<EventId, Instant>>; // the count, and what is due
-    About about;
+    RunInfo about;
     about.card.state = describe::shapeOf<state_log_sample::State>();
     about.members = {{NodeId(1), "n1", ""}};
     const auto trace = std::make_shared<Trace>(std::move(about));
@@ -45,7 +45,7 @@ TEST(LoggedStates, AreThoseOfEachMomentInAnyOrder)
         Event event{.node = NodeId(1), .kind = id == EventId(1) ? Kind::Start : Kind::Send};
         const Instant due(Duration(static_cast<std::int64_t>(dice.below(1000))));
         if (event.kind == Kind::Start || dice.chance(0.1)) {
-            log->state(id, NodeId(1), Bytes(1, static_cast<char>(count = dice.below(100))));
+            log->recordState(id, NodeId(1), Bytes(1, static_cast<char>(count = dice.below(100))));
         }
         if (!flights.empty() && dice.chance(0.6)) {
             const auto flight =
@@ -55,10 +55,10 @@ TEST(LoggedStates, AreThoseOfEachMomentInAnyOrder)
             if (event.kind == Kind::Deliver) {
                 flights.erase(flight);
             } else {
-                log->flight(id, event.cause, flight->second = due, false);
+                log->recordFlight(id, event.cause, flight->second = due, false);
             }
         } else if (event.kind == Kind::Send) {
-            log->flight(id, id, flights[id] = due, false);
+            log->recordFlight(id, id, flights[id] = due, false);
         }
         trace->record(id, std::move(event));
         moments.emplace_back(count, std::move(flights));

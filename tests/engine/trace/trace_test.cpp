@@ -119,7 +119,7 @@ TEST(Trace, NumbersClientsOfRealNodes)
         EXPECT_TRUE(about.precedes(second, absent));
         EXPECT_TRUE(about.precedes(clientId(1), clientId(9)));
     }
-    Trace other(About{});
+    Trace other(RunInfo{});
     auto event = at(1);
     event.node = second;
     other.record(EventId(1), event);

@@ -37,7 +37,7 @@ TEST(Vault, KeepsPayloadsUnchanged)
 {
     const auto arena = arenaOf();
     const auto made = textOf("n1 leads");
-    const auto kept = arena->keep(made);
+    const auto kept = arena->storePayload(made);
     EXPECT_EQ(kept->describe(), made->describe());
     EXPECT_EQ(kept->name(), made->name());
     EXPECT_EQ(kept->tag(), made->tag());
@@ -47,15 +47,15 @@ TEST(Vault, KeepsPayloadsUnchanged)
     made->encode(bytes);
     kept->encode(again);
     EXPECT_EQ(bytes, again);
-    EXPECT_EQ(arena->keep(made), kept) << "a message's sending and its arrival share it";
-    EXPECT_EQ(arena->keep({}), nullptr);
+    EXPECT_EQ(arena->storePayload(made), kept) << "a message's sending and its arrival share it";
+    EXPECT_EQ(arena->storePayload({}), nullptr);
     arena->close();
 }
 
 TEST(Vault, APayloadOutlivesIt)
 {
     auto arena = arenaOf();
-    auto kept = arena->keep(textOf("still here"));
+    auto kept = arena->storePayload(textOf("still here"));
     const std::weak_ptr<MappedArena> watch = arena;
     arena->close();
     arena.reset();
@@ -69,11 +69,11 @@ TEST(Vault, LargePayloadHasItsOwnSegment)
 {
     const auto arena = arenaOf(4096);
     const std::string large(100'000, 'x');
-    const auto kept = arena->keep(textOf(large));
-    const auto next = arena->keep(textOf("y"));
+    const auto kept = arena->storePayload(textOf(large));
+    const auto next = arena->storePayload(textOf("y"));
     EXPECT_EQ(kept->describe(), textOf(large)->describe());
     EXPECT_EQ(next->describe(), textOf("y")->describe());
-    EXPECT_EQ(arena->inMemory(), 0U);
+    EXPECT_EQ(arena->heapBytes(), 0U);
     arena->close();
 }
 
@@ -86,7 +86,7 @@ TEST(Vault, ATraceInItIsTheSame)
         Trace copy(made->about(), arena);
         copyTo(copy, *made);
         EXPECT_EQ(traceHash(copy), traceHash(*made));
-        EXPECT_EQ(arena->inMemory(), 0U);
+        EXPECT_EQ(arena->heapBytes(), 0U);
         fork = copy.fork(EventId(3 * Trace::chunkSize + 7), "fork");
     }
     EXPECT_EQ(traceHash(*fork), traceHash(*made->fork(EventId(3 * Trace::chunkSize + 7), "fork")))
@@ -99,7 +99,7 @@ TEST(Vault, UsesMemoryWithoutAFile)
     const auto made = synthetic::makeTrace({}, 2 * Trace::chunkSize);
     Trace copy(made->about(), arena);
     copyTo(copy, *made);
-    EXPECT_GT(arena->inMemory(), 2 * Trace::chunkSize * sizeof(Event));
+    EXPECT_GT(arena->heapBytes(), 2 * Trace::chunkSize * sizeof(Event));
     EXPECT_EQ(traceHash(copy), traceHash(*made));
 }
 
@@ -109,7 +109,7 @@ TEST(Vault, NoFileStaysInItsFolder)
     std::filesystem::create_directories(folder);
     const auto arena = MappedArena::open(folder, small);
     static_cast<void>(arena->allocate(100));
-    EXPECT_EQ(arena->inMemory(), 0U);
+    EXPECT_EQ(arena->heapBytes(), 0U);
     EXPECT_TRUE(std::filesystem::is_empty(folder)) << "whatever becomes of this process";
     std::filesystem::remove(folder);
 }

@@ -143,7 +143,7 @@ node::PayloadPtr text(std::string words)
 
 std::shared_ptr<trace::Trace> firstTrace()
 {
-    trace::About about;
+    trace::RunInfo about;
     about.card = card();
     for (std::uint32_t i = 1; i <= 3; ++i) {
         about.members.push_back({NodeId(i), "n" + std::to_string(i), {}, 0, true, false});
@@ -295,7 +295,7 @@ void FakeSession::stateAt(BranchId branch, EventId event,
     for (std::uint64_t id = 1; id <= event.value; ++id) {
         const auto& each = trace[EventId(id)];
         if (each.kind == Kind::Send) {
-            trace::Flight flight;
+            trace::InFlightMessage flight;
             flight.message = EventId(id);
             flight.from = each.node;
             flight.to = each.peer;
@@ -306,7 +306,7 @@ void FakeSession::stateAt(BranchId branch, EventId event,
             state->flights.push_back(flight);
         } else if (each.kind == Kind::Deliver || each.kind == Kind::Drop) {
             std::erase_if(state->flights,
-                          [&](const trace::Flight& f) { return f.message == each.cause; });
+                          [&](const trace::InFlightMessage& f) { return f.message == each.cause; });
         }
     }
     if (event.value >= 4) {

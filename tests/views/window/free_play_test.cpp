@@ -138,7 +138,7 @@ TEST_F(FreePlay, OneClickSaysWhyANodeDidNotWin)
     const auto link = QRegularExpression("href=\"(\\d+)\"").match(text).captured(1);
     emit window().findChild<QLabel*>("reasons")->linkActivated(link);
     const auto step = run().cursor().event();
-    ASSERT_TRUE(run().trace()->reasons().of(step));
+    ASSERT_TRUE(run().trace()->reasons().find(step));
 
     const auto& model = window().findChild<panels::events::Events*>()->model();
     const auto cell = model.index(model.rowOf(step), panels::events::EventModel::Content);

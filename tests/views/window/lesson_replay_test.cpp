@@ -84,7 +84,7 @@ TEST_F(LessonReplay, VotesTravelAgainAsTheyDid)
     readUpTo("raft/an_election.scenario", "Another server says yes.");
     expectOnlyMessagesMove(window().findChild<panels::topology::Topology*>()->drawing());
 
-    const auto timesOf = [](const std::vector<trace::Flight>& flights) {
+    const auto timesOf = [](const std::vector<trace::InFlightMessage>& flights) {
         std::set<std::tuple<EventId, Instant, Instant>> all;
         for (const auto& each : flights) {
             all.emplace(each.message, each.sent, each.due);

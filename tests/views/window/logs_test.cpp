@@ -239,7 +239,7 @@ TEST_F(LogsInTheWindow, AnElectionLeadsToItsLineAndALineToItsEvent)
     EXPECT_THAT(rows.front()->text().toStdString(), HasSubstr("S0 won term 1\n"));
     clickOn(*lines().findChild<QPlainTextEdit*>(), "S2 votes");
     const auto& event = (*run().trace())[run().cursor().event()];
-    EXPECT_EQ(trace::loggedOf(event).value().line, 5U);
+    EXPECT_EQ(trace::logSourceOf(event).value().line, 5U);
     EXPECT_EQ(lines().findChild<QLabel*>("place")->text(), "raft.log, line 5");
     emit rows.front()->chosen();
     EXPECT_THAT(markedLine(), HasSubstr("S0 becomes leader"));

@@ -23,7 +23,7 @@ QString Evidence::guessedCause(const trace::Trace& trace, EventId id)
 
 QString Evidence::sourceLocation(const trace::Trace& trace, EventId id)
 {
-    const auto logged = trace::loggedOf(trace[id]);
+    const auto logged = trace::logSourceOf(trace[id]);
     if (!logged || logged->file.empty()) {
         return {};
     }

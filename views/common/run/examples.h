@@ -15,7 +15,7 @@ struct Examples
     QString count = QStringLiteral("count(up) >= 2"); ///< "count(role == leader and up) == 1"
 
     Examples() = default;
-    explicit Examples(const trace::About& about);
+    explicit Examples(const trace::RunInfo& about);
 };
 
 } // namespace lightcone::common::run

@@ -12,7 +12,7 @@ namespace lightcone::common::run {
 
 QString localTime(const trace::Trace& trace, Instant at)
 {
-    const auto time = trace::timeOfDay(trace::beginningOf(trace), at);
+    const auto time = trace::timeOfDay(trace::startTimeOf(trace), at);
     if (!time) {
         return {};
     }

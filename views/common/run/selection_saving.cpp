@@ -9,7 +9,7 @@ namespace lightcone::common::run {
 namespace {
 
 /// Episodes of one kind can begin at the same instant on different nodes.
-std::string savedNameOf(const explain::episodes::Episode& episode, const trace::About& about)
+std::string savedNameOf(const explain::episodes::Episode& episode, const trace::RunInfo& about)
 {
     return episode.name() + (episode.nodes.empty() ? "" : " " + about.nameOf(episode.nodes[0]));
 }

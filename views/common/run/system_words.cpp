@@ -15,7 +15,7 @@ QString SystemFormatter::cut(bool loses)
                       "closed the connection.");
 }
 
-QString SystemFormatter::cut(const trace::About& about)
+QString SystemFormatter::cut(const trace::RunInfo& about)
 {
     if (!trace::capabilitiesOf(about).proxiesLinks || !modules::load<real::systems::Module>()) {
         return {};

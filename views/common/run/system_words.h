@@ -20,7 +20,7 @@ public:
     static QString cut(bool loses);
 
     /// The same for the system of a run; empty for any other run.
-    static QString cut(const trace::About&);
+    static QString cut(const trace::RunInfo&);
 
     /// How old a node's polled state was at its event; nothing if it is not polled.
     static std::optional<Duration> ageOf(const trace::NodeState&);

@@ -20,7 +20,7 @@ using trace::Kind;
 
 namespace {
 
-QString name(const trace::About& about, NodeId node)
+QString name(const trace::RunInfo& about, NodeId node)
 {
     return node ? q(about.nameOf(node)) : QString();
 }
@@ -107,12 +107,12 @@ QString EventFormatter::kind(Kind kind)
     return {};
 }
 
-QString EventFormatter::protocolText(const trace::About& about, const std::string& text)
+QString EventFormatter::protocolText(const trace::RunInfo& about, const std::string& text)
 {
     return Glossary::text(about.card.id, text);
 }
 
-QString EventFormatter::narration(const trace::About& about, const std::string& text)
+QString EventFormatter::narration(const trace::RunInfo& about, const std::string& text)
 {
     if (!Glossary::of(about.card.id)) {
         return q(text);
@@ -183,7 +183,7 @@ QString EventFormatter::reason(const trace::Event& drop)
     return {};
 }
 
-QString EventFormatter::content(const trace::About& about, const trace::Event& event)
+QString EventFormatter::content(const trace::RunInfo& about, const trace::Event& event)
 {
     if (event.kind == Kind::Timer) {
         return event.tag < about.card.timers.size() ? protocolText(about, about.card.timers[event.tag])

@@ -24,11 +24,11 @@ public:
     static void translate(render::Vocabulary& vocabulary, const std::string& protocol = {});
 
     /// A text or a name of the protocol: a note, an invariant, a reason, a role, a timer.
-    static QString protocolText(const trace::About& about, const std::string& text);
+    static QString protocolText(const trace::RunInfo& about, const std::string& text);
 
     /// The same for the text of a say. That of a found run begins with a sentence for each node
     /// that has come to lead, or whose role has changed.
-    static QString narration(const trace::About& about, const std::string& text);
+    static QString narration(const trace::RunInfo& about, const std::string& text);
 
     /// What the session does, for the status bar.
     static QString status(const session::Snapshot& snapshot);
@@ -39,7 +39,7 @@ public:
     static QString reason(const trace::Event& drop);
 
     /// A short description of an event's payload: "RequestVote 3", "put x=7", or a note's text.
-    static QString content(const trace::About& about, const trace::Event& event);
+    static QString content(const trace::RunInfo& about, const trace::Event& event);
 
     /// What pictures write on a message, with the reason if its receiver refused or ignored it:
     /// "asks for votes · refused: its log is longer". For another step only such a reason.

@@ -55,12 +55,12 @@ Job jobWith(Product product)
     return [product = std::move(product)](const Progress&) { return product; };
 }
 
-Result<Product> beginningOf(const trace::formats::Format& format, trace::formats::Excerpt excerpt)
+Result<Product> beginningOf(const trace::formats::ExportFormat& format, trace::formats::ExportRange excerpt)
 {
     auto id = excerpt.first;
     for (int left = 60; id < excerpt.last && left > 0 && !excerpt.progress.cancelled();
          ++id.value) {
-        left -= !excerpt.where || excerpt.where(id, (*excerpt.trace)[id]) ? 1 : 0;
+        left -= !excerpt.filter || excerpt.filter(id, (*excerpt.trace)[id]) ? 1 : 0;
     }
     const bool goesOn = std::exchange(excerpt.last, id) > id;
     std::ostringstream out;
@@ -78,13 +78,13 @@ Result<Product> exportEvents(const trace::TracePtr& trace, const trace::StateSou
     if (!where) {
         return where.error();
     }
-    trace::formats::Excerpt excerpt{trace.get(), states, choice.first,
+    trace::formats::ExportRange excerpt{trace.get(), states, choice.first,
                                     choice.last, *where, progress};
     if (choice.path.empty()) {
         return beginningOf(format, excerpt);
     }
     Product product;
-    excerpt.tooLong = [&](std::size_t written, std::size_t maximum) {
+    excerpt.onTooLong = [&](std::size_t written, std::size_t maximum) {
         product.warning = Offers::tr("Exported, but the diagram has %1 characters, and %2 draws at "
                                      "most %3 by default. Try a shorter range or a filter.")
                               .arg(common::run::EventFormatter::count(written), choice.format.title,

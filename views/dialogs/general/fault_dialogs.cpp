@@ -50,7 +50,7 @@ QPushButton* acceptButtonOf(const QDialogButtonBox& buttons)
 
 } // namespace
 
-PartitionDialog::PartitionDialog(const trace::About& about, NodeId selected, QWidget* parent)
+PartitionDialog::PartitionDialog(const trace::RunInfo& about, NodeId selected, QWidget* parent)
     : QDialog(parent)
     , m_preview(previewOf(this))
 {
@@ -110,7 +110,7 @@ void PartitionDialog::refresh()
     m_go->setEnabled(!text.empty());
 }
 
-LinkDialog::LinkDialog(const trace::About& about, NodeId from, NodeId to, QWidget* parent)
+LinkDialog::LinkDialog(const trace::RunInfo& about, NodeId from, NodeId to, QWidget* parent)
     : QDialog(parent)
     , m_from(new QComboBox(this))
     , m_to(new QComboBox(this))

@@ -23,7 +23,7 @@ class PartitionDialog final : public QDialog
 
 public:
     /// The selected node starts in the second group.
-    PartitionDialog(const trace::About& about, NodeId selected, QWidget* parent);
+    PartitionDialog(const trace::RunInfo& about, NodeId selected, QWidget* parent);
 
     /// "partition {n1 n2} {n3 n4 n5}"; empty while there is only one group.
     [[nodiscard]] std::string line() const;
@@ -43,7 +43,7 @@ class LinkDialog final : public QDialog
     Q_OBJECT
 
 public:
-    LinkDialog(const trace::About& about, NodeId from, NodeId to, QWidget* parent);
+    LinkDialog(const trace::RunInfo& about, NodeId from, NodeId to, QWidget* parent);
 
     /// Disables the faults that a real link cannot have.
     void offerOnly(const std::function<bool(const std::string& line)>& isPossible);

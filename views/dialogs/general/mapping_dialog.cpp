@@ -405,7 +405,7 @@ void MappingDialog::showPreview()
     forEach(*run->trace, EventId(1), EventId(run->trace->size()),
             [&](EventId id, const trace::Event& event) {
                 arrows += event.kind == trace::Kind::Send ? 1 : 0;
-                const auto logged = shown ? std::nullopt : trace::loggedOf(event);
+                const auto logged = shown ? std::nullopt : trace::logSourceOf(event);
                 shown = logged && std::pair(logged->file, logged->line) == m_lookedAt ? id : shown;
             });
     shown = shown ? shown : EventId(1);

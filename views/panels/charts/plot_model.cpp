@@ -89,7 +89,7 @@ void PlotModel::addDistribution(const Figure& figure, const QString& side)
     m_columns.push_back(std::move(share));
 }
 
-void PlotModel::addShares(const Figure& figure, const trace::About& about, const QString& side)
+void PlotModel::addShares(const Figure& figure, const trace::RunInfo& about, const QString& side)
 {
     Column names{tr("node") + side, CellFormat::Word};
     Column taken{tr("messages and requests") + side};

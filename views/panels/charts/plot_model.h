@@ -44,7 +44,7 @@ private:
     [[nodiscard]] QString unitOf(int column) const;
     void addLines(const Figure& figure, const Measurements& survey, const QString& side);
     void addDistribution(const Figure& figure, const QString& side);
-    void addShares(const Figure& figure, const trace::About& about, const QString& side);
+    void addShares(const Figure& figure, const trace::RunInfo& about, const QString& side);
 
     Scale m_scale = Scale::Count;
     std::vector<Column> m_columns;

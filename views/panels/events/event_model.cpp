@@ -34,7 +34,7 @@ ColorRole colorRoleOf(const trace::Trace& trace, EventId id)
 {
     const auto& event = trace[id];
     const auto voice = travels(event.kind) ? render::voiceOf(trace, id) : node::Voice::Plain;
-    if (voice == node::Voice::Refusal || trace.reasons().of(id)) {
+    if (voice == node::Voice::Refusal || trace.reasons().find(id)) {
         return ColorRole::Bad;
     }
     if ((voice == node::Voice::Routine && event.kind != Kind::Drop)

@@ -35,7 +35,7 @@ constexpr std::size_t maxNextEvents = 6;
 constexpr qsizetype longestCause = 240; ///< in characters; the tooltip has the complete text
 
 /// As the node's card names it.
-QString roleOf(const trace::About& about, const trace::NodeState& node)
+QString roleOf(const trace::RunInfo& about, const trace::NodeState& node)
 {
     render::Vocabulary vocabulary;
     EventFormatter::translate(vocabulary, about.card.id);
@@ -58,7 +58,7 @@ EventId stoppedAt(const trace::Trace& trace, const trace::NodeState& node, Event
     const auto ends =
         !trace::capabilitiesOf(trace.about()).seesCrashes ? trace::Kind::Gap : trace::Kind::Crash;
     const auto kind = node.life == trace::Life::Crashed ? ends : trace::Kind::Pause;
-    for (auto index = lanes.after(now); index > 0 && lanes[index - 1].event > node.lastStep;
+    for (auto index = lanes.firstIndexAfter(now); index > 0 && lanes[index - 1].event > node.lastStep;
          --index) {
         const auto event = lanes[index - 1].event;
         if (lanes[index - 1].node == node.id && trace[event].kind == kind) {

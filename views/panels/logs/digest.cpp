@@ -22,21 +22,21 @@ void digestEvent(Digest& digest, EventId id, const trace::Event& event)
 {
     if (event.kind == trace::Kind::Say) {
         // What a lesson said before it was exported is no election.
-        if (const auto logged = trace::loggedOf(event); logged && logged->inferred) {
+        if (const auto logged = trace::logSourceOf(event); logged && logged->inferred) {
             digest.summaries.push_back(id);
         }
         return;
     }
     if (const auto verdict = analysis::checkers::recordedVerdictOf(event)) {
         const auto culprit =
-            event.cause ? trace::loggedOf((*digest.trace)[event.cause]) : std::nullopt;
+            event.cause ? trace::logSourceOf((*digest.trace)[event.cause]) : std::nullopt;
         if (culprit && verdict->status() >= analysis::checkers::VerdictStatus::Suspect) {
             auto& status = digest.files[culprit->file].culprits[culprit->line];
             status = std::max(status, verdict->status());
         }
         return;
     }
-    const auto logged = trace::loggedOf(event);
+    const auto logged = trace::logSourceOf(event);
     // Both ends of an inferred message are marked. The one that a line says has its text.
     if (!logged || (logged->inferred && logged->text.empty()) || logged->line == 0) {
         return;
@@ -96,7 +96,7 @@ bool Digester::work(const Order& order)
     auto digest = std::make_shared<Digest>();
     digest->trace = order.trace;
     digest->inputs = order.inputs;
-    digest->report = trace::reportOf(*order.trace).value_or(trace::ImportReport{});
+    digest->report = trace::importReportOf(*order.trace).value_or(trace::ImportReport{});
     for (EventId id(1); id.value <= order.trace->size(); ++id.value) {
         if (id.value % 4096 == 0 && m_worker.isStale()) {
             return false;

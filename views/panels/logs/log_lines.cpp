@@ -61,7 +61,7 @@ std::map<std::uint64_t, QString> surroundingsOf(const trace::Trace& trace, const
          ++each) {
         lines.emplace(
             each->first,
-            oneShownLine(trace::loggedOf(trace[each->second]).value_or(trace::Logged{}).text));
+            oneShownLine(trace::logSourceOf(trace[each->second]).value_or(trace::Logged{}).text));
     }
     for (auto each = file.unread.lower_bound(first);
          each != file.unread.end() && each->first <= last; ++each) {
@@ -76,7 +76,7 @@ EventId eventWithLine(const trace::Trace& trace, EventId id)
 {
     for (int hop = 0; id && hop < 20;
          ++hop, id = trace[id].cause ? trace[id].cause : EventId(id.value - 1)) {
-        if (const auto logged = trace::loggedOf(trace[id]); logged && logged->line > 0) {
+        if (const auto logged = trace::logSourceOf(trace[id]); logged && logged->line > 0) {
             return id;
         }
     }
@@ -187,7 +187,7 @@ void LogLines::follow()
     const auto& trace = *digest->trace;
     const auto near = eventWithLine(trace, event);
     const auto reported = near ? near : digest->firstLine;
-    const auto logged = reported ? trace::loggedOf(trace[reported]) : std::nullopt;
+    const auto logged = reported ? trace::logSourceOf(trace[reported]) : std::nullopt;
     if (!logged) {
         m_location->setText(tr("This event has no log line."));
         m_text->setExtraSelections({});

@@ -27,11 +27,11 @@ void Legend::dress()
     arrange();
 }
 
-void Legend::explain(const trace::About& about, double scale,
+void Legend::explain(const trace::RunInfo& about, double scale,
                      std::shared_ptr<const render::Staging> staging)
 {
     m_staging = std::move(staging);
-    m_about = std::make_unique<trace::About>(about);
+    m_about = std::make_unique<trace::RunInfo>(about);
     m_scale = std::clamp(scale, 0.5, 4.0);
     arrange();
 }

@@ -21,7 +21,7 @@ public:
 
     /// Explains the marks of that run's protocol. `scale` enlarges samples and type. What a
     /// lesson's staging hides is left out.
-    void explain(const trace::About& about, double scale = 1,
+    void explain(const trace::RunInfo& about, double scale = 1,
                  std::shared_ptr<const render::Staging> staging = {});
 
     [[nodiscard]] const render::Drawing& drawing() const { return m_drawing; }
@@ -45,7 +45,7 @@ private:
     const common::theme::Theme& m_theme;
     std::unique_ptr<common::theme::Painter> m_painter;
     std::unique_ptr<common::theme::FontMeasure> m_measure;
-    std::unique_ptr<trace::About> m_about;
+    std::unique_ptr<trace::RunInfo> m_about;
     std::shared_ptr<const render::Staging> m_staging;
     std::vector<render::LegendEntry> m_entries;
     render::Drawing m_drawing;

@@ -53,7 +53,7 @@ session::StatePtr withSelectedFlights(const session::StatePtr& state,
         return state;
     }
     auto own = std::make_shared<trace::ClusterState>(*state);
-    std::erase_if(own->flights, [&](const trace::Flight& flight) {
+    std::erase_if(own->flights, [&](const trace::InFlightMessage& flight) {
         return !selection.request()->shown.hasEvent(flight.message);
     });
     return own;

@@ -77,7 +77,7 @@ Result<std::array<RunPrefix, 2>> runsWithMistake(const std::string& text, const 
     return runs;
 }
 
-QString sentenceOfMistake(const trace::About& about, const QString& mistake)
+QString sentenceOfMistake(const trace::RunInfo& about, const QString& mistake)
 {
     const auto& cards = about.card.mistakes;
     const auto card = std::ranges::find(cards, mistake.toStdString(), &node::MistakeCard::name);

@@ -13,13 +13,13 @@ namespace lightcone::analysis::checkers {
 
 namespace {
 
-const describe::Value* parameterNamed(const trace::About& about, std::string_view name)
+const describe::Value* parameterNamed(const trace::RunInfo& about, std::string_view name)
 {
     return about.parameters.exists() ? about.parameters.find(name) : nullptr;
 }
 
 /// The value of "r+w".
-double sumOfParameters(const trace::About& about, const std::string& sum)
+double sumOfParameters(const trace::RunInfo& about, const std::string& sum)
 {
     std::vector<std::string> names;
     boost::iter_split(names, sum, boost::first_finder("+"));
@@ -34,7 +34,7 @@ double sumOfParameters(const trace::About& about, const std::string& sum)
     return total;
 }
 
-bool meetsTerm(const trace::About& about, const std::string& term)
+bool meetsTerm(const trace::RunInfo& about, const std::string& term)
 {
     const auto sign = term.find_first_of("=>");
     if (sign == std::string::npos || sign == 0) {
@@ -57,7 +57,7 @@ bool meetsTerm(const trace::About& about, const std::string& term)
 }
 
 /// Whether the parameters meet a condition such as "strategy=chain|quorum and lease!=0 and r+w>n".
-bool meetsCondition(const trace::About& about, const std::string& condition)
+bool meetsCondition(const trace::RunInfo& about, const std::string& condition)
 {
     std::vector<std::string> terms;
     boost::iter_split(terms, condition, boost::first_finder(" and "));
@@ -66,7 +66,7 @@ bool meetsCondition(const trace::About& about, const std::string& condition)
 
 } // namespace
 
-void InvariantCoverage::reset(const trace::About& about)
+void InvariantCoverage::reset(const trace::RunInfo& about)
 {
     const auto& card = about.card;
     for (const auto& invariant : card.invariants) {

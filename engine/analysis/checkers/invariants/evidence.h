@@ -30,7 +30,7 @@ private:
         std::vector<std::string> events{}; ///< empty: every step tests it
     };
 
-    void reset(const trace::About&);
+    void reset(const trace::RunInfo&);
     [[nodiscard]] std::uint64_t countOf(const std::string& name) const;
 
     const trace::Trace* m_trace = nullptr; ///< only to compare

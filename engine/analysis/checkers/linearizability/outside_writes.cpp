@@ -41,7 +41,7 @@ bool isInParameters(const describe::Value& parameters, std::string_view value)
 /// For each key, the first answer with a value that no known client wrote. The history begins with
 /// a write for each such value.
 std::map<std::string, std::size_t> answersWithoutWriter(const History& history,
-                                                        const trace::About& about)
+                                                        const trace::RunInfo& about)
 {
     const auto& operations = history.operations();
     std::set<std::pair<SmallText, SmallText>> values;
@@ -102,10 +102,10 @@ struct OtherWriters
 void weighMissingSteps(LinearizabilityResult& result, const History& history, const trace::Trace& trace,
                        EventId last)
 {
-    trace::Coverage coverage(trace.about());
+    trace::StepCoverage coverage(trace.about());
     EventId complete{};
     trace::forEach(trace, EventId(1), last, [&](EventId id, const trace::Event& event) {
-        coverage.see(id, event);
+        coverage.observe(id, event);
         complete = coverage.isCompleteSince(EventId(1)) ? id : complete;
     });
     result.status = VerdictStatus::NotChecked;

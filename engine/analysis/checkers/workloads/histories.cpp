@@ -147,7 +147,7 @@ bool isSoundRequest(std::string_view workload, const json::object& body)
 }
 
 /// The models all of whose rules the run had.
-Isolation isolationOfRun(const trace::About& about)
+Isolation isolationOfRun(const trace::RunInfo& about)
 {
     const auto had = [&](const node::InvariantCard& rule) {
         return std::ranges::any_of(about.card.invariants, [&](const node::InvariantCard& card) {
@@ -279,7 +279,7 @@ CheckedHistory modelsAfterSearch(std::string_view text, VerdictStatus found)
     return models;
 }
 
-bool hasWorkload(const trace::About& about)
+bool hasWorkload(const trace::RunInfo& about)
 {
     return trace::capabilitiesOf(about).hasWorkload && findWorkloadDefinition(about.card.id);
 }

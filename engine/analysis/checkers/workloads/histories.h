@@ -68,7 +68,7 @@ bool hasRegisterTransactions(std::string_view text);
 CheckedHistory modelsAfterSearch(std::string_view text, VerdictStatus found);
 
 /// Whether the run is one of hosted programs.
-bool hasWorkload(const trace::About&);
+bool hasWorkload(const trace::RunInfo&);
 
 /// Judges the requests and answers of such a run again.
 Result<CheckedHistory> checkWorkloadRun(const trace::Trace&, const HistoryOptions& = {});

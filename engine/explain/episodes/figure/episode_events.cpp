@@ -271,7 +271,7 @@ private:
         for (const auto id : diagram.events) {
             shown.insert({m_trace[id].node, m_trace[id].peer});
         }
-        for (auto i = changes.after(diagram.events.front());
+        for (auto i = changes.firstIndexAfter(diagram.events.front());
              i < changes.size() && changes[i].event < witness.request.first; ++i) {
             if (const auto& event = m_trace[changes[i].event];
                 event.kind <= EventKind::Resume && shown.contains(event.node)) {

@@ -7,7 +7,7 @@
 
 namespace lightcone::explain::episodes {
 
-FigureProvenance provenanceOf(const trace::About& about, const std::string& scenario,
+FigureProvenance provenanceOf(const trace::RunInfo& about, const std::string& scenario,
                   const std::string& version, const render::Vocabulary& vocabulary)
 {
     const auto parsed = scenario::parser::parseScenario(scenario);

@@ -23,7 +23,7 @@ struct RequestSelector
 };
 
 /// The request that shows an episode's cost best; nothing if no request has suffered.
-std::optional<RequestSelector> exampleRequestOf(const Episode&, const trace::About&);
+std::optional<RequestSelector> exampleRequestOf(const Episode&, const trace::RunInfo&);
 
 /// How one request ended, where its time went, and why.
 struct RequestExplanation

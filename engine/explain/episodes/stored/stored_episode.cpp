@@ -33,7 +33,7 @@ Episode episodeOfLines(LoggedEpisode logged)
 
 } // namespace
 
-node::PayloadPtr payloadOf(const LoggedEpisode& logged, const trace::About& about,
+node::PayloadPtr payloadOf(const LoggedEpisode& logged, const trace::RunInfo& about,
                            const trace::Logged& line)
 {
     static const auto shape = [] {

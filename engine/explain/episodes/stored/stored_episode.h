@@ -7,7 +7,7 @@
 namespace lightcone::explain::episodes {
 
 /// The payload of a Say event that holds the episode, and its words in English.
-node::PayloadPtr payloadOf(const LoggedEpisode&, const trace::About&, const trace::Logged&);
+node::PayloadPtr payloadOf(const LoggedEpisode&, const trace::RunInfo&, const trace::Logged&);
 
 /// The episode that such an event holds.
 std::optional<Episode> storedEpisodeOf(const trace::Trace&, EventId);

@@ -68,7 +68,7 @@ std::vector<Episode> effectsOf(const Episode& episode)
 
 } // namespace
 
-EpisodeText formatEpisode(const Episode& episode, const trace::About& about, const render::Vocabulary& vocabulary)
+EpisodeText formatEpisode(const Episode& episode, const trace::RunInfo& about, const render::Vocabulary& vocabulary)
 {
     auto formatter = EpisodeFormatter(episode, about, vocabulary).formatWithCauses();
     std::string cause; // of the gravest cost that has one

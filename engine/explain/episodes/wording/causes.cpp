@@ -213,7 +213,7 @@ std::string EpisodeFormatter::timeByNodeText() const
                {{"list", joinAsList(shares)}});
 }
 
-std::string causeText(const analysis::requests::CauseChain& cause, const trace::About& about,
+std::string causeText(const analysis::requests::CauseChain& cause, const trace::RunInfo& about,
                       const render::Vocabulary& vocabulary)
 {
     const Episode none;

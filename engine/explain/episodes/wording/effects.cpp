@@ -261,19 +261,19 @@ EpisodeText EpisodeFormatter::formatProtocolEpisode() const
     if (row == nullptr) {
         return {m_vocabulary.displayName(episode.name())};
     }
-    const auto tone = meaningOf(*row, "tone");
-    const auto many = meaningOf(*row, "many");
+    const auto tone = fieldPathOf(*row, "tone");
+    const auto many = fieldPathOf(*row, "many");
     const bool isMany = episode.count > 1 && !many.empty();
-    EpisodeText text{formatPattern(isMany ? many : meaningOf(*row, "title")),
+    EpisodeText text{formatPattern(isMany ? many : fieldPathOf(*row, "title")),
                     {},
                     episode.kind == EpisodeKind::Recovery || tone == "good"   ? Tone::Good
                         : episode.kind == EpisodeKind::Fault || tone == "bad" ? Tone::Bad
                                                                        : Tone::Busy};
-    if (const auto line = formatPattern(meaningOf(*row, "reason")); !line.empty()) {
+    if (const auto line = formatPattern(fieldPathOf(*row, "reason")); !line.empty()) {
         text.lines.push_back(asSentence(
             formatPattern(isMany ? "The first reason: {text}" : "The reason: {text}", {{"text", line}})));
     }
-    if (!episode.keys.empty() && !meaningOf(*row, "locks").empty()) {
+    if (!episode.keys.empty() && !fieldPathOf(*row, "locks").empty()) {
         text.lines.push_back(
             formatPattern("Meanwhile, {keys} stayed locked.", {{"keys", joinAsList(episode.keys)}}));
     }
@@ -286,7 +286,7 @@ std::string EpisodeFormatter::overviewLabel() const
         return formatPattern(m_episode.amount > 0 ? "behind by {amount}" : "lags behind");
     }
     const auto* row = findEpisodeCard(m_about, m_episode.label);
-    auto words = row != nullptr ? formatPattern(meaningOf(*row, "band")) : "";
+    auto words = row != nullptr ? formatPattern(fieldPathOf(*row, "band")) : "";
     return words.empty() || m_episode.keys.empty()
         ? words
         : formatPattern("{what}, locks {keys}", {{"what", words}, {"keys", joinAsList(m_episode.keys)}});

@@ -13,7 +13,7 @@ class EpisodeFormatter
 public:
     using Placeholders = std::vector<std::pair<std::string, std::string>>;
 
-    EpisodeFormatter(const Episode&, const trace::About&, const render::Vocabulary&);
+    EpisodeFormatter(const Episode&, const trace::RunInfo&, const render::Vocabulary&);
 
     /// Without its consequences and its causes.
     [[nodiscard]] EpisodeText formatWithoutCauses(bool isNested) const;
@@ -93,11 +93,11 @@ private:
     [[nodiscard]] bool hasDuration() const;
 
     const Episode& m_episode;
-    const trace::About& m_about;
+    const trace::RunInfo& m_about;
     const render::Vocabulary& m_vocabulary;
 };
 
 /// What can be said of the clients of real nodes; nullptr if the usual words are true.
-const char* patternOfUnwatchedClients(const ClusterStatus&, const trace::About&);
+const char* patternOfUnwatchedClients(const ClusterStatus&, const trace::RunInfo&);
 
 } // namespace lightcone::explain::episodes

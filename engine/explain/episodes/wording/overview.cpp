@@ -8,7 +8,7 @@
 
 namespace lightcone::explain::episodes {
 
-void showInOverview(const EpisodeLog& episodeLog, const trace::About& about, render::OverviewOptions& options)
+void showInOverview(const EpisodeLog& episodeLog, const trace::RunInfo& about, render::OverviewOptions& options)
 {
     const auto add = [&](std::vector<render::LabelledSpan>& spans, const Episode& episode) {
         auto text = EpisodeFormatter(episode, about, options.vocabulary).overviewLabel();

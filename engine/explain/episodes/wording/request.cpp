@@ -409,7 +409,7 @@ private:
     const RequestExplanation& m_explanation;
     const analysis::requests::Request& m_request;
     const trace::Trace& m_trace;
-    const trace::About& m_about;
+    const trace::RunInfo& m_about;
     const render::Vocabulary& m_vocabulary;
     Episode m_none;
     EpisodeFormatter m_formatter;

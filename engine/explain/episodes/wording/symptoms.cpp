@@ -107,7 +107,7 @@ std::vector<std::string> EpisodeFormatter::activeSymptomLines(const ClusterStatu
     return lines;
 }
 
-const char* patternOfUnwatchedClients(const ClusterStatus& present, const trace::About& about)
+const char* patternOfUnwatchedClients(const ClusterStatus& present, const trace::RunInfo& about)
 {
     using Service = ClusterStatus::Availability;
     if (trace::capabilitiesOf(about).seesStart) {

@@ -23,7 +23,7 @@ std::string shortened(std::string_view text)
 
 } // namespace
 
-EpisodeFormatter::EpisodeFormatter(const Episode& episode, const trace::About& about, const render::Vocabulary& vocabulary)
+EpisodeFormatter::EpisodeFormatter(const Episode& episode, const trace::RunInfo& about, const render::Vocabulary& vocabulary)
     : m_episode(episode)
     , m_about(about)
     , m_vocabulary(vocabulary)
@@ -243,7 +243,7 @@ std::vector<std::string> EpisodeFormatter::nestedLines(const Episode& parent) co
     return lines;
 }
 
-std::vector<std::string> formatClusterStatus(const EpisodeLog& episodeLog, const trace::About& about,
+std::vector<std::string> formatClusterStatus(const EpisodeLog& episodeLog, const trace::RunInfo& about,
                                    const render::Vocabulary& vocabulary)
 {
     using Service = ClusterStatus::Availability;
@@ -301,7 +301,7 @@ std::vector<std::string> formatClusterStatus(const EpisodeLog& episodeLog, const
     for (const auto& episode : present.stuck) {
         if (const auto* row = findEpisodeCard(about, episode.label)) {
             lines.push_back(
-                narrator.asSentence(EpisodeFormatter(episode, about, vocabulary).formatPattern(meaningOf(*row, "now"))));
+                narrator.asSentence(EpisodeFormatter(episode, about, vocabulary).formatPattern(fieldPathOf(*row, "now"))));
         }
     }
     for (const auto& episode : episodeLog.episodes) {
@@ -312,7 +312,7 @@ std::vector<std::string> formatClusterStatus(const EpisodeLog& episodeLog, const
     return lines;
 }
 
-std::string durationText(Duration duration, const trace::About& about, const render::Vocabulary& vocabulary)
+std::string durationText(Duration duration, const trace::RunInfo& about, const render::Vocabulary& vocabulary)
 {
     const auto source = trace::capabilitiesOf(about);
     Episode scale;
@@ -320,7 +320,7 @@ std::string durationText(Duration duration, const trace::About& about, const ren
     return source.seesTimes ? EpisodeFormatter(scale, about, vocabulary).formatDuration(duration) : "";
 }
 
-std::string instantText(Instant at, const trace::About& about)
+std::string instantText(Instant at, const trace::RunInfo& about)
 {
     if (!trace::capabilitiesOf(about).seesTimes) {
         return {};

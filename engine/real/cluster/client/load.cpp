@@ -386,7 +386,7 @@ private:
     /// From the oldest open operation to the newest one; nothing for those that have ended.
     std::deque<std::optional<Instant>> m_intendedStarts;
     analysis::requests::OutageDetector m_availability{{}, {}};
-    trace::About m_about; ///< only its card
+    trace::RunInfo m_about; ///< only its card
     std::uint64_t m_timedOutBefore = 0;
     std::uint32_t m_turn = 0;
     bool m_stopping = false;

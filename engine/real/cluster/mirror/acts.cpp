@@ -26,7 +26,7 @@ struct ClusterMirror::ActConsequences
 {
     ClusterMirror& world;
     EventId act;
-    trace::Sink* sink;
+    trace::EventSink* sink;
 
     template <class T>
     void recordEvent(Kind kind, const T& payload, NodeId node, NodeId peer, std::uint8_t detail) const
@@ -71,7 +71,7 @@ struct ClusterMirror::ActConsequences
     }
 };
 
-EventId ClusterMirror::recordAct(const std::string& line, bool isOwn, trace::Sink* sink)
+EventId ClusterMirror::recordAct(const std::string& line, bool isOwn, trace::EventSink* sink)
 {
     return record(sink, [&] {
         Event event{{}, m_now, {}, {}, Kind::Act};
@@ -81,7 +81,7 @@ EventId ClusterMirror::recordAct(const std::string& line, bool isOwn, trace::Sin
     });
 }
 
-EventId ClusterMirror::findOrRecordAct(const std::string& line, NodeId reporter, trace::Sink* sink)
+EventId ClusterMirror::findOrRecordAct(const std::string& line, NodeId reporter, trace::EventSink* sink)
 {
     bool isOwn = !reporter;
     if (auto* member = find(reporter)) {
@@ -105,7 +105,7 @@ EventId ClusterMirror::findOrRecordAct(const std::string& line, NodeId reporter,
     return act;
 }
 
-void ClusterMirror::recordActConsequences(const std::string& line, EventId act, trace::Sink* sink)
+void ClusterMirror::recordActConsequences(const std::string& line, EventId act, trace::EventSink* sink)
 {
     const auto planned = readAct(*m_plan, line);
     if (!planned) {
@@ -122,7 +122,7 @@ void ClusterMirror::recordActConsequences(const std::string& line, EventId act, 
     }
 }
 
-void ClusterMirror::applyInput(const UserActed& acted, trace::Sink* sink)
+void ClusterMirror::applyInput(const UserActed& acted, trace::EventSink* sink)
 {
     if (acted.request && acted.node) {
         if (const auto open = m_operations.find(acted.request); open != m_operations.end()) {
@@ -142,7 +142,7 @@ void ClusterMirror::applyInput(const UserActed& acted, trace::Sink* sink)
     }
 }
 
-void ClusterMirror::applyInput(const RequestTimedOut& gaveUp, trace::Sink* sink)
+void ClusterMirror::applyInput(const RequestTimedOut& gaveUp, trace::EventSink* sink)
 {
     const auto operation = m_operations.find(gaveUp.request);
     if (operation == m_operations.end()) {

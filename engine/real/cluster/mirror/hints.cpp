@@ -32,7 +32,7 @@ std::optional<NodeHint> NodeHint::fromInput(const Input& input)
     return std::nullopt;
 }
 
-void ClusterMirror::applyInput(Member& member, const NodeHint& hint, trace::Sink* sink)
+void ClusterMirror::applyInput(Member& member, const NodeHint& hint, trace::EventSink* sink)
 {
     switch (hint.kind) {
     case NodeHint::Kind::Settings:

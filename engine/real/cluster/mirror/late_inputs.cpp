@@ -78,7 +78,7 @@ void InputMerge::setSilent(NodeId node, bool isSilent, Duration now)
     if (isSilent) {
         // The nodes behind one tunnel fall silent together.
         m_awaitsUpdateUntil = std::max(m_awaitsUpdateUntil, now + m_settings.lastMessages);
-        markUnreachable(*log, std::string(trace::sendsNothing), now);
+        markUnreachable(*log, std::string(trace::silenceReason), now);
     } else {
         expectReturn(*log, now);
     }
@@ -117,7 +117,7 @@ void InputMerge::resume(NodeLog& log, const cluster::HybridTime& time,
         && Duration(entryTime.corrected() - log.reached.corrected()) >= trace::silentAfter;
     if (!std::exchange(log.resumes, false)) {
         if (log.fillsUntil && mayHaveStopped) {
-            const std::string why(trace::sendsNothing);
+            const std::string why(trace::silenceReason);
             appendObserverInput(log, now, ReachabilityChanged{false, why});
             for (const auto& text : {why, std::string(trace::heardLatePrefix) + why}) {
                 log.items.push_back(
@@ -138,7 +138,7 @@ void InputMerge::resume(NodeLog& log, const cluster::HybridTime& time,
             *first = {time, now, !log.live, std::move(first->what), entryTime};
         }
         if (why) {
-            const ReachabilityChanged heard{true, why == trace::sendsNothing ? *why : ""};
+            const ReachabilityChanged heard{true, why == trace::silenceReason ? *why : ""};
             log.items.insert(first, {time, now, !log.live, heard, entryTime});
         }
     }
@@ -151,7 +151,7 @@ void InputMerge::finishBackfill(NodeLog& log, Duration now)
         && (instantReached(log) >= m_clock.now(*log.fillsUntil)
             || log.heardUntil() > *log.fillsUntil + m_settings.hold)) {
         log.fillsUntil.reset();
-        appendObserverInput(log, now, ReachabilityChanged{true, std::string(trace::sendsNothing)});
+        appendObserverInput(log, now, ReachabilityChanged{true, std::string(trace::silenceReason)});
     }
 }
 
@@ -304,7 +304,7 @@ bool InputMerge::assignEndTime(NodeLog& log, const ClusterMirror& world, Duratio
     auto absence = *end;
     absence.what = beginsAbsence(log.items.front().what)
         ? log.items.front().what
-        : ReachabilityChanged{false, std::string(trace::sendsNothing)};
+        : ReachabilityChanged{false, std::string(trace::silenceReason)};
     const auto recordEnds = instantOf(log, log.items.front());
     absence.at = recordEnds;
     auto latest = end->latest.value_or(m_clock.now(end->came));

@@ -19,7 +19,7 @@ void LossRecorder::update(const ClusterMirror& world, trace::Trace& trace)
     });
     findAnswers(losses, world, trace);
     const auto wasDone = [&](RequestId request) { return m_wasDone.at(world.displayedRequestId(request)); };
-    std::vector<trace::Loss> acknowledged;
+    std::vector<trace::WriteLoss> acknowledged;
     for (const auto& loss : losses) {
         session::addIfAcknowledged(loss, wasDone, acknowledged);
     }

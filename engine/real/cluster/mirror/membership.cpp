@@ -31,7 +31,7 @@ bool ClusterMirror::isRemoved(NodeId id) const
     return member != nullptr && member->isRemoved;
 }
 
-void ClusterMirror::remove(Member& member, trace::Sink* sink)
+void ClusterMirror::remove(Member& member, trace::EventSink* sink)
 {
     if (visibilityOf(member) == Visibility::NotSeen) {
         restartInvariants();

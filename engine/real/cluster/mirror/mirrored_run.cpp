@@ -78,15 +78,15 @@ void markLanes(trace::LaneRecorder& lanes, const trace::Trace& trace, const Clus
 {
     for (auto number = before.value + 1; number <= world.last().value; ++number) {
         const auto& event = trace[EventId(number)];
-        lanes.lived(EventId(number), event.node, event.kind);
+        lanes.recordLifeChange(EventId(number), event.node, event.kind);
         if (trace::isRemoval(trace.about(), event)) {
-            lanes.removed(EventId(number), event.node);
+            lanes.recordRemoval(EventId(number), event.node);
         }
         const bool joined = std::holds_alternative<NodeJoined>(input.what)
             || (std::holds_alternative<PartBegan>(input.what) && event.kind == Kind::Note);
         const auto* node = joined || trace::isStep(event) ? world.nodeOf(event.node) : nullptr;
         if (node != nullptr) {
-            lanes.stepped(EventId(number), event.node, node->field(lanes.roleField()),
+            lanes.recordStep(EventId(number), event.node, node->field(lanes.roleField()),
                           node->field(lanes.epochField()));
         }
     }
@@ -97,7 +97,7 @@ void tellMember(trace::StateRecorder& recorder, const ClusterMirror& world, Node
     const auto sights = world.sights();
     const auto sight = std::ranges::find(sights, node, &node::Sight::id);
     if (sight != sights.end() && sight->node != nullptr) {
-        recorder.machine(event, world.conditionOf(node), world.plan().about.card.state,
+        recorder.recordMachine(event, world.conditionOf(node), world.plan().about.card.state,
                          sight->node->object());
     } else {
         recorder.recordNode(event, world.conditionOf(node), nullptr, {});
@@ -127,7 +127,7 @@ void tellChanges(trace::StateRecorder& recorder, const trace::Trace& trace, cons
     if (network) {
         const auto state = world.state(ClusterMirror::Detail::None);
         recorder.recordLinks(next, state.links);
-        recorder.rules(next, state.rules);
+        recorder.recordRules(next, state.rules);
     }
 }
 
@@ -162,7 +162,7 @@ trace::ClusterState MirroredView::stateOf(EventId event, const ClusterMirror& wo
     state.now = event ? (*trace)[event].at : Instant{};
     // Messages that the rest of the step sends have not left yet.
     std::erase_if(state.flights, [&](const auto& each) { return each.message > event; });
-    std::map<EventId, trace::Flight*> waiting;
+    std::map<EventId, trace::InFlightMessage*> waiting;
     for (auto& flight : state.flights) {
         waiting.emplace(flight.message, &flight);
     }
@@ -315,7 +315,7 @@ void Transcript::applyInput(const Input& input, trace::StateRecorder& states, co
 {
     const auto before = m_world.last();
     if (!before) {
-        states.cluster(m_world.state());
+        states.recordCluster(m_world.state());
     }
     m_world.applyInput(input, &m_trace, lender);
     markLanes(m_lanes, m_trace, m_world, input, before);
@@ -371,7 +371,7 @@ void MirroredStates::visitWorlds(std::span<const EventId> events,
     }
 }
 
-void MirroredStates::tell(EventId first, EventId last, trace::StateRecorder& recorder) const
+void MirroredStates::replayChanges(EventId first, EventId last, trace::StateRecorder& recorder) const
 {
     last = std::min(last, EventId(m_view.events));
     const auto before = std::min(EventId(first.value - 1), last);
@@ -382,7 +382,7 @@ void MirroredStates::tell(EventId first, EventId last, trace::StateRecorder& rec
     }
     auto rest = m_view.stateOf(before, world, ClusterMirror::Detail::None);
     std::erase_if(rest.nodes, [](const auto& each) { return !isClient(each.id); });
-    recorder.cluster(rest);
+    recorder.recordCluster(rest);
     m_view.log->forEach(frame->inputs, [&](const Input& input) {
         const EventId next(world.last().value + 1);
         ++frame->inputs;

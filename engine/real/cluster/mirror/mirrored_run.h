@@ -144,7 +144,7 @@ public:
     void
     visitFields(std::span<const EventId>,
                 const std::function<bool(EventId, const trace::MemberFields&)>& see) const override;
-    void tell(EventId first, EventId last, trace::StateRecorder&) const override;
+    void replayChanges(EventId first, EventId last, trace::StateRecorder&) const override;
 
 private:
     void visitWorlds(std::span<const EventId>,

@@ -92,7 +92,7 @@ std::optional<Input> ClusterMirror::withoutStates(const Input& input) const
     return Input{.at = input.at, .what = std::move(light), .began = input.began};
 }
 
-void ClusterMirror::applyInput(const Input& input, trace::Sink* sink, const ClusterMirror* lender)
+void ClusterMirror::applyInput(const Input& input, trace::EventSink* sink, const ClusterMirror* lender)
 {
     m_lender = lender;
     applyInput(input, sink);
@@ -148,7 +148,7 @@ cluster::Checkpoint ClusterMirror::checkpointOf(const Member& member) const
     return checkpoint;
 }
 
-void ClusterMirror::applyInput(const PartBegan& part, trace::Sink* sink)
+void ClusterMirror::applyInput(const PartBegan& part, trace::EventSink* sink)
 {
     const auto first =
         recordNote({}, {},
@@ -194,7 +194,7 @@ void ClusterMirror::applyInput(const PartBegan& part, trace::Sink* sink)
 }
 
 /// An invariant that was broken, or is not judged, stays so.
-void ClusterMirror::repeatVerdicts(EventId cause, trace::Sink* sink)
+void ClusterMirror::repeatVerdicts(EventId cause, trace::EventSink* sink)
 {
     for (std::size_t place = 0; place < m_monitor.invariants().size(); ++place) {
         auto verdict = m_monitor.checkAt(place).verdict;
@@ -212,7 +212,7 @@ void ClusterMirror::repeatVerdicts(EventId cause, trace::Sink* sink)
     }
 }
 
-void ClusterMirror::restore(const MemberImage& image, trace::Sink* sink)
+void ClusterMirror::restore(const MemberImage& image, trace::EventSink* sink)
 {
     auto* member = find(image.node);
     if (member == nullptr) {
@@ -234,7 +234,7 @@ void ClusterMirror::restore(const MemberImage& image, trace::Sink* sink)
 }
 
 /// Records the event that stands for the node's past.
-void ClusterMirror::recordInitialState(Member& member, trace::Sink* sink)
+void ClusterMirror::recordInitialState(Member& member, trace::EventSink* sink)
 {
     if (member.isRemoved) {
         member.anchor = recordNote(member.id, {}, std::string(trace::removalNote), sink);

@@ -34,7 +34,7 @@ constexpr std::size_t maxFinishedClients = 1 << 20;
 } // namespace
 
 template <class Handler>
-void ClusterMirror::makeStep(Member& member, EventId event, bool boots, trace::Sink* sink, Handler handler)
+void ClusterMirror::makeStep(Member& member, EventId event, bool boots, trace::EventSink* sink, Handler handler)
 {
     auto& node = member.node.detach();
     m_sights[slotOf(member.id)].node = &node;
@@ -47,7 +47,7 @@ void ClusterMirror::makeStep(Member& member, EventId event, bool boots, trace::S
     checkInvariants(member, event, boots, sink);
 }
 
-Result<void> ClusterMirror::applyEntry(Member& member, const cluster::Booted& booted, trace::Sink* sink)
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::Booted& booted, trace::EventSink* sink)
 {
     auto disk = booted.disk.empty()
         ? Result<std::unique_ptr<node::Disk>>(m_plan->protocol->makeDisk())
@@ -78,7 +78,7 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::Booted& bo
 
 /// The Send event of the message; records one if there is none yet.
 EventId ClusterMirror::findOrRecordSend(NodeId from, const cluster::MessageName& name, NodeId to,
-                       const node::PayloadPtr& payload, trace::Sink* sink)
+                       const node::PayloadPtr& payload, trace::EventSink* sink)
 {
     const bool copies = std::ranges::any_of(m_network.rules(), [](const auto& each) {
         return each.rule.action == sim::RuleAction::Duplicate;
@@ -117,7 +117,7 @@ EventId ClusterMirror::findOrRecordSend(NodeId from, const cluster::MessageName&
 }
 
 Result<void> ClusterMirror::applyEntry(Member& member, const cluster::MessageDelivered& delivered,
-                           trace::Sink* sink)
+                           trace::EventSink* sink)
 {
     if (!member.node) {
         return fail("a message arrived before the boot");
@@ -172,7 +172,7 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::MessageDel
     return {};
 }
 
-Result<void> ClusterMirror::applyEntry(Member& member, const cluster::TimerFired& fired, trace::Sink* sink)
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::TimerFired& fired, trace::EventSink* sink)
 {
     const auto kinds = m_plan->protocol->card().timers.size();
     if (!member.node || fired.kind >= kinds) {
@@ -208,7 +208,7 @@ RequestId ClusterMirror::displayedRequestId(RequestId request) const
 /// A client is not observed, so its Request stands where a node first receives it, and a note tells
 /// of an earlier beginning. Returns the event of the message that carried it.
 EventId ClusterMirror::findOrRecordRequest(NodeId at, RequestId id, const node::PayloadPtr& body, Duration age,
-                           trace::Sink* sink)
+                           trace::EventSink* sink)
 {
     age = std::chrono::floor<std::chrono::milliseconds>(std::max(age, Duration::zero()));
     bool isAgeNews = age > Duration::zero();
@@ -255,7 +255,7 @@ EventId ClusterMirror::findOrRecordRequest(NodeId at, RequestId id, const node::
     });
 }
 
-Result<void> ClusterMirror::applyEntry(Member& member, const cluster::RequestReceived& asked, trace::Sink* sink,
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::RequestReceived& asked, trace::EventSink* sink,
                            Duration age)
 {
     if (!member.node) {
@@ -287,7 +287,7 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::RequestRec
     return {};
 }
 
-Result<void> ClusterMirror::applyEntry(Member& member, const cluster::WritesSynced& synced, trace::Sink* sink)
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::WritesSynced& synced, trace::EventSink* sink)
 {
     if (synced.writes > member.written) {
         return fail(fmt::format("write {} is reported as durable, but only {} were written",
@@ -306,7 +306,7 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::WritesSync
     return {};
 }
 
-void ClusterMirror::flushOutbox(Member& member, trace::Sink* sink)
+void ClusterMirror::flushOutbox(Member& member, trace::EventSink* sink)
 {
     while (!member.outbox.empty() && member.outbox.front().barrier <= member.synced) {
         const auto outgoing = std::move(member.outbox.front());
@@ -315,7 +315,7 @@ void ClusterMirror::flushOutbox(Member& member, trace::Sink* sink)
     }
 }
 
-Result<void> ClusterMirror::applyEntry(Member&, const cluster::MessageDropped& dropped, trace::Sink* sink)
+Result<void> ClusterMirror::applyEntry(Member&, const cluster::MessageDropped& dropped, trace::EventSink* sink)
 {
     forceSend(dropped.message, sink);
     auto flight = m_flights.extract(dropped.message);
@@ -334,7 +334,7 @@ Result<void> ClusterMirror::applyEntry(Member&, const cluster::MessageDropped& d
 }
 
 Result<void> ClusterMirror::applyEntry(Member& member, const cluster::ContactChanged& contact,
-                           trace::Sink* sink)
+                           trace::EventSink* sink)
 {
     const auto& about = m_plan->about;
     auto text = fmt::format("{} {}", contact.up ? "is connected to" : "lost its connection to",
@@ -347,7 +347,7 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::ContactCha
 }
 
 Result<void> ClusterMirror::applyEntry(Member& member, const cluster::FaultInjected& disturbed,
-                           trace::Sink* sink)
+                           trace::EventSink* sink)
 {
     // A cut or a rule is not why the process ends later.
     const auto act = findOrRecordAct(disturbed.line, member.id, sink);
@@ -360,7 +360,7 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::FaultInjec
     return {};
 }
 
-Result<void> ClusterMirror::applyEntry(Member& member, const cluster::LifeChanged& turned, trace::Sink* sink)
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::LifeChanged& turned, trace::EventSink* sink)
 {
     if (turned.pulse == cluster::LifeChange::Stopping) {
         member.stopping = true;
@@ -379,14 +379,14 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::LifeChange
     const auto act = stoodStill ? EventId{} : std::exchange(member.act, {});
     record(sink, [&] {
         Event event{act, m_now, member.id, {}, paused ? Kind::Pause : Kind::Resume};
-        event.detail = stoodStill ? trace::standstill : 0;
+        event.detail = stoodStill ? trace::measuredPause : 0;
         return event;
     });
     member.life = paused ? Life::Paused : Life::Up;
     return {};
 }
 
-void ClusterMirror::performEffects(Member& member, EventId step, trace::Sink* sink)
+void ClusterMirror::performEffects(Member& member, EventId step, trace::EventSink* sink)
 {
     // The durability rule: a message waits for all forced writes up to and including this step's,
     // even for those that the step makes after it.
@@ -427,12 +427,12 @@ void ClusterMirror::performEffects(Member& member, EventId step, trace::Sink* si
             this->recordNote(member.id, step, note->text, sink);
         } else if (const auto* reason = std::get_if<node::Reason>(&effect);
                    reason != nullptr && sink != nullptr) {
-            sink->explain(step, *reason);
+            sink->recordReason(step, *reason);
         }
     }
 }
 
-void ClusterMirror::sendWhenDurable(Member& member, OutgoingMessage outgoing, node::Leaves leaves, trace::Sink* sink)
+void ClusterMirror::sendWhenDurable(Member& member, OutgoingMessage outgoing, node::Leaves leaves, trace::EventSink* sink)
 {
     const bool isFree = member.outbox.empty() && outgoing.barrier <= member.synced;
     if (isFree || leaves == node::Leaves::AtOnce) {
@@ -442,7 +442,7 @@ void ClusterMirror::sendWhenDurable(Member& member, OutgoingMessage outgoing, no
     }
 }
 
-void ClusterMirror::recordSend(Member& member, const OutgoingMessage& outgoing, trace::Sink* sink)
+void ClusterMirror::recordSend(Member& member, const OutgoingMessage& outgoing, trace::EventSink* sink)
 {
     const bool replies = !outgoing.name.from;
     if (!replies && m_early.erase(outgoing.name) != 0) {
@@ -473,7 +473,7 @@ void ClusterMirror::recordSend(Member& member, const OutgoingMessage& outgoing, 
 /// An operation ends when its answer leaves the node. After a redirect the client continues. A lost
 /// session leaves the outcome unknown, unless the explorer repeats its own request under a new id.
 /// It has said so by then, because its client gets the answer before the node's entry is sent.
-void ClusterMirror::finishOperation(const OutgoingMessage& outgoing, NodeId by, trace::Sink* sink)
+void ClusterMirror::finishOperation(const OutgoingMessage& outgoing, NodeId by, trace::EventSink* sink)
 {
     const auto request = displayedRequestId(outgoing.request);
     const auto operation = m_operations.find(request);
@@ -518,7 +518,7 @@ void ClusterMirror::armTimer(Member& member, node::TimerId id, Duration after, E
     found->due = m_now + Duration(static_cast<std::int64_t>(std::min(real, maximum)));
 }
 
-void ClusterMirror::checkInvariants(Member& member, EventId event, bool boots, trace::Sink* sink)
+void ClusterMirror::checkInvariants(Member& member, EventId event, bool boots, trace::EventSink* sink)
 {
     const node::Observation observation{event,      inputTime(), member.id, boots,
                                         &m_effects, m_sights,    {},        m_timer};

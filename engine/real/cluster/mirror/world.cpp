@@ -57,7 +57,7 @@ sim::Slot ClusterMirror::slotOf(NodeId id) const
     return static_cast<sim::Slot>(member - m_members.data());
 }
 
-void ClusterMirror::applyInput(const Input& input, trace::Sink* sink)
+void ClusterMirror::applyInput(const Input& input, trace::EventSink* sink)
 {
     const auto* part = std::get_if<PartBegan>(&input.what);
     if (part != nullptr) {
@@ -68,7 +68,7 @@ void ClusterMirror::applyInput(const Input& input, trace::Sink* sink)
     }
     if (input.began && !m_began) {
         m_began = input.began;
-        recordNote({}, {}, trace::beginningNote(trace::TimeOfDay(Duration(*m_began) + m_origin)), sink);
+        recordNote({}, {}, trace::startTimeNote(trace::TimeOfDay(Duration(*m_began) + m_origin)), sink);
     }
     if (part != nullptr) {
         applyInput(*part, sink);
@@ -124,7 +124,7 @@ void ClusterMirror::applyInput(const Input& input, trace::Sink* sink)
         input.what);
 }
 
-void ClusterMirror::recordClockOffset(Member& member, trace::Sink* sink)
+void ClusterMirror::recordClockOffset(Member& member, trace::EventSink* sink)
 {
     const auto offset = member.offset;
     if (std::chrono::abs(offset - member.reportedOffset) < minClockError) {
@@ -140,7 +140,7 @@ void ClusterMirror::recordClockOffset(Member& member, trace::Sink* sink)
          sink);
 }
 
-EventId ClusterMirror::recordNote(NodeId node, EventId cause, std::string text, trace::Sink* sink)
+EventId ClusterMirror::recordNote(NodeId node, EventId cause, std::string text, trace::EventSink* sink)
 {
     return record(sink, [&] {
         Event event{cause, m_now, node, {}, Kind::Note};
@@ -149,7 +149,7 @@ EventId ClusterMirror::recordNote(NodeId node, EventId cause, std::string text, 
     });
 }
 
-void ClusterMirror::applyInput(Member& member, const NodeJoined& joined, trace::Sink* sink)
+void ClusterMirror::applyInput(Member& member, const NodeJoined& joined, trace::EventSink* sink)
 {
     const bool seenBefore = bool(member.anchor);
     if (isBehind(member) || (seenBefore && !member.known)) {
@@ -283,7 +283,7 @@ Result<void> ClusterMirror::restore(Member& member, const cluster::Checkpoint& c
     return {};
 }
 
-void ClusterMirror::applyInput(Member& member, const InputRecorded& happened, trace::Sink* sink)
+void ClusterMirror::applyInput(Member& member, const InputRecorded& happened, trace::EventSink* sink)
 {
     const auto& entry = happened.entry;
     if (!member.known) {
@@ -375,7 +375,7 @@ bool ClusterMirror::isUsed(const node::Disk& disk) const
 }
 
 /// Part of the node's run is unknown: invariants that need the whole run are no longer judged.
-void ClusterMirror::suspendInvariants(const Member& member, std::string_view why, trace::Sink* sink)
+void ClusterMirror::suspendInvariants(const Member& member, std::string_view why, trace::EventSink* sink)
 {
     const auto& members = m_plan->setup->members;
     const auto found = std::ranges::find(members, member.id, &node::Member::id);
@@ -413,7 +413,7 @@ void ClusterMirror::restartInvariants()
     m_monitor.resumeAfterGap(*m_plan->protocol, m_plan->setup);
 }
 
-void ClusterMirror::handleCatchUp(const Member& member, bool wasBehind, trace::Sink* sink)
+void ClusterMirror::handleCatchUp(const Member& member, bool wasBehind, trace::EventSink* sink)
 {
     if (wasBehind && !isBehind(member)) {
         restartInvariants();
@@ -421,12 +421,12 @@ void ClusterMirror::handleCatchUp(const Member& member, bool wasBehind, trace::S
     }
 }
 
-void ClusterMirror::applyInput(Member& member, const InputsLost& missed, trace::Sink* sink)
+void ClusterMirror::applyInput(Member& member, const InputsLost& missed, trace::EventSink* sink)
 {
     recordGap(member, missed.why, sink);
 }
 
-void ClusterMirror::recordGap(Member& member, const std::string& why, trace::Sink* sink)
+void ClusterMirror::recordGap(Member& member, const std::string& why, trace::EventSink* sink)
 {
     member.known = false;
     member.ownActs.clear();
@@ -440,7 +440,7 @@ void ClusterMirror::recordGap(Member& member, const std::string& why, trace::Sin
     });
 }
 
-void ClusterMirror::applyInput(Member& member, const ProcessEnded& gone, trace::Sink* sink)
+void ClusterMirror::applyInput(Member& member, const ProcessEnded& gone, trace::EventSink* sink)
 {
     if (member.life == Life::Crashed || member.life == Life::NotStarted) {
         return;
@@ -454,7 +454,7 @@ void ClusterMirror::applyInput(Member& member, const ProcessEnded& gone, trace::
     crash(member, sink);
 }
 
-void ClusterMirror::crash(Member& member, trace::Sink* sink)
+void ClusterMirror::crash(Member& member, trace::EventSink* sink)
 {
     const auto reason =
         member.stopping && !member.act ? trace::CrashReason::Stopped : trace::CrashReason::Hand;
@@ -480,7 +480,7 @@ void ClusterMirror::crash(Member& member, trace::Sink* sink)
 }
 
 /// No input tells what became of the messages to a node before its input log begins.
-void ClusterMirror::endUnseenFlights(NodeId to, trace::Sink* sink)
+void ClusterMirror::endUnseenFlights(NodeId to, trace::EventSink* sink)
 {
     const auto until = m_now - std::chrono::milliseconds(100); // later ones may be under way
     if (std::ranges::any_of(m_flights, [&](const auto& each) {
@@ -491,7 +491,7 @@ void ClusterMirror::endUnseenFlights(NodeId to, trace::Sink* sink)
     }
 }
 
-void ClusterMirror::forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail, trace::Sink* sink)
+void ClusterMirror::forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail, trace::EventSink* sink)
 {
     std::vector<std::pair<EventId, cluster::MessageName>> lost;
     for (const auto& [name, flight] : m_flights) {
@@ -513,7 +513,7 @@ void ClusterMirror::forgetFlights(NodeId to, Instant sentUntil, std::uint8_t det
     }
 }
 
-void ClusterMirror::applyInput(Member& member, const ReachabilityChanged& heard, trace::Sink* sink)
+void ClusterMirror::applyInput(Member& member, const ReachabilityChanged& heard, trace::EventSink* sink)
 {
     if (!heard.heard && member.whyUnreachable == heard.why) {
         return; // a part repeats it, and this world has seen the part before
@@ -561,7 +561,7 @@ bool ClusterMirror::isDeliverable(const cluster::MessageName& name) const
                                 [&](const OutgoingMessage& each) { return each.name == name; });
 }
 
-void ClusterMirror::forceSend(const cluster::MessageName& name, trace::Sink* sink)
+void ClusterMirror::forceSend(const cluster::MessageName& name, trace::EventSink* sink)
 {
     auto* from = find(name.from);
     if (from == nullptr) {

@@ -45,14 +45,14 @@ public:
 
     /// Applies the next input, which is not before inputTime(). What cannot be repeated becomes a
     /// Gap event.
-    void applyInput(const Input&, trace::Sink*);
+    void applyInput(const Input&, trace::EventSink*);
 
     /// The input with placeholders for the states and disks that it brings, which this world has at
     /// present. Nothing if the world has not been able to take them.
     [[nodiscard]] std::optional<Input> withoutStates(const Input&) const;
 
     /// Applies a result of the lender's withoutStates(). Both worlds then share those states.
-    void applyInput(const Input&, trace::Sink*, const ClusterMirror* lender);
+    void applyInput(const Input&, trace::EventSink*, const ClusterMirror* lender);
 
     [[nodiscard]] const scenario::parser::Plan& plan() const { return *m_plan; }
     [[nodiscard]] const scenario::parser::PlanPtr& sharedPlan() const { return m_plan; }
@@ -225,7 +225,7 @@ private:
     };
 
     template <class Make>
-    EventId record(trace::Sink* sink, Make make)
+    EventId record(trace::EventSink* sink, Make make)
     {
         ++m_last.value;
         if (sink != nullptr) {
@@ -235,20 +235,20 @@ private:
     }
 
     // Inputs: world.cpp
-    void applyInput(Member&, const NodeJoined&, trace::Sink*);
-    void applyInput(Member&, const InputRecorded&, trace::Sink*);
-    void applyInput(Member&, const InputsLost&, trace::Sink*);
-    void applyInput(Member&, const ProcessEnded&, trace::Sink*);
-    void applyInput(Member&, const ReachabilityChanged&, trace::Sink*);
+    void applyInput(Member&, const NodeJoined&, trace::EventSink*);
+    void applyInput(Member&, const InputRecorded&, trace::EventSink*);
+    void applyInput(Member&, const InputsLost&, trace::EventSink*);
+    void applyInput(Member&, const ProcessEnded&, trace::EventSink*);
+    void applyInput(Member&, const ReachabilityChanged&, trace::EventSink*);
     Result<void> restore(Member&, const cluster::Checkpoint&);
-    void recordGap(Member&, const std::string& why, trace::Sink*);
-    void crash(Member&, trace::Sink*);
-    EventId recordNote(NodeId, EventId cause, std::string text, trace::Sink*);
+    void recordGap(Member&, const std::string& why, trace::EventSink*);
+    void crash(Member&, trace::EventSink*);
+    EventId recordNote(NodeId, EventId cause, std::string text, trace::EventSink*);
 
-    void recordClockOffset(Member&, trace::Sink*);
+    void recordClockOffset(Member&, trace::EventSink*);
 
     // What the explorer knows besides: hints.cpp
-    void applyInput(Member&, const NodeHint&, trace::Sink*);
+    void applyInput(Member&, const NodeHint&, trace::EventSink*);
     Result<void> applySettings(Member&, const std::string& settings);
 
     // Members that are not seen or removed: membership.cpp
@@ -258,59 +258,59 @@ private:
         Absent, ///< removed, or a spare without a sign of life; its disk is not known
     };
     [[nodiscard]] Visibility visibilityOf(const Member&) const;
-    void remove(Member&, trace::Sink*);
+    void remove(Member&, trace::EventSink*);
     std::vector<std::size_t> observe(node::Observation);
 
     // Parts of a long run: parts.cpp
-    void applyInput(const PartBegan&, trace::Sink*);
-    void restore(const MemberImage&, trace::Sink*);
-    void recordInitialState(Member&, trace::Sink*);
-    void repeatVerdicts(EventId cause, trace::Sink*);
+    void applyInput(const PartBegan&, trace::EventSink*);
+    void restore(const MemberImage&, trace::EventSink*);
+    void recordInitialState(Member&, trace::EventSink*);
+    void repeatVerdicts(EventId cause, trace::EventSink*);
     [[nodiscard]] cluster::Checkpoint checkpointOf(const Member&) const;
 
     // Input log entries and effects of steps: steps.cpp
-    Result<void> applyEntry(Member&, const cluster::Booted&, trace::Sink*);
-    Result<void> applyEntry(Member&, const cluster::MessageDelivered&, trace::Sink*);
-    Result<void> applyEntry(Member&, const cluster::TimerFired&, trace::Sink*);
-    Result<void> applyEntry(Member&, const cluster::RequestReceived&, trace::Sink*, Duration age = {});
-    Result<void> applyEntry(Member&, const cluster::WritesSynced&, trace::Sink*);
-    Result<void> applyEntry(Member&, const cluster::MessageDropped&, trace::Sink*);
-    Result<void> applyEntry(Member&, const cluster::ContactChanged&, trace::Sink*);
-    Result<void> applyEntry(Member&, const cluster::FaultInjected&, trace::Sink*);
-    Result<void> applyEntry(Member&, const cluster::LifeChanged&, trace::Sink*);
+    Result<void> applyEntry(Member&, const cluster::Booted&, trace::EventSink*);
+    Result<void> applyEntry(Member&, const cluster::MessageDelivered&, trace::EventSink*);
+    Result<void> applyEntry(Member&, const cluster::TimerFired&, trace::EventSink*);
+    Result<void> applyEntry(Member&, const cluster::RequestReceived&, trace::EventSink*, Duration age = {});
+    Result<void> applyEntry(Member&, const cluster::WritesSynced&, trace::EventSink*);
+    Result<void> applyEntry(Member&, const cluster::MessageDropped&, trace::EventSink*);
+    Result<void> applyEntry(Member&, const cluster::ContactChanged&, trace::EventSink*);
+    Result<void> applyEntry(Member&, const cluster::FaultInjected&, trace::EventSink*);
+    Result<void> applyEntry(Member&, const cluster::LifeChanged&, trace::EventSink*);
     template <class Handler>
-    void makeStep(Member&, EventId event, bool boots, trace::Sink*, Handler);
-    void performEffects(Member&, EventId step, trace::Sink*);
-    void sendWhenDurable(Member&, OutgoingMessage, node::Leaves, trace::Sink*);
-    void recordSend(Member&, const OutgoingMessage&, trace::Sink*);
-    void flushOutbox(Member&, trace::Sink*);
+    void makeStep(Member&, EventId event, bool boots, trace::EventSink*, Handler);
+    void performEffects(Member&, EventId step, trace::EventSink*);
+    void sendWhenDurable(Member&, OutgoingMessage, node::Leaves, trace::EventSink*);
+    void recordSend(Member&, const OutgoingMessage&, trace::EventSink*);
+    void flushOutbox(Member&, trace::EventSink*);
 
     /// Lets a message leave although its node has not reported that it may.
-    void forceSend(const cluster::MessageName&, trace::Sink*);
+    void forceSend(const cluster::MessageName&, trace::EventSink*);
     void armTimer(Member&, node::TimerId, Duration after, EventId cause);
-    void checkInvariants(Member&, EventId event, bool boots, trace::Sink*);
+    void checkInvariants(Member&, EventId event, bool boots, trace::EventSink*);
     EventId findOrRecordSend(NodeId from, const cluster::MessageName&, NodeId to, const node::PayloadPtr&,
-                    trace::Sink*);
-    void forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail, trace::Sink*);
-    void endUnseenFlights(NodeId to, trace::Sink*);
+                    trace::EventSink*);
+    void forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail, trace::EventSink*);
+    void endUnseenFlights(NodeId to, trace::EventSink*);
     static bool isBehind(const Member&);
     void markAheadOfLog(Member&, const cluster::MessageName&);
     void markStatesUncertain(const cluster::HybridTime& at);
-    void handleCatchUp(const Member&, bool wasBehind, trace::Sink*);
+    void handleCatchUp(const Member&, bool wasBehind, trace::EventSink*);
     [[nodiscard]] bool isUsed(const node::Disk&) const;
     void restartInvariants();
-    void suspendInvariants(const Member&, std::string_view why, trace::Sink*);
+    void suspendInvariants(const Member&, std::string_view why, trace::EventSink*);
 
     // Clients: steps.cpp
-    EventId findOrRecordRequest(NodeId at, RequestId, const node::PayloadPtr&, Duration age, trace::Sink*);
-    void finishOperation(const OutgoingMessage&, NodeId by, trace::Sink*);
+    EventId findOrRecordRequest(NodeId at, RequestId, const node::PayloadPtr&, Duration age, trace::EventSink*);
+    void finishOperation(const OutgoingMessage&, NodeId by, trace::EventSink*);
 
     // Acts of users: acts.cpp
-    void applyInput(const UserActed&, trace::Sink*);
-    void applyInput(const RequestTimedOut&, trace::Sink*);
-    EventId findOrRecordAct(const std::string& line, NodeId reporter, trace::Sink*);
-    EventId recordAct(const std::string& line, bool isOwn, trace::Sink*);
-    void recordActConsequences(const std::string& line, EventId act, trace::Sink*);
+    void applyInput(const UserActed&, trace::EventSink*);
+    void applyInput(const RequestTimedOut&, trace::EventSink*);
+    EventId findOrRecordAct(const std::string& line, NodeId reporter, trace::EventSink*);
+    EventId recordAct(const std::string& line, bool isOwn, trace::EventSink*);
+    void recordActConsequences(const std::string& line, EventId act, trace::EventSink*);
     struct ActConsequences;
 
     [[nodiscard]] Member* find(NodeId);

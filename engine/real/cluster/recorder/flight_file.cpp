@@ -163,8 +163,8 @@ private:
         if (!header) {
             return std::nullopt;
         }
-        const auto stored = rest.substr(formats::blockHeaderSize, header->stored);
-        if (stored.size() != header->stored || formats::xxh64(stored) != header->check) {
+        const auto stored = rest.substr(formats::blockHeaderSize, header->storedSize);
+        if (stored.size() != header->storedSize || formats::xxh64(stored) != header->checksum) {
             return std::nullopt;
         }
         const auto end = m_position + formats::blockHeaderSize + stored.size();

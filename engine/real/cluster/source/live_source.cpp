@@ -47,7 +47,7 @@ std::vector<NodeId> idsOf(const scenario::parser::Plan& plan, bool onlyServers)
 /// Why a run cannot record more events.
 std::optional<std::string> whyFull(const mirror::MirroredRun& mirrored)
 {
-    if (mirrored.arena().inMemory() + mirrored.logInMemory() >= maxMemoryBytes) {
+    if (mirrored.arena().heapBytes() + mirrored.logInMemory() >= maxMemoryBytes) {
         return fmt::format("{} has no space left for older events",
                            mirrored.arena().folder().string());
     }

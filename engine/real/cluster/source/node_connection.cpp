@@ -233,7 +233,7 @@ void LiveSource::NodeConnection::checkFollowed()
     if (isAwaited && m_status.state != session::LiveNode::State::Silent
         && now - m_lastHeard > trace::silentAfter) {
         setState(session::LiveNode::State::Silent,
-             open ? "it is connected but sends nothing" : std::string(trace::sendsNothing));
+             open ? "it is connected but sends nothing" : std::string(trace::silenceReason));
         m_source->m_merge.setSilent(m_status.id, true, now);
     }
     const auto& world = m_source->world();

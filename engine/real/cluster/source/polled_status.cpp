@@ -42,7 +42,7 @@ describe::Value stateInStatus(const describe::ShapePtr& shape, const NodeStatus&
 
 } // namespace
 
-trace::About aboutPolled(const trace::About& whole)
+trace::RunInfo aboutPolled(const trace::RunInfo& whole)
 {
     using describe::Facet;
     using describe::ShapeKind;
@@ -72,7 +72,7 @@ trace::About aboutPolled(const trace::About& whole)
     return about;
 }
 
-std::vector<session::PollSample> pollsOf(const ClusterHealth& health, const trace::About& about,
+std::vector<session::PollSample> pollsOf(const ClusterHealth& health, const trace::RunInfo& about,
                                    Instant at)
 {
     std::vector<trace::LinkState> links;

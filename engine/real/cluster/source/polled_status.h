@@ -9,10 +9,10 @@
 namespace lightcone::real::cluster {
 
 /// A run of the same members whose states have only what a status says.
-trace::About aboutPolled(const trace::About&);
+trace::RunInfo aboutPolled(const trace::RunInfo&);
 
 /// One for each member. about: from aboutPolled().
-std::vector<session::PollSample> pollsOf(const ClusterHealth&, const trace::About&, Instant at);
+std::vector<session::PollSample> pollsOf(const ClusterHealth&, const trace::RunInfo&, Instant at);
 
 std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report&);
 

@@ -48,7 +48,7 @@ std::vector<sim::ResumedMember> survivorsOf(const mirror::ClusterMirror& world)
 /// The live run's invariants, which continue in the simulation. Those that need unknown parts of
 /// the run are not judged, and the run says so.
 analysis::checkers::InvariantMonitor monitorOf(const mirror::ClusterMirror& live, sim::Simulation& world,
-                                      trace::Sink& sink)
+                                      trace::EventSink& sink)
 {
     auto monitor = live.monitor();
     if (live.isConsistentCut()) {
@@ -72,7 +72,7 @@ analysis::checkers::InvariantMonitor monitorOf(const mirror::ClusterMirror& live
 void endWhatWasWatched(const mirror::ClusterMirror& live, sim::Simulation& world, trace::Trace& trace)
 {
     std::vector<trace::Symptom> symptoms;
-    std::map<NodeId, trace::Contact> contacts;
+    std::map<NodeId, trace::ContactState> contacts;
     bool hadClients = false;
     for (EventId id(1); id.value <= trace.size(); ++id.value) {
         const auto& event = trace[id];
@@ -96,7 +96,7 @@ void endWhatWasWatched(const mirror::ClusterMirror& live, sim::Simulation& world
         note(trace::SymptomNote{symptom, trace::SymptomNote::Status::Unseen}.text(), {});
     }
     for (const auto& [node, contact] : contacts) {
-        if (contact != trace::Contact::Heard && live.nodeOf(node) != nullptr) {
+        if (contact != trace::ContactState::Connected && live.nodeOf(node) != nullptr) {
             note(trace::heardAgainNote, node);
         }
     }
@@ -124,7 +124,7 @@ Result<session::Source::Fork> LiveSource::fork(EventId at, const std::string& na
     auto plan = std::make_shared<scenario::parser::Plan>(*m_plan);
     auto about = m_record.mirrored().trace()->about();
     about.clients = sim::Simulation(*plan->protocol, plan->setup, plan->settings).about().clients;
-    for (auto number = about.drawn->count(); auto& client : about.clients) {
+    for (auto number = about.clientNumbering->count(); auto& client : about.clients) {
         client = "c" + std::to_string(++number);
     }
     plan->about.clients = about.clients;

@@ -31,7 +31,7 @@ constexpr std::array fileMagics{
     FileMagic{0, "\x1f\x8b", {"a file compressed twice with gzip", unpackAdvice}},
     FileMagic{0, "LPKSHHRH", {"a systemd journal", "print it with 'journalctl --file'"}},
     FileMagic{0, "JEPSEN\0"sv, {"a binary Jepsen test file", "open the folder that contains it"}},
-    FileMagic{0, trace::formats::fileMark, {"a Lightcone trace file", "open it by itself"}},
+    FileMagic{0, trace::formats::fileMagic, {"a Lightcone trace file", "open it by itself"}},
     FileMagic{0, "\xd4\xc3\xb2\xa1", {"a packet capture"}},
     FileMagic{0, "\x0a\x0d\x0d\x0a\x1c", {"a packet capture"}},
     FileMagic{0, "SQLite format 3\0"sv, {"an SQLite database"}},

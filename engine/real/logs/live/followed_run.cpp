@@ -23,7 +23,7 @@ struct ChangeListener final : trace::StateRecorder
     }
     void recordFlight(EventId, EventId, Instant, bool) override { }
     void recordLinks(EventId, const std::vector<trace::LinkState>&) override { }
-    void rules(EventId, const std::vector<std::string>&) override { }
+    void recordRules(EventId, const std::vector<std::string>&) override { }
 };
 
 /// The first and the last line of a run in each of its logs.
@@ -145,7 +145,7 @@ void FollowedRun::forEachChange(EventId first, EventId last,
 {
     ChangeListener listener;
     listener.see = see;
-    states->tell(first, last, listener);
+    states->replayChanges(first, last, listener);
 }
 
 Result<void> FollowedRun::save(const std::string& path, const Progress& progress) const

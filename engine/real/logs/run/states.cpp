@@ -102,7 +102,7 @@ public:
                 changed |= passSetting(id, event.node, *setting, runDraft.fieldNames[setting->field]);
             }
             if (changed) {
-                m_lanes.stepped(id, event.node, fieldOf(event.node, m_lanes.roleField()),
+                m_lanes.recordStep(id, event.node, fieldOf(event.node, m_lanes.roleField()),
                                 fieldOf(event.node, m_lanes.epochField()));
                 endBandsOfEndedLogs(lastEvents);
             }
@@ -148,19 +148,19 @@ private:
         });
         for (std::uint32_t id = 1; id < m_members.size(); ++id) {
             for (std::size_t field = 0; field < m_shape->fields.size(); ++field) {
-                m_log.part({}, NodeId(id), field, m_members[id].fields[field]);
+                m_log.recordStatePart({}, NodeId(id), field, m_members[id].fields[field]);
             }
             if (firsts[id] != Kind::Start) {
                 m_members[id].life = Life::Up;
-                m_log.life(EventId(1), NodeId(id), Life::Up);
-                m_lanes.lived(EventId(1), NodeId(id), Kind::Start);
+                m_log.recordLife(EventId(1), NodeId(id), Life::Up);
+                m_lanes.recordLifeChange(EventId(1), NodeId(id), Kind::Start);
             }
         }
         std::vector<NodeId> clients;
         for (std::uint32_t i = 1; i <= m_trace.about().clients.size(); ++i) {
             clients.push_back(clientId(i));
         }
-        m_log.clients({}, std::move(clients));
+        m_log.recordClients({}, std::move(clients));
         m_log.setComplete();
     }
 
@@ -169,9 +169,9 @@ private:
         if (event.kind != Kind::Cut && event.kind != Kind::Heal) {
             return;
         }
-        m_log.link(id, {event.node, event.peer, event.kind == Kind::Cut});
+        m_log.recordLink(id, {event.node, event.peer, event.kind == Kind::Cut});
         if (event.detail == static_cast<std::uint8_t>(trace::Direction::Both)) {
-            m_log.link(id, {event.peer, event.node, event.kind == Kind::Cut});
+            m_log.recordLink(id, {event.peer, event.node, event.kind == Kind::Cut});
         }
     }
 
@@ -182,7 +182,7 @@ private:
         if (!life || std::exchange(m_members[event.node.value].life, *life) == *life) {
             return false;
         }
-        m_lanes.lived(id, event.node, event.kind);
+        m_lanes.recordLifeChange(id, event.node, event.kind);
         return true;
     }
 
@@ -196,7 +196,7 @@ private:
             return false;
         }
         known = bytes;
-        m_log.part(id, node, index, std::move(bytes));
+        m_log.recordStatePart(id, node, index, std::move(bytes));
         return true;
     }
 

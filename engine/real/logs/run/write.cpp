@@ -167,10 +167,10 @@ void describeContents(RunDraft& runDraft)
     });
 }
 
-trace::About aboutOfDraft(RunDraft& runDraft, const describe::ShapePtr& state)
+trace::RunInfo aboutOfDraft(RunDraft& runDraft, const describe::ShapePtr& state)
 {
     describeContents(runDraft);
-    trace::About about;
+    trace::RunInfo about;
     about.card = runDraft.card;
     about.card.id = about.card.id.empty() ? "imported" : about.card.id;
     if (about.card.title.empty()) {
@@ -225,7 +225,7 @@ public:
         record({.payload = trace::reportPayload(text, report)});
         if (runDraft.since == Timestamp::Origin::Epoch) {
             const trace::TimeOfDay time(runDraft.beginning);
-            record({.payload = node::makePayload(node::Text{trace::beginningNote(time)})});
+            record({.payload = node::makePayload(node::Text{trace::startTimeNote(time)})});
         }
     }
 
@@ -237,7 +237,7 @@ public:
             record({EventId(ids[entry.cause.value]), m_now, entry.node, entry.peer, entry.kind,
                     entry.detail, entry.tag, entry.request, payloadOf(eventRef)});
         if (const auto reason = m_draft.reasons.find(eventRef); reason != m_draft.reasons.end()) {
-            m_trace.explain(EventId(ids[eventRef.value]), reason->second);
+            m_trace.recordReason(EventId(ids[eventRef.value]), reason->second);
         }
         writeAfter(eventRef);
     }

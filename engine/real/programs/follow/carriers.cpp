@@ -241,7 +241,7 @@ std::set<std::int64_t> valuesOfRead(const describe::Value& body)
     return values;
 }
 
-std::map<NodeId, std::vector<NodeId>> neighboursInTopology(const trace::About& about,
+std::map<NodeId, std::vector<NodeId>> neighboursInTopology(const trace::RunInfo& about,
                                                            const describe::Value& body)
 {
     std::map<NodeId, std::vector<NodeId>> neighbours;

@@ -79,7 +79,7 @@ void WorkloadClients::logClients()
     for (const auto& client : m_clients) {
         ids.push_back(client.id);
     }
-    m_cluster->log()->clients(m_journal->last(), std::move(ids));
+    m_cluster->log()->recordClients(m_journal->last(), std::move(ids));
 }
 
 bool WorkloadClients::canSubmit(NodeId node) const

@@ -147,7 +147,7 @@ void ProgramCluster::boot(Node& node, EventId cause)
         m_journal->add(Event{cause, {}, node.id, {}, node.starting ? Kind::Restart : Kind::Start});
     node.step = node.start;
     node.stderrTail = {};
-    log()->state(node.start, node.id, {});
+    log()->recordState(node.start, node.id, {});
 }
 
 void ProgramCluster::admit(NodeId id)
@@ -243,7 +243,7 @@ void ProgramCluster::scheduleDelivery(InFlightMessage flight, Duration after)
     const auto id = flight.event;
     const bool held = flight.heldBy != 0;
     if (held || after != Duration::zero() || id != m_journal->last()) {
-        log()->flight(m_journal->last(), id, flight.due, held);
+        log()->recordFlight(m_journal->last(), id, flight.due, held);
     }
     if (!held) {
         m_agenda.emplace(flight.due, id);

@@ -106,7 +106,7 @@ struct ProgramCluster::FaultApplier
     void logNetwork() const
     {
         const describe::NodeNames names{[this](NodeId id) { return cluster.nameOf(id); }, {}};
-        cluster.log()->network(cluster.m_journal->last(), cluster.m_network.links(),
+        cluster.log()->recordNetwork(cluster.m_journal->last(), cluster.m_network.links(),
                                support::hosting::ruleLinesOf(cluster.m_network, names));
     }
 };

@@ -11,7 +11,7 @@ namespace {
 using scenario::parser::Expect;
 
 /// A plan with the names of all nodes and services, also of those that have not been used.
-scenario::parser::Plan namesFor(const ProgramSettings& settings, const trace::About& about)
+scenario::parser::Plan namesFor(const ProgramSettings& settings, const trace::RunInfo& about)
 {
     scenario::parser::Plan plan;
     plan.about = about;
@@ -98,7 +98,7 @@ const char* whyNever(const Fault& fault, const ProgramSettings& settings)
 }
 
 Result<void> checkLine(const scenario::parser::Line& line, const ProgramSettings& settings,
-                       const trace::About& about)
+                       const trace::RunInfo& about)
 {
     const auto* act = std::get_if<scenario::parser::Act>(&line.statement);
     if ((line.when && line.when->kind == scenario::parser::LineTiming::Kind::Event)
@@ -156,7 +156,7 @@ Result<void> checkLines(const ProgramSettings& settings)
 }
 
 Result<ScenarioCommand> scenarioCommandOf(const scenario::parser::Statement& statement, const ProgramSettings& settings,
-                      const trace::About& about, const analysis::query::ClusterView* nodes,
+                      const trace::RunInfo& about, const analysis::query::ClusterView* nodes,
                       std::int64_t fresh)
 {
     if (std::holds_alternative<scenario::parser::Stop>(statement)) {

@@ -49,7 +49,7 @@ void ReportedStates::store(EventId step, NodeId node, const boost::json::object&
         m_shape = m_unread ? unread : joined;
     }
     if (m_log->stateAt(step, node).first != text) {
-        m_log->state(step, node, Bytes(text));
+        m_log->recordState(step, node, Bytes(text));
         ++m_changes;
     }
 }

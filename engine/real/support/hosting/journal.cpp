@@ -9,13 +9,13 @@
 
 namespace lightcone::real::support::hosting {
 
-Journal::Journal(trace::About about)
+Journal::Journal(trace::RunInfo about)
     : m_trace(std::make_shared<trace::Trace>(std::move(about)))
     , m_lanes(m_trace->lanes(), nullptr)
 {
 }
 
-void Journal::setAbout(trace::About about)
+void Journal::setAbout(trace::RunInfo about)
 {
     m_trace = m_trace->fork(last(), std::move(about));
     m_lanes = trace::LaneRecorder(m_trace->lanes(), nullptr);
@@ -28,7 +28,7 @@ EventId Journal::add(trace::Event event)
     const auto node = event.node;
     const auto kind = event.kind;
     m_trace->record(id, std::move(event));
-    m_lanes.lived(id, node, kind);
+    m_lanes.recordLifeChange(id, node, kind);
     return id;
 }
 

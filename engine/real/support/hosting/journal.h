@@ -16,7 +16,7 @@ namespace lightcone::real::support::hosting {
 class Journal
 {
 public:
-    explicit Journal(trace::About);
+    explicit Journal(trace::RunInfo);
 
     /// The time of the input that is being handled, since the run began.
     [[nodiscard]] Instant now() const { return m_now; }
@@ -32,7 +32,7 @@ public:
     }
 
     /// Continues in a new trace with the same events and this description.
-    void setAbout(trace::About);
+    void setAbout(trace::RunInfo);
 
     /// Records the event now.
     EventId add(trace::Event);
@@ -40,7 +40,7 @@ public:
     /// Colours the node's lane by this role and epoch from the newest event on.
     void recordRole(NodeId node, const describe::Value& role, const describe::Value& epoch)
     {
-        m_lanes.stepped(last(), node, role, epoch);
+        m_lanes.recordStep(last(), node, role, epoch);
     }
 
     /// Records a verdict that does not hold. rule: its place on the card.

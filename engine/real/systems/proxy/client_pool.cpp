@@ -88,7 +88,7 @@ void ClientPool::handleArrival()
                 ? fmt::format("{} waits in line: the client is busy", wish.body->name())
                 : fmt::format("{} waits in line: all {} clients are busy", wish.body->name(),
                               m_load.clients.size()),
-            wish.body->tag(), trace::waitsInLine);
+            wish.body->tag(), trace::queuedDetail);
         m_openLoopQueue.push_back(std::move(wish));
     }
     m_arrival += m_load.loop == node::Loop::Even

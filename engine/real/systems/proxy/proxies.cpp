@@ -192,7 +192,7 @@ private:
             const bool held =
                 outcome.heldBy != 0 || holdsBack(side) || lifeOf(1 - side) == Life::Paused;
             if (const EventId next(recorder.last().value + 1); held || outcome.due > now) {
-                recorder.log()->flight(next, next, outcome.due, held);
+                recorder.log()->recordFlight(next, next, outcome.due, held);
             }
             queued.sent = recorder.send(from, to, message);
         } else if (m_decoder) {

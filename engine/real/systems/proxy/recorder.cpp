@@ -65,7 +65,7 @@ Duration shownAge(Duration age)
     return age < 3 * pollInterval ? Duration::zero() : age / step * step;
 }
 
-Recorder::Recorder(const System& system, trace::About about, std::function<Instant()> clock)
+Recorder::Recorder(const System& system, trace::RunInfo about, std::function<Instant()> clock)
     : m_system(&system)
     , m_clock(std::move(clock))
     , m_journal(std::move(about))
@@ -221,7 +221,7 @@ void Recorder::recordState(NodeId id)
         encode(member.state, bytes);
         ByteWriter(bytes).zigzag(member.age.count()); // System::aged() without a copy
     }
-    m_log->state(EventId(last().value + 1), id, std::move(bytes));
+    m_log->recordState(EventId(last().value + 1), id, std::move(bytes));
 }
 
 void Recorder::updateLane(NodeId id)

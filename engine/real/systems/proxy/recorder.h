@@ -23,7 +23,7 @@ Duration shownAge(Duration);
 class Recorder
 {
 public:
-    Recorder(const System&, trace::About, std::function<Instant()> clock);
+    Recorder(const System&, trace::RunInfo, std::function<Instant()> clock);
 
     /// The layout must live as long as events are added.
     void startChecking(const ClusterLayout&);

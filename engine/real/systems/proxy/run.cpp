@@ -118,7 +118,7 @@ SystemRun::SystemRun(PlanPtr plan)
     for (std::uint32_t i = 1; i <= about().clients.size(); ++i) {
         clients.push_back(clientId(i));
     }
-    m_recorder.log()->clients({}, std::move(clients));
+    m_recorder.log()->recordClients({}, std::move(clients));
 }
 
 SystemRun::~SystemRun() = default;
@@ -488,7 +488,7 @@ void SystemRun::logNetwork()
             link.model = link.model.empty() ? words : words + ", " + link.model;
         }
     }
-    m_recorder.log()->network(EventId(m_recorder.last().value + 1), links,
+    m_recorder.log()->recordNetwork(EventId(m_recorder.last().value + 1), links,
                               support::hosting::ruleLinesOf(m_network, about().names()));
 }
 

@@ -154,7 +154,7 @@ private:
 
     Result<void> applyAction(const sim::Action&, std::string line);
     void logNetwork();
-    [[nodiscard]] const trace::About& about() const { return m_plan->bound->about; }
+    [[nodiscard]] const trace::RunInfo& about() const { return m_plan->bound->about; }
 
     PlanPtr m_plan;
     IoLoop m_loop;

@@ -41,7 +41,7 @@ std::string changedValueText(const describe::Value& value, const describe::NodeN
 
 } // namespace
 
-std::vector<std::string> describeStateChanges(const trace::About& about, const describe::Value& before,
+std::vector<std::string> describeStateChanges(const trace::RunInfo& about, const describe::Value& before,
                                      const describe::Value& after)
 {
     using describe::Facet;

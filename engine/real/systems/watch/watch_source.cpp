@@ -35,9 +35,9 @@ struct WatchLoop final : session::EventLoop
 };
 
 /// Without messages, nothing can be asked or judged, and neither logs nor data are known.
-trace::About aboutWatched(const System& system, std::vector<node::Member> members)
+trace::RunInfo aboutWatched(const System& system, std::vector<node::Member> members)
 {
-    trace::About about;
+    trace::RunInfo about;
     about.card = system.card();
     about.card.parameters.clear();
     about.card.requests.clear();

@@ -49,7 +49,7 @@ Candidates clusterCandidates(std::string_view protocol, std::string_view key)
     return words;
 }
 
-void addNodeCandidates(const trace::About& about, Candidates& words)
+void addNodeCandidates(const trace::RunInfo& about, Candidates& words)
 {
     for (const auto& member : about.members) {
         words.insert(member.name);
@@ -103,7 +103,7 @@ Candidates actCandidates(faults::actions::Verb verb, std::string_view statement,
 
 /// `tokens` are those of the last statement in `text`.
 Candidates candidatesAfter(std::string_view text, const std::vector<Token>& tokens,
-                           const trace::About& about, Candidates names)
+                           const trace::RunInfo& about, Candidates names)
 {
     const auto verb = std::ranges::find_if(tokens, [](const Token& each) {
         return each.text != "at" && each.kind != Token::Kind::Number
@@ -197,7 +197,7 @@ std::vector<Token> tokensOf(std::string_view line, bool& inText)
     return tokens;
 }
 
-Completions completionsAfter(std::string_view text, const trace::About& about)
+Completions completionsAfter(std::string_view text, const trace::RunInfo& about)
 {
     Completions result{std::string(text.substr(text.find_last_of(tokenEnds) + 1))};
     text.remove_suffix(result.prefix.size());

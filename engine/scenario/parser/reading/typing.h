@@ -27,6 +27,6 @@ struct Completions
 };
 
 /// The words that can continue a scenario's text. Nodes and fields are those of `about`.
-Completions completionsAfter(std::string_view text, const trace::About& about);
+Completions completionsAfter(std::string_view text, const trace::RunInfo& about);
 
 } // namespace lightcone::scenario::parser

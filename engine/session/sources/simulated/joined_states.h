@@ -49,13 +49,13 @@ public:
         }
     }
 
-    void tell(EventId first, EventId last, trace::StateRecorder& recorder) const override
+    void replayChanges(EventId first, EventId last, trace::StateRecorder& recorder) const override
     {
         if (first <= m_end) {
-            m_before->tell(first, std::min(last, m_end), recorder);
+            m_before->replayChanges(first, std::min(last, m_end), recorder);
         }
         if (last > m_end) {
-            m_after->tell(std::max(first, EventId(m_end.value + 1)), last, recorder);
+            m_after->replayChanges(std::max(first, EventId(m_end.value + 1)), last, recorder);
         }
     }
 

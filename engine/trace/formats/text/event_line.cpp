@@ -28,7 +28,7 @@ std::string ends(const Event& event, const EventTextFormatter& formatter)
 /// For an imported event: what its line says, and where that is.
 std::string evidenceOf(const Trace& trace, const Event& event)
 {
-    const auto logged = loggedOf(event);
+    const auto logged = logSourceOf(event);
     if (!logged || logged->line == 0) {
         return {};
     }
@@ -46,11 +46,11 @@ std::string eventLine(const Trace& trace, EventId id, const EventTextFormatter& 
 {
     const auto& event = trace[id];
     auto what = kindName(event.kind);
-    for (const auto& part : {formatter.detail(event), formatter.tag(event), formatter.whole(event)}) {
+    for (const auto& part : {formatter.detail(event), formatter.tag(event), formatter.payloadText(event)}) {
         what += part.empty() ? "" : " " + part;
     }
     what += evidenceOf(trace, event);
-    const auto time = timeOfDay(beginningOf(trace), event.at);
+    const auto time = timeOfDay(startTimeOf(trace), event.at);
     const auto cause = event.cause ? fmt::format("  because #{}{}", event.cause.value,
                                                  isCauseGuessed(trace, id) ? " (a guess)" : "")
                                    : "";

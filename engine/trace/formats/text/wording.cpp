@@ -37,7 +37,7 @@ describe::Value withoutLogged(const describe::Value& value)
 
 } // namespace
 
-EventTextFormatter::EventTextFormatter(const About& about)
+EventTextFormatter::EventTextFormatter(const RunInfo& about)
     : m_about(&about)
     , m_names(about.names())
 {
@@ -75,15 +75,15 @@ std::string EventTextFormatter::detail(const Event& event) const
     }
 }
 
-std::string EventTextFormatter::brief(const Event& event) const
+std::string EventTextFormatter::payloadSummary(const Event& event) const
 {
     if (!event.payload) {
         return {};
     }
-    return isText(event) ? whole(event) : describe::brief(event.payload->describe(), m_names);
+    return isText(event) ? payloadText(event) : describe::brief(event.payload->describe(), m_names);
 }
 
-std::string EventTextFormatter::whole(const Event& event) const
+std::string EventTextFormatter::payloadText(const Event& event) const
 {
     if (!event.payload) {
         return {};
@@ -121,9 +121,9 @@ std::string EventTextFormatter::tag(const Event& event) const
     return {};
 }
 
-std::string EventTextFormatter::aboutMessage(const Event& event) const
+std::string EventTextFormatter::describeMessageEvent(const Event& event) const
 {
-    const auto what = brief(event);
+    const auto what = payloadSummary(event);
     const auto peer = name(event.peer);
     switch (event.kind) {
     case Kind::Send:
@@ -144,9 +144,9 @@ std::string EventTextFormatter::aboutMessage(const Event& event) const
     }
 }
 
-std::string EventTextFormatter::aboutWorld(const Event& event) const
+std::string EventTextFormatter::describeOtherEvent(const Event& event) const
 {
-    const auto what = brief(event);
+    const auto what = payloadSummary(event);
     const bool oneWay = event.detail == static_cast<std::uint8_t>(Direction::OneWay);
     switch (event.kind) {
     case Kind::Cut:
@@ -197,7 +197,7 @@ std::string EventTextFormatter::sentence(const Event& event) const
     case Kind::Timer:
         return fmt::format("{} expires", tag(event));
     case Kind::Write:
-        return fmt::format("writes {}", brief(event));
+        return fmt::format("writes {}", payloadSummary(event));
     case Kind::Sync:
         return "has its writes on disk";
     case Kind::Send:
@@ -206,9 +206,9 @@ std::string EventTextFormatter::sentence(const Event& event) const
     case Kind::Duplicate:
     case Kind::Request:
     case Kind::Reply:
-        return aboutMessage(event);
+        return describeMessageEvent(event);
     default:
-        return aboutWorld(event);
+        return describeOtherEvent(event);
     }
 }
 
@@ -217,7 +217,7 @@ std::string kindName(Kind kind)
     return named<Kind>(static_cast<std::uint8_t>(kind));
 }
 
-Excerpt bounded(Excerpt excerpt)
+ExportRange clampedToTrace(ExportRange excerpt)
 {
     const EventId end(excerpt.trace->size());
     excerpt.first = std::max(excerpt.first, EventId(1));

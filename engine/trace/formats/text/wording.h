@@ -15,7 +15,7 @@ namespace lightcone::trace::formats {
 class EventTextFormatter
 {
 public:
-    explicit EventTextFormatter(const About&);
+    explicit EventTextFormatter(const RunInfo&);
 
     [[nodiscard]] const describe::NodeNames& names() const { return m_names; }
     [[nodiscard]] std::string name(NodeId id) const { return m_about->nameOf(id); }
@@ -25,13 +25,13 @@ public:
     [[nodiscard]] std::string detail(const Event&) const;
 
     /// A payload as a short phrase; empty if there is none.
-    [[nodiscard]] std::string brief(const Event&) const;
+    [[nodiscard]] std::string payloadSummary(const Event&) const;
 
     /// Whether the payload is only a text.
     [[nodiscard]] static bool isText(const Event&);
 
     /// The complete payload on one line.
-    [[nodiscard]] std::string whole(const Event&) const;
+    [[nodiscard]] std::string payloadText(const Event&) const;
 
     /// "c1#7"; empty if there is none.
     [[nodiscard]] std::string request(const Event&) const;
@@ -43,10 +43,10 @@ public:
     [[nodiscard]] std::string sentence(const Event&) const;
 
 private:
-    [[nodiscard]] std::string aboutMessage(const Event&) const;
-    [[nodiscard]] std::string aboutWorld(const Event&) const;
+    [[nodiscard]] std::string describeMessageEvent(const Event&) const;
+    [[nodiscard]] std::string describeOtherEvent(const Event&) const;
 
-    const About* m_about;
+    const RunInfo* m_about;
     describe::NodeNames m_names;
 };
 
@@ -56,13 +56,13 @@ std::string kindName(Kind);
 /// Calls visit(id, event) for each event of the excerpt, in order, and reports progress. The error
 /// is the stream's, or says that the work was cancelled.
 template <class Visit>
-Result<void> forEachAsked(const Excerpt&, std::ostream&, Visit visit);
+Result<void> forEachExported(const ExportRange&, std::ostream&, Visit visit);
 
 /// Limits the excerpt to events that the trace has.
-Excerpt bounded(Excerpt);
+ExportRange clampedToTrace(ExportRange);
 
 template <class Visit>
-Result<void> forEachAsked(const Excerpt& excerpt, std::ostream& out, Visit visit)
+Result<void> forEachExported(const ExportRange& excerpt, std::ostream& out, Visit visit)
 {
     constexpr std::uint64_t slice = 4096;
     const auto first = excerpt.first.value;
@@ -76,7 +76,7 @@ Result<void> forEachAsked(const Excerpt& excerpt, std::ostream& out, Visit visit
         }
         const EventId end(std::min(begin + slice - 1, last));
         forEach(*excerpt.trace, EventId(begin), end, [&](EventId id, const Event& event) {
-            if (!excerpt.where || excerpt.where(id, event)) {
+            if (!excerpt.filter || excerpt.filter(id, event)) {
                 visit(id, event);
             }
         });

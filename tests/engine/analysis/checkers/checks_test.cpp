@@ -8,7 +8,7 @@ namespace {
 
 Check checkAfter(std::string_view origin, const std::vector<trace::Event>& events)
 {
-    trace::About about;
+    trace::RunInfo about;
     about.origin = origin;
     about.card.invariants = {{"one leader", "", ""}};
     trace::Trace trace(std::move(about));
@@ -42,7 +42,7 @@ TEST(RecordedChecks, NeedSomethingThatWasExamined)
 /// The rule "fresh reads" after one request of that kind has ended so.
 Verdict freshReadsAfter(std::uint16_t request, node::Answer answer, const std::string& when = {})
 {
-    trace::About about;
+    trace::RunInfo about;
     about.card.invariants = {{"fresh reads", "", ""}};
     about.card.requests = {{"put"}, {"get"}};
     about.card.pictures.evidence = {{"fresh reads", when, {"get"}}};

@@ -29,7 +29,7 @@ public:
 
     explicit StoreRun(std::string_view origin = trace::realSystemOrigin, std::string logs = {})
     {
-        trace::About about;
+        trace::RunInfo about;
         about.card.request = describe::shapeOf<Request>();
         about.card.reply = describe::shapeOf<Reply>();
         about.members = {{NodeId(1), "n1", ""}};

@@ -28,9 +28,9 @@ using Reply = std::variant<kv::Result, AddServer>;
 class TraceHistoryTest : public testing::Test
 {
 protected:
-    static trace::About about(std::string origin)
+    static trace::RunInfo about(std::string origin)
     {
-        trace::About about;
+        trace::RunInfo about;
         about.card.request = describe::shapeOf<Request>();
         about.origin = std::move(origin);
         return about;
@@ -136,7 +136,7 @@ TEST_F(TraceHistoryTest, TellsWhatClientsAskedAndWereAnswered)
     EXPECT_EQ(checkers::checkLinearizability(gathered, checkers::ObjectModel::Kv)->status,
               checkers::VerdictStatus::Holds);
     EXPECT_TRUE(hasHistory(trace->about()));
-    EXPECT_FALSE(hasHistory(trace::About{}));
+    EXPECT_FALSE(hasHistory(trace::RunInfo{}));
 }
 
 // An operation that timed out, was redirected, or was refused after an earlier attempt, may have

@@ -120,7 +120,7 @@ class ReadingsTest : public testing::Test
 protected:
     ReadingsTest()
     {
-        trace::About about = made.trace()->about();
+        trace::RunInfo about = made.trace()->about();
         about.card.state = describe::shapeOf<Machine>();
         wholeTrace = std::make_shared<trace::Trace>(about);
         for (std::uint64_t i = 1; i <= 64; ++i) {

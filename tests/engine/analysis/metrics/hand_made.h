@@ -29,7 +29,7 @@ class HandMade
 public:
     explicit HandMade(std::vector<node::WordsCard> failures = {})
     {
-        trace::About about;
+        trace::RunInfo about;
         about.card = test::ringProtocol().card();
         about.card.pictures.failures = std::move(failures);
         about.members = {{n1, "n1", ""}, {n2, "n2", ""}};

@@ -39,7 +39,7 @@ TEST(Operations, LastFromRequestToReply)
 TEST(Operations, CountFromWhenTheyArrivedThoughTheyWaitedInLine)
 {
     HandMade run;
-    const auto note = run.text(5ms, Kind::Note, "waits", c1, {}, trace::waitsInLine);
+    const auto note = run.text(5ms, Kind::Note, "waits", c1, {}, trace::queuedDetail);
     const RequestId id{c1, 1};
     const auto begun = run.request(40ms, id, note);
     auto meter = run.meter();

@@ -83,7 +83,7 @@ TEST(Plot, WaitingCountsWhatIsUnderWayAndInLine)
 {
     HandMade run;
     const auto begun = run.request(10ms, {c1, 1});
-    const auto note = run.text(20ms, Kind::Note, "waits", c1, {}, trace::waitsInLine);
+    const auto note = run.text(20ms, Kind::Note, "waits", c1, {}, trace::queuedDetail);
     run.reply(150ms, {c1, 1}, begun);
     const auto second = run.request(150ms, {c1, 2}, note);
     run.reply(300ms, {c1, 2}, second);

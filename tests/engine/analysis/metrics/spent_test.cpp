@@ -54,7 +54,7 @@ protected:
         return rows.front();
     }
 
-    trace::Trace trace{trace::About{}};
+    trace::Trace trace{trace::RunInfo{}};
 };
 
 TEST_F(SpentTest, TimeGoesToTheNetworkTheDiskAndOtherNodes)
@@ -75,7 +75,7 @@ TEST_F(SpentTest, TimeGoesToTheNetworkTheDiskAndOtherNodes)
 
 TEST_F(SpentTest, WaitingForAFreeClientCounts)
 {
-    trace::Event waits{{}, Instant(1ms), c1, {}, Kind::Note, trace::waitsInLine};
+    trace::Event waits{{}, Instant(1ms), c1, {}, Kind::Note, trace::queuedDetail};
     trace.record(EventId(1), std::move(waits));
     const auto request = event(5ms, Kind::Request, c1, n1, EventId(1), first);
     answered(7ms, 8ms, asked(5ms, 7ms, request), request);
@@ -145,7 +145,7 @@ TEST_F(SpentTest, WaitingAfterADroppedMessageIsLostTime)
 TEST_F(SpentTest, WaitingForAClientWhoseTryFailsIsLostTime)
 {
     const auto request = event(0ms, Kind::Request, c1, n1, {}, first);
-    trace.record(EventId(2), {{}, Instant(100ms), c1, {}, Kind::Note, trace::waitsInLine});
+    trace.record(EventId(2), {{}, Instant(100ms), c1, {}, Kind::Note, trace::queuedDetail});
     const auto late = event(500ms, Kind::Note, c1, {}, request, first);
     answered(503ms, 505ms, asked(500ms, 503ms, late), request);
     event(505ms, Kind::Request, c1, n1, EventId(2), {c1, 2});

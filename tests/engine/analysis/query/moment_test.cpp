@@ -43,7 +43,7 @@ class MomentTest : public testing::Test
 protected:
     MomentTest()
     {
-        trace::About about;
+        trace::RunInfo about;
         about.card.id = "demo";
         about.card.state = describe::shapeOf<Counter>();
         about.members = {{NodeId(1), "n1", ""}};

@@ -125,7 +125,7 @@ protected:
         return found;
     }
 
-    trace::About about;
+    trace::RunInfo about;
 };
 
 State leader(std::uint64_t term)
@@ -279,7 +279,7 @@ TEST_F(QueryTest, SelectsNodes)
     EXPECT_TRUE(query.holdsFor(cluster, 1));
 }
 
-trace::TracePtr aTrace(const trace::About& about)
+trace::TracePtr aTrace(const trace::RunInfo& about)
 {
     using trace::Kind;
     auto made = std::make_shared<trace::Trace>(about);
@@ -461,7 +461,7 @@ TEST(QueryNames, OfNumbersThatANodeKeepsAreWords)
 {
     const OnePurse cluster(
         {{Role::Leader, {{"gold", 3}, {"tin", 4}}}, {Role::Follower, {{"gold", 5}}}});
-    trace::About about;
+    trace::RunInfo about;
     about.card.state = describe::shapeOf<Purse>();
     about.members.push_back({.id = NodeId(1), .name = "n1", .role = {}});
     const auto context = QueryContext::forRun(about, Scope::Cluster);

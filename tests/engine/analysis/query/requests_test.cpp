@@ -51,7 +51,7 @@ class RequestsTest : public testing::Test
 protected:
     RequestsTest()
     {
-        trace::About about;
+        trace::RunInfo about;
         about.card.id = "demo";
         about.card.message = describe::shapeOf<BatchMessage>();
         about.members = {{first, "n1", ""}, {second, "n2", ""}};
@@ -138,13 +138,13 @@ TEST_F(RequestsTest, OneRequestIsToldFromItsNeighbours)
 TEST_F(RequestsTest, TheIndexGivesTheSameAnswers)
 {
     trace::RequestIndex index;
-    index.grow(*recorded, EventId(5));
-    index.grow(*recorded, EventId(recorded->size()));
+    index.readEvents(*recorded, EventId(5));
+    index.readEvents(*recorded, EventId(recorded->size()));
     for (std::uint64_t number = 1; number <= recorded->size(); ++number) {
         for (std::uint32_t sequence = 1; sequence <= 3; ++sequence) {
             const RequestId request{client, sequence};
             EXPECT_EQ(index.isFor(EventId(number), request),
-                      trace::wasMadeFor(*recorded, EventId(number), request))
+                      trace::belongsToRequest(*recorded, EventId(number), request))
                 << number << " for " << sequence;
         }
     }

@@ -172,7 +172,7 @@ protected:
         return found + (filter.problem() ? filter.problem()->text() : "");
     }
 
-    trace::About about;
+    trace::RunInfo about;
 };
 
 std::vector<std::string> cellsOf(const std::string& line)

@@ -50,7 +50,7 @@ struct Asked
     }
 };
 
-class PlainCount final : public trace::Sink
+class PlainCount final : public trace::EventSink
 {
 public:
     void record(EventId id, trace::Event event) override
@@ -66,7 +66,7 @@ public:
         if (!isClient(event.node)) {
             return;
         }
-        if (event.kind == Kind::Note && event.detail == trace::waitsInLine) {
+        if (event.kind == Kind::Note && event.detail == trace::queuedDetail) {
             m_inLine[id] = m_all.size();
             m_all.push_back({.first = id.value, .wanted = event.at});
         } else if (event.kind == Kind::Request) {

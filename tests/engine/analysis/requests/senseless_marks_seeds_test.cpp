@@ -23,7 +23,7 @@ trace::TracePtr withSenselessMarks(const trace::Trace& real, Dice dice)
         std::ranges::generate(peers, [&] { return NodeId(static_cast<std::uint32_t>(number())); });
         const auto row = dice.below(waits.size() + 1);
         const auto kind = dice.below(static_cast<std::uint64_t>(node::MarkKind::Infers) + 1);
-        made->marks().at(step).add(
+        made->marks().forStep(step).add(
             {static_cast<node::MarkKind>(kind), subject(),
              row < waits.size() ? std::string_view(waits[row].name) : "unheardOf", subject(), peers,
              number(), Duration(static_cast<std::int64_t>(number() << 27))});

@@ -52,7 +52,7 @@ inline std::vector<std::string> namesOf(const std::vector<Episode>& episodes)
 }
 
 /// What a reader sees.
-inline std::string textOf(const EpisodeLog& episodeLog, const trace::About& about,
+inline std::string textOf(const EpisodeLog& episodeLog, const trace::RunInfo& about,
                           const render::Vocabulary& vocabulary = {})
 {
     std::string text;

@@ -214,7 +214,7 @@ TEST(ARequestsStory, DoesNotBlameOnlyThePauseOfACoordinatorThatWaitedInVain)
 
 TEST(ARequestsStory, CallsNoLongTravelRoutineAndNamesASilentReceiver)
 {
-    const trace::Trace empty{trace::About{}};
+    const trace::Trace empty{trace::RunInfo{}};
     analysis::requests::FaultConditions conditions(empty);
     conditions.begin({.kind = analysis::requests::FaultCondition::Kind::Silent,
                       .node = NodeId(2),
@@ -296,7 +296,7 @@ TEST(AStoryOfNewRun, NamesEachBackendThatTheBalancersStateHasOut)
         for (const auto& member : std::span(run.trace->about().members).last(4)) {
             const auto& backend = member.name;
             const auto status =
-                scope.word(fmt::format("backends.n{}.standing", member.id.value)).value();
+                scope.textAt(fmt::format("backends.n{}.standing", member.id.value)).value();
             EXPECT_THAT(text, ContainsRegex(backend + "(, b.| and b.)* " + words.at(status)));
         }
         EXPECT_THAT(text, HasSubstr("→ a1 reports a failure to its client. Attempt"));

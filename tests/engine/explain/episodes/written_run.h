@@ -21,7 +21,7 @@ public:
         auto about = synthetic::aboutOf({.members = 3});
         about.origin = origin;
         trace = std::make_shared<trace::Trace>(std::move(about));
-        add(0s, trace::Kind::Note, 0, trace::beginningNote(trace::TimeOfDay(500'000h + begins)));
+        add(0s, trace::Kind::Note, 0, trace::startTimeNote(trace::TimeOfDay(500'000h + begins)));
     }
 
     EventId add(Duration at, trace::Kind kind, std::uint32_t node, std::string text = {},

@@ -73,12 +73,12 @@ scenario::parser::PlanPtr clusterOf(const std::string& words)
         .value();
 }
 
-StoredAct stored(const trace::About& about, std::string line, trace::Kind kind = trace::Kind::Act)
+StoredAct stored(const trace::RunInfo& about, std::string line, trace::Kind kind = trace::Kind::Act)
 {
     return actOf(about, {.kind = kind, .payload = node::makePayload(node::Text{std::move(line)})});
 }
 
-std::string namesIn(const trace::About& about, const std::string& line)
+std::string namesIn(const trace::RunInfo& about, const std::string& line)
 {
     std::string names;
     for (const auto node : stored(about, line).nodes) {

@@ -411,7 +411,7 @@ struct Cost
     }
 };
 
-class Counter final : public trace::Sink
+class Counter final : public trace::EventSink
 {
 public:
     void record(EventId, trace::Event event) override

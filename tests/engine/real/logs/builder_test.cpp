@@ -114,7 +114,7 @@ TEST_F(ImportBuilder, StampsWithoutADayOrAYearGoOnOverMidnight)
     note("c", "Jan  1 00:00:02.000");
     const auto run = builder.finish().value();
     EXPECT_EQ((*run.trace)[EventId(run.trace->size())].at, Instant(4s));
-    EXPECT_EQ(trace::toIso(trace::beginningOf(*run.trace).value()), "2025-12-31T23:59:58.000000Z");
+    EXPECT_EQ(trace::toIso(trace::startTimeOf(*run.trace).value()), "2025-12-31T23:59:58.000000Z");
     EXPECT_TRUE(run.report.corrections.empty());
 }
 
@@ -129,7 +129,7 @@ TEST_F(ImportBuilder, AMissingEndIsInferredOnlyWhereThatIsAsked)
     EXPECT_THAT(arrowsOfRun(run), ElementsAre("a:1 ~ b:1", "a:3 ~ c:3"));
     const auto flights = run.states->at(EventId(run.trace->size())).flights;
     ASSERT_EQ(flights.size(), 1U);
-    EXPECT_EQ(trace::loggedOf((*run.trace)[flights[0].message])->line, 2U);
+    EXPECT_EQ(trace::logSourceOf((*run.trace)[flights[0].message])->line, 2U);
 }
 
 TEST_F(ImportBuilder, AKeyFindsPeersThatTheLinesLeaveOut)
@@ -233,7 +233,7 @@ TEST_F(ImportBuilder, AnyInputKeepsEachLanesOrderAndSurvivesAFile)
     const logs::ImportedRun again{opened.trace, opened.states};
     EXPECT_EQ(arrowsOfRun(again), arrowsOfRun(run));
     EXPECT_EQ(timesOf(again), timesOf(run));
-    EXPECT_EQ(trace::reportOf(*opened.trace)->remarks, run.report.remarks);
+    EXPECT_EQ(trace::importReportOf(*opened.trace)->remarks, run.report.remarks);
     for (EventId id; id.value <= run.trace->size(); ++id.value) {
         ASSERT_EQ(stateInWords(opened.states->at(id)), stateInWords(run.states->at(id)))
             << id.value;

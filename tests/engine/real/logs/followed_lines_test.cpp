@@ -29,7 +29,7 @@ std::string winLines(int second, char id, int term)
 
 std::string lineAtEvent(const trace::Trace& trace, EventId event)
 {
-    const auto logged = trace::loggedOf(trace[event]).value();
+    const auto logged = trace::logSourceOf(trace[event]).value();
     return fmt::format("{}:{}", logged.file, logged.line);
 }
 
@@ -136,7 +136,7 @@ TEST_F(FollowedLines, OldLinesGoToTheRecorderButLeadersAndNotesStay)
     const logs::ImportedRun run{shown(), m_session->snapshot().branch().states};
     EXPECT_THAT(lastStateOf(run, "n1"), testing::HasSubstr("leader"));
     EXPECT_THAT(accusationsOf(run), testing::IsEmpty());
-    EXPECT_THAT(trace::reportOf(*run.trace)->remarks,
+    EXPECT_THAT(trace::importReportOf(*run.trace)->remarks,
                 testing::Contains(testing::StartsWith("Older lines were dropped")));
     const auto notes = run.trace->annotations().upTo(EventId(run.trace->size()));
     EXPECT_EQ(lineAtEvent(*run.trace, notes.at(0).event), line);
@@ -144,7 +144,7 @@ TEST_F(FollowedLines, OldLinesGoToTheRecorderButLeadersAndNotesStay)
     std::set<std::uint64_t> numbers{0};
     for (const auto& part : recorded(session::FlightRecordingFile::Kind::Part)) {
         for (EventId event(3); event.value <= part->size(); ++event.value) {
-            numbers.insert(trace::loggedOf((*part)[event])->line);
+            numbers.insert(trace::logSourceOf((*part)[event])->line);
         }
     }
     EXPECT_EQ(*numbers.rbegin(), 3'107U);

@@ -119,7 +119,7 @@ private:
     {
         const auto& rule = run.trace->about().card.invariants.at(event.tag).name;
         return event.cause
-            ? fmt::format("{} at {}", rule, trace::loggedOf((*run.trace)[event.cause])->line)
+            ? fmt::format("{} at {}", rule, trace::logSourceOf((*run.trace)[event.cause])->line)
             : rule;
     }
 };

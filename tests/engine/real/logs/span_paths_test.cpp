@@ -140,7 +140,7 @@ TEST(SpanPaths, TheStoryTellsTheFailedCallAndTheTimeAtEachService)
 TEST(SpanPaths, TheReplyQuotesItsSpan)
 {
     const auto run = declinedOrder().run;
-    EXPECT_EQ(trace::loggedOf((*run.trace)[EventId(run.trace->size())])->text,
+    EXPECT_EQ(trace::logSourceOf((*run.trace)[EventId(run.trace->size())])->text,
               "order, 62 ms, failed");
 }
 

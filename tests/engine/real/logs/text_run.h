@@ -44,7 +44,7 @@ Texts narrationOf(const ImportedRun& run, Words words)
     Texts texts;
     forEach(*run.trace, EventId(1), EventId(run.trace->size()),
             [&](EventId id, const trace::Event& event) {
-                const auto logged = trace::loggedOf(event);
+                const auto logged = trace::logSourceOf(event);
                 if (auto text = logged ? words(id, event, *logged) : std::string(); !text.empty()) {
                     texts.push_back(std::move(text));
                 }
@@ -70,7 +70,7 @@ inline Texts arrowsOfRun(const ImportedRun& run)
         return event.kind != trace::Kind::Deliver
             ? ""
             : fmt::format("{}:{} {} {}:{}", trace.about().nameOf(event.peer),
-                          trace::loggedOf(trace[event.cause])->line,
+                          trace::logSourceOf(trace[event.cause])->line,
                           trace::isInferred(trace, id) ? '~' : '>',
                           trace.about().nameOf(event.node), logged.line);
     });

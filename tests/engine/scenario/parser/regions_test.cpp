@@ -100,7 +100,7 @@ TEST(Regions, AreCutOffWithTheirClients)
 TEST(Regions, ImpossibleOnesInAFileAreDamage)
 {
     const ExplainedRun run("cluster raft nodes=3\nregions twoRegions\nrun 1ms\n");
-    std::vector<trace::About> all(4, run.trace().about());
+    std::vector<trace::RunInfo> all(4, run.trace().about());
     all[0].regions.at(0).nodes.emplace_back(99U);
     all[1].regions.at(0).latencies.at(1) = Duration(-1);
     all[2].regions.at(0).latencies.at(1) = Duration::max();

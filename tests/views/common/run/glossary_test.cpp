@@ -29,9 +29,9 @@ protected:
         Glossary::setFolder({});
     }
 
-    static trace::About raft()
+    static trace::RunInfo raft()
     {
-        trace::About about;
+        trace::RunInfo about;
         about.card.id = "raft";
         about.card.timers = {"election"};
         about.card.invariants.push_back({"election safety", "At most one leader.", "", false});

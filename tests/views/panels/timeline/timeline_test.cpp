@@ -438,7 +438,7 @@ TEST_F(Shown, EqualNodesShareALaneUntilAllAreAskedFor)
 /// A run of one node with that many notes.
 trace::TracePtr noted(std::uint64_t events)
 {
-    trace::About about;
+    trace::RunInfo about;
     about.members.push_back({NodeId(1), "n1", ""});
     auto made = std::make_shared<trace::Trace>(about);
     for (std::uint64_t number = 1; number <= events; ++number) {

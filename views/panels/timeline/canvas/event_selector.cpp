@@ -110,7 +110,7 @@ EventId EventSelector::stepWithReason(EventId send, EventId end) const
         && render::voiceOf(trace, send) == node::Voice::Refusal) {
         return trace[send].cause;
     }
-    const auto reason = end ? trace.reasons().of(end) : std::nullopt;
+    const auto reason = end ? trace.reasons().find(end) : std::nullopt;
     return reason && reason->kind == node::Reason::Kind::Ignores ? end : EventId{};
 }
 

@@ -121,7 +121,7 @@ bool LogCommands::isForeign(const QString& set)
         return false;
     }
     const auto head = content.read(1 << 16);
-    return !head.toStdString().starts_with(trace::formats::fileMark)
+    return !head.toStdString().starts_with(trace::formats::fileMagic)
         && !isScenario(QString::fromUtf8(head));
 }
 

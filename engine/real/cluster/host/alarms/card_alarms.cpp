@@ -10,16 +10,16 @@
 namespace lightcone::real::cluster {
 namespace {
 
-using trace::meaningOf;
+using trace::fieldPathOf;
 
-std::string filledAlarm(std::string_view pattern, const trace::CardScope& scope,
+std::string filledAlarm(std::string_view pattern, const trace::CardEvaluator& scope,
                         const std::string& subject)
 {
     std::string text;
     while (!pattern.empty()) {
         text += trace::takeUpTo(pattern, "{");
         if (const auto path = trace::takeUpTo(pattern, "}"); !path.empty()) {
-            text += path == "subject" ? subject : scope.word(path).value_or("?");
+            text += path == "subject" ? subject : scope.textAt(path).value_or("?");
         }
     }
     return text;
@@ -32,9 +32,9 @@ CardAlarms::CardAlarms(const node::Card& card, const node::Setup& setup)
     m_about.members = setup.members;
     m_about.parameters = setup.parameters;
     for (const auto& row : card.pictures.episodes) {
-        if (!meaningOf(row, "alarm").empty()
-            && trace::CardScope(m_about, &setup.parameters).holds(row.when)) {
-            const auto after = parseDuration(meaningOf(row, "after"));
+        if (!fieldPathOf(row, "alarm").empty()
+            && trace::CardEvaluator(m_about, &setup.parameters).holds(row.when)) {
+            const auto after = parseDuration(fieldPathOf(row, "after"));
             m_rules.push_back({row, after ? *after : Duration::zero()});
         }
     }
@@ -63,24 +63,24 @@ void CardAlarms::evaluateRule(AlarmRule& row, const node::Node& node, Instant no
     const auto place = m_found.size();
     int cases = 0;
     const auto note = [&](const describe::Value& value, const std::string& subject) {
-        const trace::CardScope scope(m_about, &value);
-        const auto key = subject + filledAlarm(meaningOf(card, "same"), scope, {});
+        const trace::CardEvaluator scope(m_about, &value);
+        const auto key = subject + filledAlarm(fieldPathOf(card, "same"), scope, {});
         const auto known = before.find(key);
         const auto since = row.since[key] = known != before.end() ? known->second : now;
         cases += now - since >= row.after ? 1 : 0;
         if (now - since >= row.after
             && std::ranges::count(m_found, card.name, &trace::Symptom::name) == 0) {
             m_found.push_back(
-                {.name = card.name, .text = filledAlarm(meaningOf(card, "alarm"), scope, subject)});
+                {.name = card.name, .text = filledAlarm(fieldPathOf(card, "alarm"), scope, subject)});
         }
     };
-    const auto none = meaningOf(card, "none");
-    const auto field = node.field(meaningOf(card, "each"));
+    const auto none = fieldPathOf(card, "none");
+    const auto field = node.field(fieldPathOf(card, "each"));
     const auto& elements = trace::elementsOf(field.exists() ? &field : nullptr);
     const std::size_t step = field.exists() && field.kind() == describe::ShapeKind::Map ? 2 : 1;
     for (auto i = step - 1; i < elements.size(); i += step) {
-        if (!trace::CardScope(m_about, &elements[i])
-                 .holds(none.empty() ? meaningOf(card, "state") : none)) {
+        if (!trace::CardEvaluator(m_about, &elements[i])
+                 .holds(none.empty() ? fieldPathOf(card, "state") : none)) {
             continue;
         }
         if (!none.empty()) {

@@ -28,7 +28,7 @@ private:
 
     void evaluateRule(AlarmRule&, const node::Node&, Instant now);
 
-    trace::About m_about;
+    trace::RunInfo m_about;
     std::vector<AlarmRule> m_rules;
     std::vector<trace::Symptom> m_found;
     Instant m_next{};

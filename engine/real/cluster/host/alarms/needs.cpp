@@ -10,23 +10,23 @@ namespace lightcone::real::cluster {
 
 boost::json::array quorumRequirementsJson(const node::Card& card, const node::Setup& setup)
 {
-    trace::About about;
+    trace::RunInfo about;
     about.members = setup.members;
-    const trace::CardScope parameters(about, &setup.parameters);
+    const trace::CardEvaluator parameters(about, &setup.parameters);
     boost::json::array needs;
     for (const auto& row : card.pictures.episodes) {
-        auto terms = trace::meaningOf(row, "needs");
+        auto terms = trace::fieldPathOf(row, "needs");
         if (terms.empty() || !parameters.holds(row.when)) {
             continue;
         }
         boost::json::array among;
         for (const auto& member : setup.members) {
-            if (trace::CardScope(about, nullptr, member.id).holds(trace::meaningOf(row, "among"))) {
+            if (trace::CardEvaluator(about, nullptr, member.id).holds(trace::fieldPathOf(row, "among"))) {
                 among.emplace_back(member.name);
             }
         }
         const auto valueOf = [&](std::string_view term) -> std::int64_t {
-            const auto word = parameters.word(term).value_or(std::string(term));
+            const auto word = parameters.textAt(term).value_or(std::string(term));
             return term == "all"     ? std::ssize(among)
                 : term == "majority" ? std::ssize(among) / 2 + 1
                                      : trace::parsedNumber<int>(word).value_or(0);

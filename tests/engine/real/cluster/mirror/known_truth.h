@@ -57,7 +57,7 @@ public:
     /// An instant of the trace on the simulation's clock, by its time of day.
     [[nodiscard]] Duration timeOf(Instant at) const
     {
-        return trace::timeOfDay(trace::beginningOf(shown()), at).value().time_since_epoch()
+        return trace::timeOfDay(trace::startTimeOf(shown()), at).value().time_since_epoch()
             - (Duration(cluster.wall()) - cluster.now);
     }
 

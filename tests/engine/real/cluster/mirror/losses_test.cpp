@@ -45,7 +45,7 @@ TEST(LiveLosses, StandBesideTheEventsOfTheirPart)
     goOn(300);
 
     MirroredRun run(plan);
-    std::vector<trace::Loss> losses;
+    std::vector<trace::WriteLoss> losses;
     for (const auto& input : watcher.inputs) {
         run.applyInput(input);
         losses = run.view().trace->losses().upTo(run.world().last());

@@ -61,7 +61,7 @@ protected:
 TEST_F(MirroredRunTest, StepsOfRealNodesHaveTheirRules)
 {
     const auto& seen = *mirrored.trace();
-    const auto won = seen.marks().rules().use("leads", 0);
+    const auto won = seen.marks().rules().nthStepOf("leads", 0);
     ASSERT_TRUE(won);
     EXPECT_EQ(seen[won].payload->name(), "Vote");
 }

@@ -35,7 +35,7 @@ protected:
         EXPECT_LT(std::chrono::abs(watcher->world.now() - Instant(8s)), 700ms)
             << toText(watcher->world.now());
         EXPECT_LT(
-            std::chrono::abs(trace::beginningOf(trace).value() - trace::TimeOfDay(1'700'000'000s)),
+            std::chrono::abs(trace::startTimeOf(trace).value() - trace::TimeOfDay(1'700'000'000s)),
             20ms);
         EXPECT_THAT(notesOf(trace),
                     ::testing::HasSubstr(GetParam() < 0 ? "behind the explorer's"
@@ -98,7 +98,7 @@ TEST_F(WatchedRaft, AClockThatWasSetForwardLeavesNoGap)
     cluster.pass(1s);
     watch(1s);
     EXPECT_LT(watcher->world.now(), Instant(3s));
-    EXPECT_EQ(trace::toIso(trace::beginningOf(*watcher->trace).value()),
+    EXPECT_EQ(trace::toIso(trace::startTimeOf(*watcher->trace).value()),
               "2023-11-14T22:13:20.000000Z");
 }
 

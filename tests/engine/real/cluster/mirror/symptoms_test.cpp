@@ -31,7 +31,7 @@ TEST_F(FromOutside, ALostConnectionIsDrawnAsACutAlsoInLaterParts)
     MirroredRun part(run.world());
     EXPECT_TRUE(part.world().state().links.at(0).cut);
     EXPECT_TRUE(notesOf(*part.trace()).ends_with(note.text() + "\n"));
-    note.status = trace::SymptomNote::Status::Over;
+    note.status = trace::SymptomNote::Status::Resolved;
     part.applyInput({.what = Remarked{note.text()}});
     EXPECT_TRUE(part.world().state().links.empty());
 }

@@ -73,7 +73,7 @@ protected:
             auto out = bytes.substr(0, 8);
             for (std::size_t at = 8; at < bytes.size();) {
                 const auto header = formats::readHeader(BytesView(bytes).substr(at)).value();
-                const auto block = bytes.substr(at, formats::blockHeaderSize + header.stored);
+                const auto block = bytes.substr(at, formats::blockHeaderSize + header.storedSize);
                 if (at == 8) {
                     const auto stored = BytesView(block).substr(formats::blockHeaderSize);
                     const auto raw = formats::unpack({header, 0, stored}).value();
@@ -346,8 +346,8 @@ TEST_F(LargeFlight, HasItsStatesOnceSoThatDamageThereCostsAllOfThem)
     std::size_t stateBytes = 0;
     for (auto at = formats::preambleSize;
          const auto header = formats::readHeader(BytesView(file).substr(at));) {
-        at += formats::blockHeaderSize + header->stored;
-        if (header->holdsStates() && std::exchange(stateBytes, stateBytes + header->raw) == 0) {
+        at += formats::blockHeaderSize + header->storedSize;
+        if (header->holdsStates() && std::exchange(stateBytes, stateBytes + header->rawSize) == 0) {
             file[at - 1] ^= 1;
         }
     }

@@ -58,11 +58,11 @@ protected:
             EXPECT_TRUE(state.nodes[i].state == whole.nodes[i].state) << i;
         }
         EXPECT_EQ(state.links.size(), 2U);
-        EXPECT_EQ(trace::timeOfDay(trace::beginningOf(*part.trace), state.now).value(),
-                  trace::timeOfDay(trace::beginningOf(*watcher->trace), whole.now).value());
-        EXPECT_EQ(trace::timeOfDay(trace::beginningOf(*part.trace), Instant(state.now - whole.now))
+        EXPECT_EQ(trace::timeOfDay(trace::startTimeOf(*part.trace), state.now).value(),
+                  trace::timeOfDay(trace::startTimeOf(*watcher->trace), whole.now).value());
+        EXPECT_EQ(trace::timeOfDay(trace::startTimeOf(*part.trace), Instant(state.now - whole.now))
                       .value(),
-                  trace::beginningOf(*watcher->trace).value());
+                  trace::startTimeOf(*watcher->trace).value());
         EXPECT_TRUE(eventsOf(*part.trace, Kind::Gap).empty());
         EXPECT_TRUE(eventsOf(*part.trace, Kind::Violation).empty());
     }
@@ -258,7 +258,7 @@ TEST_F(LongRun, ExportsHaveTheTimeOfDay)
 {
     for (const auto write : {trace::formats::writeCsv, trace::formats::writeJson}) {
         std::ostringstream out;
-        trace::formats::Excerpt excerpt;
+        trace::formats::ExportRange excerpt;
         excerpt.trace = watcher->trace.get();
         ASSERT_TRUE(write(excerpt, out));
         EXPECT_NE(out.str().find("2023-11-14T22:13:23.010000Z"), std::string::npos);

@@ -66,7 +66,7 @@ TEST(Standstills, ReachTheTraceWithTheRequestThatWaited)
         for (EventId id(1); id.value <= branch.events; ++id.value) {
             const auto& event = (*branch.trace)[id];
             requests.observe(id, event);
-            if (trace::isStandstill(event)) {
+            if (trace::isMeasuredPause(event)) {
                 stopped = event.at;
             } else if (event.kind == trace::Kind::Resume && stopped) {
                 longest = std::max(longest, event.at - *stopped);

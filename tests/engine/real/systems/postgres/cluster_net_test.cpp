@@ -343,7 +343,7 @@ TEST_F(PostgresCluster, AWatchFollowsTheStreamsThatServersReport)
     EXPECT_EQ(arrowsIn(described, state),
               fmt::format("n1_{0}>n1_{1} n1_{0}>n2 n2>n3 ", ports[0], ports[3]));
     for (const auto& node : state.nodes) {
-        EXPECT_THAT(trace::CardScope(described, node).choose(described.card.pictures.facts, ""),
+        EXPECT_THAT(trace::CardEvaluator(described, node).firstMatching(described.card.pictures.facts, ""),
                     testing::Field(&node::WordsCard::words, ContainsRegex("sends|follows")));
     }
     follow(Foreign::ports(1).front());

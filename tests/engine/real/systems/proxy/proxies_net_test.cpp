@@ -119,7 +119,7 @@ public:
     }
 };
 
-trace::About aboutLines(const System& system)
+trace::RunInfo aboutLines(const System& system)
 {
     return {system.card(), system.members({}).value(), {}, {}, 0, {}, {}};
 }

@@ -181,7 +181,7 @@ protected:
         return texts;
     }
 
-    trace::About about;
+    trace::RunInfo about;
     trace::ClusterState cluster;
     render::TopologyOptions options;
     render::sample::FixedMeasure measure;

@@ -5,14 +5,14 @@
 namespace lightcone::real::systems {
 
 /// "n1>n2 n2>n3 ": the arrows that the card of a watched system asks for.
-inline std::string arrowsIn(const trace::About& about, const trace::ClusterState& state)
+inline std::string arrowsIn(const trace::RunInfo& about, const trace::ClusterState& state)
 {
     std::string arrows;
     for (const auto& line : about.card.pictures.lines) {
         for (const auto& from : state.nodes) {
             for (const auto& to : state.nodes) {
-                if (trace::CardScope(about, from).holds(line.from)
-                    && trace::CardScope(about, to).holdsAbout(line.to, from.id)) {
+                if (trace::CardEvaluator(about, from).holds(line.from)
+                    && trace::CardEvaluator(about, to).holdsForNode(line.to, from.id)) {
                     arrows += about.nameOf(from.id) + ">" + about.nameOf(to.id) + " ";
                 }
             }

@@ -82,7 +82,7 @@ protected:
             const auto& at = trace[event];
             if (at.kind == trace::Kind::Timer) {
                 const auto index = states.at(event).node(at.node)->state.find("index")->asUInt();
-                ASSERT_EQ(trace::timeOfDay(trace::beginningOf(trace), at.at), began + 1s * index);
+                ASSERT_EQ(trace::timeOfDay(trace::startTimeOf(trace), at.at), began + 1s * index);
             }
         }
     }
@@ -95,7 +95,7 @@ protected:
     }
 
     Foreign place;
-    trace::About about;
+    trace::RunInfo about;
     trace::TimeOfDay began{std::chrono::years(55)};
     session::WatchSettings settings{.folder = place.folder / "flights"};
     std::optional<PollRecorder> record;
@@ -181,7 +181,7 @@ TEST_F(PolledForLong, ATriggerKeepsTheStretchAroundALostLeader)
     ASSERT_EQ(kept.size(), 1U);
     const auto opened = session::openRecording(kept[0].path).value();
     expectTrueTimes(*opened.trace, *opened.states);
-    EXPECT_EQ(trace::beginningOf(*opened.trace), began + 15s);
+    EXPECT_EQ(trace::startTimeOf(*opened.trace), began + 15s);
     EXPECT_EQ((*opened.trace)[EventId(opened.trace->size())].at, Instant(9s));
     const auto& note =
         (*opened.trace)[EventId(trace::eventAt(*opened.trace, Instant(6s)).value - 1)];

@@ -20,7 +20,7 @@ namespace {
 using std::chrono::milliseconds;
 
 /// The time between two key drawings of the nodes. Boards and timelines have every second one.
-constexpr Duration usualBeat = milliseconds(100);
+constexpr Duration defaultKeyframeGap = milliseconds(100);
 constexpr std::int64_t maxKeyframes = 2400; ///< a longer story has its key drawings further apart
 constexpr Duration fallingTime = milliseconds(700);
 constexpr std::size_t maxBoards = 4;
@@ -86,20 +86,20 @@ render::Rect trackRectOf(const Track& track, const Storyboard& storyboard, const
 }
 
 /// The moments of all key drawings.
-struct Script
+struct KeyframePlan
 {
-    struct Beat
+    struct Keyframe
     {
         std::size_t step = 0;
         std::int64_t number = 0; ///< on the way to that step, from 1
         bool stands = false; ///< the step itself
     };
-    std::vector<Moment> moments;
-    std::vector<Beat> beats;
+    std::vector<SceneState> moments;
+    std::vector<Keyframe> keyframes;
     boost::json::array steps;
 };
 
-Script scriptOf(const Storyboard& storyboard, bool onlyStills)
+KeyframePlan scriptOf(const Storyboard& storyboard, bool onlyStills)
 {
     std::vector<scenario::pacing::Pacing> ways;
     Duration whole{};
@@ -110,8 +110,8 @@ Script scriptOf(const Storyboard& storyboard, bool onlyStills)
             ways.emplace_back(lessons::stagedPacing(storyboard.recording.trace, from, step.at)).length();
         from = step.at;
     }
-    const auto beat = std::max(usualBeat, whole / maxKeyframes);
-    Script script;
+    const auto beat = std::max(defaultKeyframeGap, whole / maxKeyframes);
+    KeyframePlan script;
     for (std::size_t i = 0; i < ways.size(); ++i) {
         const auto& way = ways[i];
         const auto& step = storyboard.steps[i];
@@ -122,17 +122,17 @@ Script scriptOf(const Storyboard& storyboard, bool onlyStills)
             const auto elapsed = way.length() * number / beats;
             const auto now = way.instantAt(elapsed);
             const bool stands = number == beats;
-            const Moment moving{way.eventAt(elapsed),
+            const SceneState moving{way.eventAt(elapsed),
                                 now,
                                 now - way.instantAt(elapsed - fallingTime),
                                 {},
                                 step.coveredFields,
                                 step.text.empty()};
-            script.moments.push_back(stands ? Moment::at(storyboard, step) : moving);
-            script.beats.push_back({i, number, stands});
+            script.moments.push_back(stands ? SceneState::at(storyboard, step) : moving);
+            script.keyframes.push_back({i, number, stands});
             const auto skipped = way.skippedAt(elapsed);
             clock.emplace_back(skipped
-                                   ? storyboard.translations.own(trace::durationText(*skipped) + " later")
+                                   ? storyboard.translations.pageTexts(trace::durationText(*skipped) + " later")
                                    : trace::durationText(script.moments.back().now - Instant{}));
         }
         script.steps.push_back(
@@ -180,7 +180,7 @@ Result<std::string> filmOf(const Storyboard& storyboard, const Progress& progres
     const auto filmed =
         forEachScene(storyboard, script.moments, render::SvgMeasure(), progress,
                      [&](std::size_t i, const Scene& scene) {
-                         const auto& beat = script.beats[i];
+                         const auto& beat = script.keyframes[i];
                          const bool same = beat.number > 2 && !beat.stands
                              && script.moments[i - 2].event == script.moments[i].event;
                          for (auto& track : tracks) {

@@ -61,7 +61,7 @@ std::string element(std::string_view tag, std::string_view text, std::string_vie
     return text.empty() ? "" : fmt::format("<{0}{1}>{2}</{0}>\n", tag, attributes, escaped(text));
 }
 
-std::string address(std::string_view path)
+std::string hrefOf(std::string_view path)
 {
     std::string out;
     for (const char c : path) {
@@ -73,7 +73,7 @@ std::string address(std::string_view path)
     return out;
 }
 
-std::string packed(std::string_view bytes)
+std::string compressToBase64(std::string_view bytes)
 {
     const std::vector<Bytef> plain(bytes.begin(), bytes.end());
     auto size = compressBound(plain.size());
@@ -117,7 +117,7 @@ Result<std::string> scriptElement(const std::filesystem::path& resources, const 
         fmt::format("<script type=\"module\"{}>\n{}</script>\n", isEarly ? " async" : "", *script));
 }
 
-Result<std::string> html(const Document& document, const PageTranslations& translations,
+Result<std::string> html(const HtmlDocument& document, const PageTranslations& translations,
                          const std::filesystem::path& resources)
 {
     const auto style = webFile(resources, "page.css");

@@ -16,10 +16,10 @@ std::string escaped(std::string_view text);
 std::string element(std::string_view tag, std::string_view text, std::string_view attributes = {});
 
 /// A path of a site as the value of `href`.
-std::string address(std::string_view path);
+std::string hrefOf(std::string_view path);
 
 /// Bytes that the player unpacks: zlib in base64.
-std::string packed(std::string_view bytes);
+std::string compressToBase64(std::string_view bytes);
 
 /// A script of resources/web as an element. isEarly: it does not wait for the rest of the page.
 Result<std::string> scriptElement(const std::filesystem::path& resources, const std::string& name,
@@ -28,7 +28,7 @@ Result<std::string> scriptElement(const std::filesystem::path& resources, const 
 /// A file of resources/web. The error says that it is missing.
 Result<std::string> webFile(const std::filesystem::path& resources, const std::string& name);
 
-struct Document
+struct HtmlDocument
 {
     std::string title;
     std::string description;
@@ -38,6 +38,6 @@ struct Document
 };
 
 /// The whole file, with the style and the colours of both themes. It may load nothing else.
-Result<std::string> html(const Document&, const PageTranslations&, const std::filesystem::path& resources);
+Result<std::string> html(const HtmlDocument&, const PageTranslations&, const std::filesystem::path& resources);
 
 } // namespace lightcone::web

@@ -11,7 +11,7 @@ struct Module
 {
     static constexpr const char* name = "web";
 
-    Result<std::string> (*page)(const Source&, const Progress&);
+    Result<std::string> (*page)(const ExportSource&, const Progress&);
     decltype(&web::slides) slides;
     decltype(&web::still) still;
     decltype(&web::report) report;

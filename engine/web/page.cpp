@@ -10,9 +10,9 @@ namespace lightcone::web {
 
 namespace {
 
-std::string closingOf(const Storyboard& storyboard, const Neighbours& neighbours)
+std::string closingOf(const Storyboard& storyboard, const SiteNavigation& neighbours)
 {
-    const auto& own = storyboard.translations.own;
+    const auto& own = storyboard.translations.pageTexts;
     std::string out;
     if (!storyboard.learned.empty()) {
         out += element("h2", own("What you have learned")) + "<ul>\n";
@@ -35,7 +35,7 @@ std::string closingOf(const Storyboard& storyboard, const Neighbours& neighbours
     if (!neighbours.next.empty()) {
         out += element("h2", own("Next lesson"))
             + element("a", neighbours.nextTitle,
-                      fmt::format(R"( rel="next" href="{}")", address(neighbours.next)));
+                      fmt::format(R"( rel="next" href="{}")", hrefOf(neighbours.next)));
     }
     return out;
 }
@@ -43,7 +43,7 @@ std::string closingOf(const Storyboard& storyboard, const Neighbours& neighbours
 std::string sectionOf(const Storyboard& storyboard, std::size_t number)
 {
     const auto& step = storyboard.steps[number];
-    const auto& own = storyboard.translations.own;
+    const auto& own = storyboard.translations.pageTexts;
     if (step.kind == Step::Kind::Verdict) {
         const auto question = storyboard.questionOf(number);
         return fmt::format("<section{}>\n",
@@ -63,9 +63,9 @@ std::string sectionOf(const Storyboard& storyboard, std::size_t number)
 }
 
 /// notice: markup below the title.
-std::string bodyOf(const Storyboard& storyboard, const Neighbours& neighbours, const std::string& notice)
+std::string bodyOf(const Storyboard& storyboard, const SiteNavigation& neighbours, const std::string& notice)
 {
-    const auto& own = storyboard.translations.own;
+    const auto& own = storyboard.translations.pageTexts;
     const auto label = [&](std::string_view text) {
         return fmt::format(R"( aria-label="{0}" title="{0}")", escaped(own(text)));
     };
@@ -81,7 +81,7 @@ std::string bodyOf(const Storyboard& storyboard, const Neighbours& neighbours, c
     const auto place = neighbours.index.empty()
         ? element("span", storyboard.translations.translate(card.title), R"( class="place")")
         : element("a", "‹ " + neighbours.positionLabel,
-                  fmt::format(R"( class="place" href="{}")", address(neighbours.index)));
+                  fmt::format(R"( class="place" href="{}")", hrefOf(neighbours.index)));
     const auto picture = [&](std::string_view id, std::string_view name) {
         return fmt::format(R"(<svg id="{}" role="img" aria-label="{}"></svg>)", id,
                            escaped(own(name)));
@@ -110,29 +110,29 @@ std::string bodyOf(const Storyboard& storyboard, const Neighbours& neighbours, c
 }
 
 /// Why people cannot act in the page. A playable page shows this only if its engine fails.
-std::string noticeOf(const Source& source, const PageTranslations& translations, const Neighbours& neighbours)
+std::string noticeOf(const ExportSource& source, const PageTranslations& translations, const SiteNavigation& neighbours)
 {
     if (!source.play) {
         return {};
     }
-    const auto why = whyOnlyAFilm(source);
+    const auto why = whyNotPlayable(source);
     if (why && source.warn && (why->isOwnProtocol || neighbours.index.empty())) {
         source.warn({std::string(why->sentence), source.file.string()});
     }
-    return why ? element("p", translations.own(why->sentence), R"( class="paper")")
+    return why ? element("p", translations.pageTexts(why->sentence), R"( class="paper")")
                : element("p",
-                         translations.own("The simulator does not run in this browser, or has stopped. "
+                         translations.pageTexts("The simulator does not run in this browser, or has stopped. "
                                      "The page shows a static picture of each step."),
                          R"( id="failure" role="alert" hidden)");
 }
 
 } // namespace
 
-Result<std::string> linkedPage(const Source& source, const Neighbours& neighbours,
+Result<std::string> linkedPage(const ExportSource& source, const SiteNavigation& neighbours,
                                const Progress& progress)
 {
     using Markup = Result<std::string>;
-    const bool plays = source.play && !whyOnlyAFilm(source);
+    const bool plays = source.play && !whyNotPlayable(source);
     const bool isInSite = source.play && !neighbours.index.empty();
     const Markup none(boost::system::in_place_value);
     const auto stills = scriptElement(source.resources, "player.js", plays);
@@ -152,14 +152,14 @@ Result<std::string> linkedPage(const Source& source, const Neighbours& neighbour
         fmt::format("<body class=\"story{}\"{}>\n{}<script id=\"film\" "
                     "type=\"application/octet-stream\">{}</script>\n{}{}{}</body>",
                     plays && !story->isLesson ? " playground" : "",
-                    isInSite ? fmt::format(R"( data-page="{}")", address(neighbours.own)) : "",
+                    isInSite ? fmt::format(R"( data-page="{}")", hrefOf(neighbours.pagePath)) : "",
                     bodyOf(*story, neighbours, noticeOf(source, story->translations, neighbours)),
-                    packed(*film), *stills, *site, *player);
+                    compressToBase64(*film), *stills, *site, *player);
     return html({story->title, story->summary, body, plays, isInSite}, story->translations,
                 source.resources);
 }
 
-Result<std::string> page(const Source& source, const Progress& progress)
+Result<std::string> page(const ExportSource& source, const Progress& progress)
 {
     return linkedPage(source, {}, progress);
 }

@@ -17,23 +17,23 @@ namespace lightcone::web {
 
 namespace {
 
-const std::string& scenarioToPlay(const Source& source)
+const std::string& scenarioToPlay(const ExportSource& source)
 {
     return source.scenario.empty() ? source.recording.trace->about().scenario : source.scenario;
 }
 
 } // namespace
 
-std::optional<OnlyAFilm> whyOnlyAFilm(const Source& source)
+std::optional<NotPlayableReason> whyNotPlayable(const ExportSource& source)
 {
     const auto parsed = scenario::parser::parseScenario(scenarioToPlay(source));
     if (!parsed || parsed->cluster.protocol == scenario::parser::programCluster
         || scenario::parser::isRealSystem(*parsed)) {
-        return OnlyAFilm{"This page is not interactive, because only a simulated run can continue "
+        return NotPlayableReason{"This page is not interactive, because only a simulated run can continue "
                          "in a browser."};
     }
     if (!modules::isShipped(parsed->cluster.protocol)) {
-        return OnlyAFilm{"This page is not interactive, because its protocol is a native module, "
+        return NotPlayableReason{"This page is not interactive, because its protocol is a native module, "
                          "which a browser cannot run.",
                          true};
     }
@@ -52,10 +52,10 @@ Result<std::string> engineScript(const std::filesystem::path& resources, std::st
                         protocol));
     }
     return Result<std::string>(boost::system::in_place_value,
-                               "var lightconeEngine = \"" + packed(code.str()) + "\";\n");
+                               "var lightconeEngine = \"" + compressToBase64(code.str()) + "\";\n");
 }
 
-std::string openingOf(const Source& source, const Neighbours& neighbours)
+std::string playerConfigOf(const ExportSource& source, const SiteNavigation& neighbours)
 {
     // The other branches of a saved session repeat its solutions, so they are left out.
     const auto& whole = scenarioToPlay(source);
@@ -78,8 +78,8 @@ std::string openingOf(const Source& source, const Neighbours& neighbours)
     return boost::replace_all_copy(boost::json::serialize(opening), "<", "\\u003c");
 }
 
-Result<std::string> playerMarkup(const Source& source, const PageTranslations& translations,
-                                 const Neighbours& neighbours)
+Result<std::string> playerMarkup(const ExportSource& source, const PageTranslations& translations,
+                                 const SiteNavigation& neighbours)
 {
     const auto& protocol = source.recording.trace->about().card.id;
     const auto worker = webFile(source.resources, "engine.js");
@@ -88,7 +88,7 @@ Result<std::string> playerMarkup(const Source& source, const PageTranslations& t
         return script.error();
     }
     auto engine = fmt::format(R"(<script defer src="{}"></script>)",
-                              address(fmt::format("{}engines/{}.js", neighbours.root, protocol)));
+                              hrefOf(fmt::format("{}engines/{}.js", neighbours.root, protocol)));
     if (neighbours.index.empty()) {
         const auto own = engineScript(source.resources, protocol);
         if (!own) {
@@ -113,8 +113,8 @@ Result<std::string> playerMarkup(const Source& source, const PageTranslations& t
 <script type="module">
 {}</script>
 )",
-                                           escaped(translations.own("Actions")),
-                                           openingOf(source, neighbours), *worker, engine,
+                                           escaped(translations.pageTexts("Actions")),
+                                           playerConfigOf(source, neighbours), *worker, engine,
                                            *script));
 }
 

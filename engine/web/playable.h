@@ -10,22 +10,22 @@
 namespace lightcone::web {
 
 /// Why a run stays a film.
-struct OnlyAFilm
+struct NotPlayableReason
 {
     std::string_view sentence;
     bool isOwnProtocol = false;
 };
 
 /// Nothing if a page can run the source's scenario.
-std::optional<OnlyAFilm> whyOnlyAFilm(const Source&);
+std::optional<NotPlayableReason> whyNotPlayable(const ExportSource&);
 
 /// A script that gives a page the engine of a protocol. The error names the command that builds it.
 Result<std::string> engineScript(const std::filesystem::path& resources, std::string_view protocol);
 
 /// What Player::open() reads.
-std::string openingOf(const Source&, const Neighbours&);
+std::string playerConfigOf(const ExportSource&, const SiteNavigation&);
 
 /// The elements that the player fills, its engine and its scripts.
-Result<std::string> playerMarkup(const Source&, const PageTranslations&, const Neighbours&);
+Result<std::string> playerMarkup(const ExportSource&, const PageTranslations&, const SiteNavigation&);
 
 } // namespace lightcone::web

@@ -36,13 +36,13 @@ constexpr std::array verdictLabels{"not checked", "holds", "suspect", "violated"
 class ReportWriter
 {
 public:
-    ReportWriter(const Storyboard& run, const explain::episodes::FigureBuilder& figures, const Source& source,
+    ReportWriter(const Storyboard& run, const explain::episodes::FigureBuilder& figures, const ExportSource& source,
                  const render::Palette& palette)
         : m_run(run)
         , m_figures(figures)
         , m_source(source)
         , m_about(run.trace().about())
-        , m_own(run.translations.own)
+        , m_own(run.translations.pageTexts)
         , m_vocabulary(run.translations.pictures)
         , m_palette(palette)
         , m_logBegan(trace::capabilitiesOf(m_about).readsLines ? trace::startTimeOf(run.trace())
@@ -203,7 +203,7 @@ private:
         });
         shown.resize(std::min(shown.size(), maxPicturedEpisodes));
         std::ranges::sort(shown);
-        std::vector<Moment> moments;
+        std::vector<SceneState> moments;
         moments.reserve(shown.size());
         for (const auto& [event, place] : shown) {
             moments.push_back({event, m_run.instantOf(event)});
@@ -331,7 +331,7 @@ private:
 
     const Storyboard& m_run;
     const explain::episodes::FigureBuilder& m_figures;
-    const Source& m_source;
+    const ExportSource& m_source;
     const trace::RunInfo& m_about;
     const language::Phrases& m_own;
     const render::Vocabulary& m_vocabulary;
@@ -342,9 +342,9 @@ private:
 
 } // namespace
 
-Result<std::string> report(const Source& source, const Progress& progress)
+Result<std::string> report(const ExportSource& source, const Progress& progress)
 {
-    const auto run = momentOf(source);
+    const auto run = singleStepStoryboardOf(source);
     if (!run) {
         return run.error();
     }

@@ -23,7 +23,7 @@ namespace lightcone::web {
 namespace {
 
 /// A lesson with its texts for the index.
-struct Listed
+struct ListedLesson
 {
     session::LibraryEntry entry;
     std::string page; ///< from the site's folder
@@ -47,7 +47,7 @@ std::string searchTermsOf(const lessons::SearchableLesson& lesson)
 }
 
 /// The stage in the middle of a lesson, in the colours of the page's theme.
-std::string coverOf(const Source& source)
+std::string coverOf(const ExportSource& source)
 {
     const auto story = storyboardOf(source);
     if (!story) {
@@ -58,7 +58,7 @@ std::string coverOf(const Source& source)
         colour = {0, 0, color++};
     }
     std::string svg;
-    auto moment = Moment::at(*story, story->steps[story->steps.size() / 2]);
+    auto moment = SceneState::at(*story, story->steps[story->steps.size() / 2]);
     moment.highlight = {};
     std::ignore = forEachScene(
         *story, {&moment, 1}, render::SvgMeasure(), {}, [&](std::size_t, const Scene& scene) {
@@ -75,9 +75,9 @@ std::string coverOf(const Source& source)
     return R"(<div aria-hidden="true">)" + svg + "</div>";
 }
 
-Source sourceOf(const SiteOptions& options, const std::filesystem::path& file)
+ExportSource sourceOf(const SiteOptions& options, const std::filesystem::path& file)
 {
-    Source source;
+    ExportSource source;
     source.file = file;
     source.language = options.language;
     source.resources = options.resources;
@@ -87,16 +87,16 @@ Source sourceOf(const SiteOptions& options, const std::filesystem::path& file)
     return source;
 }
 
-Result<std::vector<Listed>> lessonsOf(const SiteOptions& options)
+Result<std::vector<ListedLesson>> lessonsOf(const SiteOptions& options)
 {
     const auto paths =
         scenario::parser::ScenarioTranslation::loadFor(options.scenarios / "courses.txt", options.language);
     if (!paths) {
         return paths.error();
     }
-    std::vector<Listed> lessons;
+    std::vector<ListedLesson> lessons;
     for (const auto& path : session::learningPaths(options.scenarios)) {
-        auto formatter = PageTranslations::of(sourceOf(options, {}), path.id).value();
+        auto formatter = PageTranslations::load(sourceOf(options, {}), path.id).value();
         const auto* protocol = node::findProtocol(path.id);
         const auto title = !path.title.empty()
             ? (*paths)(path.title)
@@ -136,7 +136,7 @@ Result<std::vector<Listed>> lessonsOf(const SiteOptions& options)
 }
 
 /// Those that get an engine and a playground.
-std::set<std::string> playedProtocols(const SiteOptions& options, std::span<const Listed> lessons)
+std::set<std::string> playedProtocols(const SiteOptions& options, std::span<const ListedLesson> lessons)
 {
     std::set<std::string> protocols;
     for (const auto& lesson : lessons) {
@@ -154,15 +154,15 @@ std::string pageOfPlayground(const std::string& protocol)
 
 std::string titleOfPlayground(const SiteOptions& options, const std::string& protocol)
 {
-    const auto formatter = PageTranslations::of(sourceOf(options, {}), protocol).value();
-    return formatter.own("Playground: " + formatter.translate(node::findProtocol(protocol)->card().title));
+    const auto formatter = PageTranslations::load(sourceOf(options, {}), protocol).value();
+    return formatter.pageTexts("Playground: " + formatter.translate(node::findProtocol(protocol)->card().title));
 }
 
 /// The lessons of one path, and the playgrounds of the protocols that have not been listed yet.
-std::string listOfPath(const SiteOptions& options, std::span<const Listed> lessons,
+std::string listOfPath(const SiteOptions& options, std::span<const ListedLesson> lessons,
                        std::set<std::string>& listed, const PageTranslations& translations)
 {
-    const auto& own = translations.own;
+    const auto& own = translations.pageTexts;
     std::string list = "<ol>\n";
     for (std::size_t i = 0; i < lessons.size(); ++i) {
         const auto& [entry, page, pathTitle, pathId, terms, picture] = lessons[i];
@@ -170,8 +170,8 @@ std::string listOfPath(const SiteOptions& options, std::span<const Listed> lesso
             list += "</ol>\n" + element("h3", own("In depth")) + "<ol>\n";
         }
         list += fmt::format(R"(<li{}{}><a href="{}">{})",
-                            options.play ? fmt::format(R"( data-page="{}")", address(page)) : "",
-                            terms, address(page), picture)
+                            options.play ? fmt::format(R"( data-page="{}")", hrefOf(page)) : "",
+                            terms, hrefOf(page), picture)
             + element("b", entry.title)
             + element("small", entry.minutes > 0 ? own(fmt::format("{} min", entry.minutes)) : "")
             + element("span", entry.summary) + "</a></li>\n";
@@ -189,11 +189,11 @@ std::string listOfPath(const SiteOptions& options, std::span<const Listed> lesso
     return list + "</ol>\n";
 }
 
-Result<Document> indexOf(const SiteOptions& options, std::span<const Listed> lessons,
+Result<HtmlDocument> indexOf(const SiteOptions& options, std::span<const ListedLesson> lessons,
                          const PageTranslations& translations)
 {
-    const auto& own = translations.own;
-    Document index{own("Distributed protocols, step by step"),
+    const auto& own = translations.pageTexts;
+    HtmlDocument index{own("Distributed protocols, step by step"),
                    own("Short animated lessons. Each one shows a run of the protocol."),
                    {},
                    options.play};
@@ -203,8 +203,8 @@ Result<Document> indexOf(const SiteOptions& options, std::span<const Listed> les
     while (!lessons.empty()) {
         const auto& first = lessons.front();
         const auto end = std::ranges::find_if(
-            lessons, [&](const Listed& each) { return each.pathId != first.pathId; });
-        const auto id = address(first.pathId);
+            lessons, [&](const ListedLesson& each) { return each.pathId != first.pathId; });
+        const auto id = hrefOf(first.pathId);
         links += element("a", first.pathTitle, fmt::format(R"( href="#{}")", id));
         paths += "<section>\n" + element("h2", first.pathTitle, fmt::format(R"( id="{}")", id))
             + element("p", first.entry.pathSummary)
@@ -231,17 +231,17 @@ Result<Document> indexOf(const SiteOptions& options, std::span<const Listed> les
     return index;
 }
 
-Neighbours neighboursOf(const std::vector<Listed>& lessons, std::size_t number)
+SiteNavigation neighboursOf(const std::vector<ListedLesson>& lessons, std::size_t number)
 {
     const auto& lesson = lessons[number];
-    const auto same = [&](const Listed& each) { return each.pathId == lesson.pathId; };
+    const auto same = [&](const ListedLesson& each) { return each.pathId == lesson.pathId; };
     std::string up;
     for (const char c : lesson.page) {
         up += c == '/' ? "../" : "";
     }
     const auto before =
         static_cast<std::size_t>(std::ranges::find_if(lessons, same) - lessons.begin());
-    Neighbours neighbours{up + "index.html",
+    SiteNavigation neighbours{up + "index.html",
                           fmt::format("{} · {} / {}", lesson.pathTitle, number - before + 1,
                                       std::ranges::count_if(lessons, same))};
     if (number + 1 < lessons.size()) {
@@ -249,7 +249,7 @@ Neighbours neighboursOf(const std::vector<Listed>& lessons, std::size_t number)
         neighbours.nextTitle = lessons[number + 1].entry.title;
     }
     neighbours.root = up;
-    neighbours.own = lesson.page;
+    neighbours.pagePath = lesson.page;
     return neighbours;
 }
 
@@ -285,7 +285,7 @@ Result<void> writePlayground(const SiteOptions& options, const std::filesystem::
     auto source = sourceOf(options, protocol);
     source.recording = std::move(*recording);
     return put(folder / pageOfPlayground(protocol),
-               linkedPage(source, {"index.html", translations.own("All lessons")}, {}));
+               linkedPage(source, {"index.html", translations.pageTexts("All lessons")}, {}));
 }
 
 } // namespace
@@ -293,7 +293,7 @@ Result<void> writePlayground(const SiteOptions& options, const std::filesystem::
 Result<std::size_t> writeSite(const SiteOptions& options, const std::filesystem::path& folder,
                               const Progress& progress)
 {
-    const auto formatter = PageTranslations::of(sourceOf(options, {}), {});
+    const auto formatter = PageTranslations::load(sourceOf(options, {}), {});
     auto lessons = formatter ? lessonsOf(options) : formatter.error();
     if (!lessons) {
         return lessons.error();

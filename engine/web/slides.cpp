@@ -56,7 +56,7 @@ std::vector<Paragraph> paragraphsOf(const Storyboard& storyboard, std::size_t nu
     }
     const auto heading = [&](bool requested, std::string_view text) {
         if (requested) {
-            all.push_back({storyboard.translations.own(text), 15, ColorRole::Muted, Typeface::UiBold});
+            all.push_back({storyboard.translations.pageTexts(text), 15, ColorRole::Muted, Typeface::UiBold});
         }
     };
     heading(!storyboard.learned.empty(), "What you have learned");
@@ -148,11 +148,11 @@ public:
             order.emplace_back(std::max(shownAt(all[i]), begun), i);
         }
         std::ranges::sort(order);
-        std::vector<Moment> moments;
+        std::vector<SceneState> moments;
         for (const auto& each : order) {
             moments.push_back({each.first, m_run.instantOf(each.first)});
         }
-        explain::episodes::Figure end{m_run.translations.own("At the end")};
+        explain::episodes::Figure end{m_run.translations.pageTexts("At the end")};
         for (const auto& line :
              explain::episodes::formatClusterStatus(story, m_run.trace().about(), m_vocabulary)) {
             end.lines.push_back({line});
@@ -257,7 +257,7 @@ private:
 
 } // namespace
 
-Result<std::vector<Drawing>> slides(const Source& source, const TextMeasure& measure,
+Result<std::vector<Drawing>> slides(const ExportSource& source, const TextMeasure& measure,
                                     const Progress& progress)
 {
     const auto story = storyboardOf(source, progress);
@@ -271,9 +271,9 @@ Result<std::vector<Drawing>> slides(const Source& source, const TextMeasure& mea
     if (!story->isLesson && std::ranges::none_of(story->steps, tells)) {
         return EpisodeSlides(*story, measure, progress).make();
     }
-    std::vector<Moment> moments;
+    std::vector<SceneState> moments;
     for (const auto& step : story->steps) {
-        moments.push_back(Moment::at(*story, step));
+        moments.push_back(SceneState::at(*story, step));
     }
     std::vector<Drawing> all;
     const auto drawn =
@@ -288,20 +288,20 @@ Result<std::vector<Drawing>> slides(const Source& source, const TextMeasure& mea
     return all;
 }
 
-Result<Drawing> still(const Source& source, Still what, const TextMeasure& measure)
+Result<Drawing> still(const ExportSource& source, StillLayout what, const TextMeasure& measure)
 {
-    const auto story = momentOf(source);
+    const auto story = singleStepStoryboardOf(source);
     if (!story) {
         return story.error();
     }
-    if (what == Still::Stage && !story->recording.states) {
+    if (what == StillLayout::Stage && !story->recording.states) {
         return fail("the nodes cannot be drawn, because this trace does not contain their states");
     }
-    const auto moment = Moment::at(*story, story->steps.back());
+    const auto moment = SceneState::at(*story, story->steps.back());
     Drawing drawing{slideWidth, slideHeight, {}};
     const auto drawn =
         forEachScene(*story, {&moment, 1}, measure, {}, [&](std::size_t, const Scene& scene) {
-            if (what == Still::Slide) {
+            if (what == StillLayout::Slide) {
                 addPictures(drawing, *story, scene, 0);
             } else {
                 drawing = scene.stage({0, 0, slideWidth, 480});

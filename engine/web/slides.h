@@ -13,15 +13,15 @@ constexpr double slideHeight = 720;
 
 /// A slide for each step of a lesson, or for each episode of another run, with its text beside the
 /// pictures. Pictures need the colour of the ground behind them.
-Result<std::vector<render::Drawing>> slides(const Source&, const render::TextMeasure&,
+Result<std::vector<render::Drawing>> slides(const ExportSource&, const render::TextMeasure&,
                                             const Progress&);
 
-enum class Still : std::uint8_t {
+enum class StillLayout : std::uint8_t {
     Stage, ///< the nodes with their board
     Slide, ///< the same above the timeline, in the size of a slide
 };
 
 /// A picture without a text, right after the source's last event.
-Result<render::Drawing> still(const Source&, Still, const render::TextMeasure&);
+Result<render::Drawing> still(const ExportSource&, StillLayout, const render::TextMeasure&);
 
 } // namespace lightcone::web

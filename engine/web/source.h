@@ -9,7 +9,7 @@
 namespace lightcone::web {
 
 /// What is passed on: a lesson, or a stretch of any run.
-struct Source
+struct ExportSource
 {
     session::Recording recording{};
     EventId first{}; ///< none: from the beginning

@@ -192,7 +192,7 @@ void addClosing(Storyboard& storyboard, const scenario::parser::Scenario& scenar
     const auto add = [&](std::string text) { storyboard.suggestions.push_back({std::move(text)}); };
     const auto detail = [&](std::string_view name, const std::string& text) {
         if (!text.empty()) {
-            storyboard.suggestions.back().details.emplace_back(formatter.own(name), formatter.translate(text));
+            storyboard.suggestions.back().details.emplace_back(formatter.pageTexts(name), formatter.translate(text));
         }
     };
     for (const auto& each : scenario.exercises.tries) {
@@ -200,7 +200,7 @@ void addClosing(Storyboard& storyboard, const scenario::parser::Scenario& scenar
         detail("What happens", each.outcomeText);
     }
     for (const auto& task : scenario.exercises.tasks) {
-        add(formatter.own("Task: " + formatter.translate(task.text)));
+        add(formatter.pageTexts("Task: " + formatter.translate(task.text)));
         detail("Hint", task.hint);
         detail("Solution", solutions ? fmt::to_string(fmt::join(task.solution, "\n")) : "");
     }
@@ -209,7 +209,7 @@ void addClosing(Storyboard& storyboard, const scenario::parser::Scenario& scenar
         for (const auto& choice : control.choices) {
             choices.push_back(formatter.translate(choice.label));
         }
-        add(formatter.own(fmt::format("Choose “{}”: {}", formatter.translate(control.label),
+        add(formatter.pageTexts(fmt::format("Choose “{}”: {}", formatter.translate(control.label),
                                     fmt::join(choices, " · "))));
     }
 }
@@ -267,7 +267,7 @@ std::optional<std::size_t> Storyboard::questionOf(std::size_t verdict) const
     return std::nullopt;
 }
 
-Result<Storyboard> momentOf(const Source& source)
+Result<Storyboard> singleStepStoryboardOf(const ExportSource& source)
 {
     const auto& trace = *source.recording.trace;
     const auto& about = trace.about();
@@ -276,7 +276,7 @@ Result<Storyboard> momentOf(const Source& source)
     if (!last || source.first > last) {
         return fail("there is nothing to show: this part of the run has no events");
     }
-    auto formatter = PageTranslations::of(source, about.card.id);
+    auto formatter = PageTranslations::load(source, about.card.id);
     if (!formatter) {
         return formatter.error();
     }
@@ -288,15 +288,15 @@ Result<Storyboard> momentOf(const Source& source)
         storyboard.summary = storyboard.translations.translate(scenario->summary);
     }
     if (storyboard.title.empty()) {
-        storyboard.title = about.card.title.empty() ? storyboard.translations.own("A run")
+        storyboard.title = about.card.title.empty() ? storyboard.translations.pageTexts("A run")
                                                : storyboard.translations.translate(about.card.title);
     }
     return storyboard;
 }
 
-Result<Storyboard> storyboardOf(const Source& source, const Progress& progress)
+Result<Storyboard> storyboardOf(const ExportSource& source, const Progress& progress)
 {
-    auto story = momentOf(source);
+    auto story = singleStepStoryboardOf(source);
     if (!story) {
         return story;
     }

@@ -47,9 +47,9 @@ struct Storyboard
 
 /// A lesson stops at its texts. Any other run stops at its faults, and in between wherever much has
 /// happened.
-Result<Storyboard> storyboardOf(const Source&, const Progress& = {});
+Result<Storyboard> storyboardOf(const ExportSource&, const Progress& = {});
 
 /// A story with one step without a text: the source's last event.
-Result<Storyboard> momentOf(const Source&);
+Result<Storyboard> singleStepStoryboardOf(const ExportSource&);
 
 } // namespace lightcone::web

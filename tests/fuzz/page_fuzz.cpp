@@ -15,12 +15,12 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     auto player = web::Player::open(R"({"scenario": "# A\n# task: B\n#   goal: not n1.up\n)"
                                     R"(cluster raft nodes=3\nrun 10ms\nsay \"C\"\n"})")
                       .value();
-    player.take("size 400 400");
+    player.handleInput("size 400 400");
     std::string_view rest(reinterpret_cast<const char*>(data), std::min<std::size_t>(size, 4096));
     while (!rest.empty()) {
         const auto input = rest.substr(0, rest.find('\f'));
         rest.remove_prefix(std::min(input.size() + 1, rest.size()));
-        player.take(input);
+        player.handleInput(input);
         boost::system::error_code problem;
         boost::json::parse(player.frame(std::chrono::milliseconds(50)), problem);
         check(!problem, "a frame that is JSON");

@@ -60,10 +60,10 @@ std::optional<std::string> formatOfFile(const std::filesystem::path& file)
     return std::nullopt;
 }
 
-web::Source sourceOf(const session::Recording& recording, const trace::formats::ExportRange& excerpt,
+web::ExportSource sourceOf(const session::Recording& recording, const trace::formats::ExportRange& excerpt,
                      const Options& given)
 {
-    web::Source source;
+    web::ExportSource source;
     source.recording = recording;
     source.first = excerpt.first;
     source.last = excerpt.last;
@@ -160,11 +160,11 @@ int writeCourse(const Options& given)
     return exitSuccess;
 }
 
-void writePage(std::ostream& out, const web::Source& source, bool asReport)
+void writePage(std::ostream& out, const web::ExportSource& source, bool asReport)
 {
     const auto page =
         required((asReport ? web::report : web::page)(source, ProgressLine("exporting").progress()));
-    if (const auto why = source.play ? web::whyOnlyAFilm(source) : std::nullopt) {
+    if (const auto why = source.play ? web::whyNotPlayable(source) : std::nullopt) {
         warnOf({std::string(why->sentence), source.file.string()});
     }
     out << page;
@@ -186,7 +186,7 @@ void writeFigure(std::ostream& out, const session::Recording& recording, const O
 {
     const auto& about = recording.trace->about();
     const auto words =
-        required(web::PageTranslations::of(sourceOf(recording, {}, given), about.card.id)).pictures;
+        required(web::PageTranslations::load(sourceOf(recording, {}, given), about.card.id)).pictures;
     const explain::episodes::FigureBuilder run(recording.trace, recording.states,
                                          EventId(recording.trace->size()),
                                          recording.run ? recording.run->now() : Instant{}, words);
@@ -216,11 +216,11 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
     const auto name = given.find("picture").value_or("timeline");
     if (name == "nodes" || name == "slide") {
         const auto drawing = required(web::still(
-            source, name == "nodes" ? web::Still::Stage : web::Still::Slide, render::SvgMeasure()));
+            source, name == "nodes" ? web::StillLayout::Stage : web::StillLayout::Slide, render::SvgMeasure()));
         out << render::toSvg(drawing, palette, card.title);
         return;
     }
-    const auto formatter = required(web::PageTranslations::of(source, card.id));
+    const auto formatter = required(web::PageTranslations::load(source, card.id));
     render::SvgOptions options;
     options.timelineOptions.vocabulary = formatter.pictures;
     options.palette = palette;

@@ -6,7 +6,7 @@
 
 namespace lightcone::web {
 
-std::string toJson(const Blocks& blocks)
+std::string toJson(const UiBlocks& blocks)
 {
     std::string json;
     for (const auto& block : blocks) {

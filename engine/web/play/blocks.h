@@ -7,7 +7,7 @@
 namespace lightcone::web {
 
 /// A text or a control of a playable page. README.md in this folder lists the kinds.
-struct Block
+struct UiBlock
 {
     std::string_view kind;
     std::string text{};
@@ -19,9 +19,9 @@ struct Block
     std::vector<std::pair<std::string, std::string>> options{}; ///< of a list: value and text
 };
 
-using Blocks = std::vector<Block>;
+using UiBlocks = std::vector<UiBlock>;
 
 /// Leaves out paragraphs without a text.
-std::string toJson(const Blocks&);
+std::string toJson(const UiBlocks&);
 
 } // namespace lightcone::web

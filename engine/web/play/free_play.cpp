@@ -19,50 +19,50 @@ using render::HitTarget;
 
 constexpr std::size_t maxListedEpisodes = 30;
 
-class FreePlay
+class FreePlayControls
 {
 public:
-    explicit FreePlay(const PageState& page)
+    explicit FreePlayControls(const PageState& page)
         : m_page(page)
         , m_session(*page.session)
-        , m_about(m_session.about())
+        , m_about(m_session.runInfo())
         , m_state(m_session.state())
         , m_staging(render::stagingOf(page.stage.vocabulary()))
     {
     }
 
-    Blocks tools()
+    UiBlocks tools()
     {
-        if (m_page.isFree()) {
+        if (m_page.isFreePlay()) {
             addPresent();
             addNodes();
             addRequests();
             addTime();
         }
-        if (m_page.isFree() || m_page.machine().hasEnded()) {
+        if (m_page.isFreePlay() || m_page.machine().hasEnded()) {
             addKeeping();
         }
         if (m_page.stage.hasStageLines() && !m_page.machine().isAwaitingAnswer()) {
-            m_blocks.push_back({"link", m_page.own("Show everything"), "everything",
+            m_blocks.push_back({"link", m_page.pageText("Show everything"), "everything",
                                 m_page.choices.showsEverything});
         }
         addEpisodes();
         return std::move(m_blocks);
     }
 
-    Blocks menu()
+    UiBlocks menu()
     {
         const auto& selected = m_page.selected;
         if (selected.kind == HitTarget::Kind::Node) {
             addNodeMenu(selected.node);
         } else if (selected.kind == HitTarget::Kind::Wall) {
-            m_blocks.push_back({"name", m_page.own("Partition")});
-            offer(m_page.own("Heal all links"), "heal");
+            m_blocks.push_back({"name", m_page.pageText("Partition")});
+            offer(m_page.pageText("Heal all links"), "heal");
         } else if (selected.kind == HitTarget::Kind::Link || selected.kind == HitTarget::Kind::Flight) {
             addLinkMenu(selected);
         }
         if (!m_blocks.empty()) {
-            m_blocks.push_back({"close", "✕", "select 0", {}, true, m_page.own("Close")});
+            m_blocks.push_back({"close", "✕", "select 0", {}, true, m_page.pageText("Close")});
         }
         return std::move(m_blocks);
     }
@@ -86,7 +86,7 @@ private:
 
     /// As buttons, or as the options of a list.
     void offer(faults::actions::MenuSection group, const faults::actions::MenuTarget& target,
-               Block* list = nullptr)
+               UiBlock* list = nullptr)
     {
         for (const auto& each : menuActions(group, target, faults::actions::Frontend::Page,
                                           m_page.translations.pictures.phrases.get())) {
@@ -133,44 +133,44 @@ private:
             }
         }
         m_blocks.push_back(
-            {"button", m_page.own("Heal all links"), "act heal", {}, !m_state->links.empty()});
+            {"button", m_page.pageText("Heal all links"), "act heal", {}, !m_state->links.empty()});
     }
 
     void addRequests()
     {
-        m_blocks.push_back({"heading", m_page.own("Requests")});
-        m_blocks.push_back({"button", m_page.own("Traffic"), "traffic", m_page.hasTraffic});
-        Block samples{.kind = "list", .text = m_page.own("Send a request…"), .input = "act"};
+        m_blocks.push_back({"heading", m_page.pageText("Requests")});
+        m_blocks.push_back({"button", m_page.pageText("Traffic"), "traffic", m_page.hasTraffic});
+        UiBlock samples{.kind = "list", .text = m_page.pageText("Send a request…"), .input = "act"};
         for (const auto& request : m_about.card.requests) {
             samples.options.emplace_back("request " + request.sample, request.sample);
         }
         m_blocks.push_back(std::move(samples));
         m_blocks.push_back(
             {"field",
-             m_page.own("An action, such as: {}", {"isolate " + m_about.members.front().name}),
+             m_page.pageText("An action, such as: {}", {"isolate " + m_about.members.front().name}),
              "act"});
     }
 
     void addTime()
     {
-        m_blocks.push_back({"heading", m_page.own("Time")});
+        m_blocks.push_back({"heading", m_page.pageText("Time")});
         const auto whole = m_session.end().instant.time_since_epoch();
         const auto part = m_session.cursor().instant.time_since_epoch();
         m_blocks.push_back({.kind = "slider",
-                            .text = m_page.own("Time"),
+                            .text = m_page.pageText("Time"),
                             .input = "seek",
                             .value = std::to_string(part >= whole ? 1000 : part * 1000 / whole)});
         const auto pace = std::ranges::find(pagePaces, m_session.pace()) - pagePaces.begin();
         m_blocks.push_back({.kind = "list",
-                            .text = m_page.own("Speed"),
+                            .text = m_page.pageText("Speed"),
                             .input = "pace",
                             .value = std::to_string(pace),
-                            .options = {{"0", m_page.own("Follow the messages")},
-                                        {"1", m_page.own("100 times slower")},
-                                        {"2", m_page.own("10 times slower")},
-                                        {"3", m_page.own("Real time")}}});
-        m_blocks.push_back({"button", m_page.own("Skip 1 s"), "skip"});
-        m_blocks.push_back({"button", m_page.own("Redo"), "redo", {}, m_session.view().canRedo});
+                            .options = {{"0", m_page.pageText("Follow the messages")},
+                                        {"1", m_page.pageText("100 times slower")},
+                                        {"2", m_page.pageText("10 times slower")},
+                                        {"3", m_page.pageText("Real time")}}});
+        m_blocks.push_back({"button", m_page.pageText("Skip 1 s"), "skip"});
+        m_blocks.push_back({"button", m_page.pageText("Redo"), "redo", {}, m_session.view().canRedo});
     }
 
     void addEpisodes()
@@ -178,7 +178,7 @@ private:
         if (!m_page.showsEpisodes() || m_page.episodeLog.episodes.empty()) {
             return;
         }
-        m_blocks.push_back({"heading", m_page.own("What happened")});
+        m_blocks.push_back({"heading", m_page.pageText("What happened")});
         const auto& all = m_page.outline.entries;
         for (auto each = all.rbegin();
              each != all.rend() && std::cmp_less(each - all.rbegin(), maxListedEpisodes); ++each) {
@@ -234,20 +234,20 @@ private:
 
     void addKeeping()
     {
-        m_blocks.push_back({"heading", m_page.own("This run")});
-        m_blocks.push_back({"button", m_page.own("Copy a link"), "share"});
-        m_blocks.push_back({"button", m_page.own("Save the session"), "save"});
-        m_blocks.push_back({"file", m_page.own("Open a session"), "open"});
-        m_blocks.push_back({"button", m_page.own("From the start"), "restart"});
+        m_blocks.push_back({"heading", m_page.pageText("This run")});
+        m_blocks.push_back({"button", m_page.pageText("Copy a link"), "share"});
+        m_blocks.push_back({"button", m_page.pageText("Save the session"), "save"});
+        m_blocks.push_back({"file", m_page.pageText("Open a session"), "open"});
+        m_blocks.push_back({"button", m_page.pageText("From the start"), "restart"});
         if (m_page.isLesson()) {
             m_blocks.push_back({.kind = "list",
-                                .text = m_page.own("Reset my progress…"),
+                                .text = m_page.pageText("Reset my progress…"),
                                 .input = "forget",
-                                .options = {{"all", m_page.own("Delete my answers and tasks")}}});
+                                .options = {{"all", m_page.pageText("Delete my answers and tasks")}}});
         } else {
-            m_blocks.push_back({"heading", m_page.own("Start with other settings")});
+            m_blocks.push_back({"heading", m_page.pageText("Start with other settings")});
             m_blocks.push_back({.kind = "field",
-                                .text = m_page.own("Start with other settings"),
+                                .text = m_page.pageText("Start with other settings"),
                                 .input = "settings",
                                 .value = toText(m_page.lesson.cluster.settings)});
         }
@@ -260,7 +260,7 @@ private:
             return;
         }
         m_blocks.push_back({"name", m_page.nameOf(node)});
-        Block more{.kind = "list", .text = m_page.own("More…"), .input = "act"};
+        UiBlock more{.kind = "list", .text = m_page.pageText("More…"), .input = "act"};
         for (const auto& group :
              lessons::nodeMenuOf(m_about, *m_state, node, m_page.stage.vocabulary())) {
             for (const auto& [line, label] : group.acts) {
@@ -284,7 +284,7 @@ private:
     /// Not while the run plays, and not beside a lesson, which has words of its own.
     [[nodiscard]] bool tells() const
     {
-        return !m_session.plays() && !m_page.stage.vocabulary().staging
+        return !m_session.isPlaying() && !m_page.stage.vocabulary().staging
             && !m_about.card.pictures.algorithm.empty();
     }
 
@@ -314,12 +314,12 @@ private:
         const auto to = m_about.nameOf(link.peer);
         m_blocks.push_back({"name", m_page.nameOf(link.node) + " – " + m_page.nameOf(link.peer)});
         lessons::isCut(*m_state, link.node, link.peer)
-            ? offer(m_page.own("Heal"), "heal " + from + " " + to)
-            : offer(m_page.own("Cut"), "cut " + from + " " + to);
+            ? offer(m_page.pageText("Heal"), "heal " + from + " " + to)
+            : offer(m_page.pageText("Cut"), "cut " + from + " " + to);
         if (link.kind == HitTarget::Kind::Flight) {
             offer(faults::actions::MenuSection::Message, {fmt::format("#{}", link.event.value)});
         }
-        Block more{.kind = "list", .text = m_page.own("More…"), .input = "act"};
+        UiBlock more{.kind = "list", .text = m_page.pageText("More…"), .input = "act"};
         offer(faults::actions::MenuSection::Link, {from + " " + to}, &more);
         m_blocks.push_back(std::move(more));
         if (tells() && link.event <= m_session.end().event) {
@@ -334,31 +334,31 @@ private:
     const trace::RunInfo& m_about;
     session::StatePtr m_state;
     const render::Staging& m_staging;
-    Blocks m_blocks;
+    UiBlocks m_blocks;
 };
 
 } // namespace
 
-Blocks toolsOf(const PageState& page)
+UiBlocks toolsOf(const PageState& page)
 {
-    return FreePlay(page).tools();
+    return FreePlayControls(page).tools();
 }
 
-Blocks menuOf(const PageState& page)
+UiBlocks menuOf(const PageState& page)
 {
-    return FreePlay(page).menu();
+    return FreePlayControls(page).menu();
 }
 
-Blocks tabsOf(const PageState& page)
+UiBlocks tabsOf(const PageState& page)
 {
     const auto& tabs = page.stage.tabs();
     if (tabs.empty()) {
         return {};
     }
     const auto chosen = page.choices.tab;
-    const std::array names{page.own("Nodes"), page.own("Data"), page.own("Messages")};
-    Blocks blocks{
-        {"tab", page.own("Overview"), "tab", !chosen || std::ranges::count(tabs, *chosen) == 0}};
+    const std::array names{page.pageText("Nodes"), page.pageText("Data"), page.pageText("Messages")};
+    UiBlocks blocks{
+        {"tab", page.pageText("Overview"), "tab", !chosen || std::ranges::count(tabs, *chosen) == 0}};
     for (const auto each : tabs) {
         const auto number = static_cast<std::size_t>(each);
         blocks.push_back({"tab", names.at(number), fmt::format("tab {}", number), chosen == each});
@@ -376,7 +376,7 @@ const explain::incidents::Incident* PageState::newestIncident() const
     return newest;
 }
 
-void PageState::chooseTable(const session::Branch& shown, bool isWanted)
+void PageState::updateIncidentCosts(const session::Branch& shown, bool isWanted)
 {
     const auto* incident = isWanted ? newestIncident() : nullptr;
     if (incident == nullptr || !hasCostTable(*incident)) {

@@ -16,12 +16,12 @@ constexpr std::array classesOfEntries{"earlier", "answer", "wrong", "standing", 
                                       "choice",  "button", "link",  "heading",  "item",
                                       "note",    "wrong",  "note"};
 
-Block barOf(std::string_view kind, std::string text, double share)
+UiBlock barOf(std::string_view kind, std::string text, double share)
 {
     return {.kind = kind, .text = std::move(text), .value = fmt::format("{:.0f}", 100 * share)};
 }
 
-void addFigures(Blocks& blocks, const lessons::ComparedChoices& compared)
+void addFigures(UiBlocks& blocks, const lessons::ComparedChoices& compared)
 {
     for (const auto& figure : compared.metrics) {
         blocks.push_back({"heading", figure.title});
@@ -50,19 +50,19 @@ lessons::SidebarContext hostOf(const PageState& page)
         host.learned.push_back(page.translations.translate(text));
     }
     if (page.machine().attempt().task) { // it names no act, because the task may forbid it
-        host.howToAct = page.own("Choose a node or a link to see what you can do to it.");
-    } else if (page.isFree() && !page.session->view().canUndo) {
-        host.howToAct = page.own("Choose a node to crash it, or a link to cut it. Drag a line "
+        host.howToAct = page.pageText("Choose a node or a link to see what you can do to it.");
+    } else if (page.isFreePlay() && !page.session->view().canUndo) {
+        host.howToAct = page.pageText("Choose a node to crash it, or a link to cut it. Drag a line "
                                  "between the nodes to split the network.");
     }
-    host.mistake = page.mistake ? &page.session->about().card.mistakes.at(*page.mistake) : nullptr;
+    host.mistake = page.mistake ? &page.session->runInfo().card.mistakes.at(*page.mistake) : nullptr;
     return host;
 }
 
 /// Those that the lesson's text suggests, unless its run already makes one.
-void addMistakes(Blocks& blocks, const PageState& page)
+void addMistakes(UiBlocks& blocks, const PageState& page)
 {
-    const auto& known = page.session->about().card.mistakes;
+    const auto& known = page.session->runInfo().card.mistakes;
     std::vector<std::size_t> suggested;
     for (std::size_t i = 0; i < known.size(); ++i) {
         const scenario::parser::Setting setting{"mistake", known[i].name};
@@ -74,8 +74,8 @@ void addMistakes(Blocks& blocks, const PageState& page)
     for (const auto i : suggested) {
         blocks.push_back({"button",
                           suggested.size() == 1
-                              ? page.own("Break it")
-                              : page.own("Inject a bug: {}", {page.translations.translate(known[i].text)}),
+                              ? page.pageText("Break it")
+                              : page.pageText("Inject a bug: {}", {page.translations.translate(known[i].text)}),
                           fmt::format("mistake {}", i), page.mistake == i});
     }
 }
@@ -89,13 +89,13 @@ std::vector<std::string> PageState::answers() const
     return texts;
 }
 
-std::pair<Blocks, Blocks> narrationOf(const PageState& page)
+std::pair<UiBlocks, UiBlocks> narrationOf(const PageState& page)
 {
     using Kind = lessons::SidebarEntry::Kind;
     const auto& machine = page.machine();
     const auto column = sidebarOf(machine, hostOf(page));
-    Blocks blocks;
-    Blocks closing;
+    UiBlocks blocks;
+    UiBlocks closing;
     for (std::size_t choice = 0; const auto& [kind, text, input, isOn] : column.entries) {
         if (kind == Kind::Metrics) {
             addFigures(blocks, column.compared.value());
@@ -118,20 +118,20 @@ std::pair<Blocks, Blocks> narrationOf(const PageState& page)
     }
     const bool isSolved = machine.attempt().status.state == lessons::TaskStatus::State::Solved;
     if (isSolved) {
-        blocks.push_back({"button", page.own("Save the session"), "save"});
+        blocks.push_back({"button", page.pageText("Save the session"), "save"});
     }
     if (page.hasNext && machine.hasEnded() && !machine.isOnLessonPath()) {
-        blocks.push_back({isSolved ? "button" : "link", page.own("Next lesson"), "leave"});
+        blocks.push_back({isSolved ? "button" : "link", page.pageText("Next lesson"), "leave"});
     }
     return {blocks, closing};
 }
 
-Blocks offersOf(const PageState& page)
+UiBlocks offersOf(const PageState& page)
 {
     using Kind = lessons::OfferGroup::Kind;
     const auto& trial = page.machine().attempt();
     // Free play needs the room for its tools. Back leads to the offers again.
-    if (page.isFree() && page.choices.showsEverything && !trial.task && !trial.comparison
+    if (page.isFreePlay() && page.choices.showsEverything && !trial.task && !trial.comparison
         && trial.mode == lessons::AttemptState::Mode::FreePlay && !page.mistake) {
         return {};
     }
@@ -139,9 +139,9 @@ Blocks offersOf(const PageState& page)
     auto groups = offersOf(page.machine(), page.stage.vocabulary());
     std::ranges::stable_sort(groups, std::greater(),
                              [](const auto& each) { return std::min(each.kind, Kind::Switch); });
-    Blocks blocks;
+    UiBlocks blocks;
     for (const auto& group : groups) {
-        Blocks own{{"heading", group.title}};
+        UiBlocks own{{"heading", group.title}};
         for (const auto& each : group.entries) {
             own.push_back({group.kind == Kind::Tasks ? "choice" : "button", each.text, each.input,
                            each.isOn});
@@ -149,7 +149,7 @@ Blocks offersOf(const PageState& page)
         if (group.kind == Kind::Tries) {
             addMistakes(own, page);
             if (page.hasNext || !page.machine().isOnLessonPath()) {
-                own.push_back({"button", page.own("Play freely"), "free"});
+                own.push_back({"button", page.pageText("Play freely"), "free"});
             }
         }
         if (group.isShown && own.size() > 1) {
@@ -159,36 +159,36 @@ Blocks offersOf(const PageState& page)
     return blocks;
 }
 
-Blocks footerOf(const PageState& page)
+UiBlocks footerOf(const PageState& page)
 {
     const auto& machine = page.machine();
     const auto& session = *page.session;
     const auto key = [](std::string symbol, std::string label, std::string input, bool isEnabled) {
-        return Block{"key", std::move(symbol), std::move(input), {}, isEnabled, std::move(label)};
+        return UiBlock{"key", std::move(symbol), std::move(input), {}, isEnabled, std::move(label)};
     };
-    if (page.isFree()) {
-        const bool plays = session.plays();
-        Blocks keys{
-            key("‹", page.own("Step back"), "stepBack", session.cursor().instant > Instant{}),
-            {"main", plays ? page.own("Pause") : page.own("Play"), plays ? "pause" : "play"},
-            key("›", page.own("Step forward"), "stepOn", true),
-            key("↶", page.own("Undo"), "undo", session.view().canUndo)};
+    if (page.isFreePlay()) {
+        const bool plays = session.isPlaying();
+        UiBlocks keys{
+            key("‹", page.pageText("Step back"), "stepBack", session.cursor().instant > Instant{}),
+            {"main", plays ? page.pageText("Pause") : page.pageText("Play"), plays ? "pause" : "play"},
+            key("›", page.pageText("Step forward"), "stepOn", true),
+            key("↶", page.pageText("Undo"), "undo", session.view().canUndo)};
         if (page.isLesson()) {
-            keys.insert(keys.begin(), key("←", page.own("Back to the lesson"), "back", true));
+            keys.insert(keys.begin(), key("←", page.pageText("Back to the lesson"), "back", true));
         }
         return keys;
     }
     const auto phase = machine.phase();
-    Blocks keys{
-        key("←", page.own("Back"), "back", machine.stopIndex() > 0 || phase != Phase::Reading)};
+    UiBlocks keys{
+        key("←", page.pageText("Back"), "back", machine.stopIndex() > 0 || phase != Phase::Reading)};
     if (phase == Phase::Over) {
-        keys.push_back(page.hasNext ? Block{"main", page.own("Next lesson"), "leave"}
-                                    : Block{"main", page.own("Play freely"), "free"});
+        keys.push_back(page.hasNext ? UiBlock{"main", page.pageText("Next lesson"), "leave"}
+                                    : UiBlock{"main", page.pageText("Play freely"), "free"});
         return keys;
     }
-    keys.push_back({"key", "▷", "automatic", machine.isAutoplay(), true, page.own("Autoplay")});
+    keys.push_back({"key", "▷", "automatic", machine.isAutoplay(), true, page.pageText("Autoplay")});
     keys.push_back({"main",
-                    phase == Phase::Asking ? page.own("Choose an answer") : page.own("Continue"),
+                    phase == Phase::Asking ? page.pageText("Choose an answer") : page.pageText("Continue"),
                     "next",
                     {},
                     phase != Phase::Asking});

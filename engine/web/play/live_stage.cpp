@@ -38,7 +38,7 @@ bool isSameRect(const Rect& a, const Rect& b)
 } // namespace
 
 /// Returns whether the trace or the staging is another one.
-bool LiveStage::follow(const PageSession& session, const Choices& choices)
+bool LiveStage::syncWithSession(const PageSession& session, const ViewOptions& choices)
 {
     const bool isNewTrace = m_trace != session.branch().trace;
     if (isNewTrace) {
@@ -60,7 +60,7 @@ bool LiveStage::follow(const PageSession& session, const Choices& choices)
 }
 
 /// A large stage shows all that the lesson asks for. A small one shows two pictures, or one.
-std::array<Rect, 4> LiveStage::layOutPictures(const trace::RunInfo& about, const Choices& choices)
+std::array<Rect, 4> LiveStage::layOutPictures(const trace::RunInfo& about, const ViewOptions& choices)
 {
     const auto& staged = render::stagingOf(m_vocabulary);
     const std::array isStaged{staged.nodesPicture,
@@ -103,14 +103,14 @@ std::array<Rect, 4> LiveStage::layOutPictures(const trace::RunInfo& about, const
             Rect{0, height, width, band}};
 }
 
-Moment LiveStage::momentOf(const PageSession& session, const Choices& choices, Duration passed)
+SceneState LiveStage::sceneStateOf(const PageSession& session, const ViewOptions& choices, Duration passed)
 {
     const auto& machine = session.machine();
     const auto cursor = session.cursor();
     const auto replay = machine.replay();
     const auto moving = replay ? replay->now : cursor.instant;
     m_wall += passed;
-    if (!session.moves() || (!session.plays() && !machine.isInTransition() && !machine.isRepeating())) {
+    if (!session.moves() || (!session.isPlaying() && !machine.isInTransition() && !machine.isRepeating())) {
         m_recent.clear();
     }
     std::erase_if(m_recent, [&](const auto& each) {
@@ -120,7 +120,7 @@ Moment LiveStage::momentOf(const PageSession& session, const Choices& choices, D
     const auto& focus = machine.focus();
     return {.event = cursor.event,
             .now = cursor.instant,
-            .falling = moving - m_recent.front().second,
+            .lostMessageDuration = moving - m_recent.front().second,
             .highlight = machine.isOnLessonPath() ? render::Highlight{focus.nodes, focus.links, focus.messages}
                                        : render::Highlight{},
             .covered = machine.coveredFields(),
@@ -128,9 +128,9 @@ Moment LiveStage::momentOf(const PageSession& session, const Choices& choices, D
             .replay = replay};
 }
 
-void LiveStage::redraw(Picture which, const Scene& scene, const Choices& choices, bool glides)
+void LiveStage::redraw(Picture which, const Scene& scene, const ViewOptions& choices, bool glides)
 {
-    auto& each = shown(which);
+    auto& each = pictureState(which);
     if (which == Picture::Nodes) {
         each.drawing = scene.nodes(each.rect);
         m_cards = scene.cards(each.rect);
@@ -151,27 +151,27 @@ void LiveStage::redraw(Picture which, const Scene& scene, const Choices& choices
 }
 
 /// The drawing with what lies above it for a moment.
-render::Drawing LiveStage::painted(Picture which, const Choices& choices) const
+render::Drawing LiveStage::painted(Picture which, const ViewOptions& choices) const
 {
-    const auto& own = shown(which).drawing;
+    const auto& own = pictureState(which).drawing;
     if (which == Picture::Board && m_boardBefore) {
         return render::blend(*m_boardBefore, own,
                              std::chrono::duration<double>(m_glided) / glideTime);
     }
     auto drawing = own;
     if (which == Picture::Nodes && choices.drag) {
-        drawing.add(render::LineItem{within(which, choices.drag->front()),
-                                     within(which, choices.drag->back()),
+        drawing.add(render::LineItem{toPicturePoint(which, choices.drag->front()),
+                                     toPicturePoint(which, choices.drag->back()),
                                      {render::ColorRole::Bad, 4, render::Dash::Dashed}});
     }
     return drawing;
 }
 
-std::string LiveStage::draw(const PageSession& session, const Choices& choices, Duration passed,
+std::string LiveStage::draw(const PageSession& session, const ViewOptions& choices, Duration passed,
                             bool isUrgent)
 {
-    const bool isNew = follow(session, choices);
-    const auto moment = momentOf(session, choices, passed);
+    const bool isNew = syncWithSession(session, choices);
+    const auto moment = sceneStateOf(session, choices, passed);
     const auto state = session.state();
     const auto places = layOutPictures(m_trace->about(), choices);
     const render::SvgMeasure measure;
@@ -179,15 +179,15 @@ std::string LiveStage::draw(const PageSession& session, const Choices& choices, 
                       m_vocabulary.staging ? m_director->gaugesAt(*state, moment.now)
                                       : std::vector<render::Gauge>());
     const bool stands =
-        !session.plays() && !session.machine().isInTransition() && !session.machine().isRepeating();
-    m_algorithm.isPlaying = session.plays();
+        !session.isPlaying() && !session.machine().isInTransition() && !session.machine().isRepeating();
+    m_algorithm.isPlaying = session.isPlaying();
     m_algorithm.last = session.end().event;
     m_glided += passed;
     const bool wasGliding = m_boardBefore.has_value();
     std::string changed;
     for (std::size_t i = 0; i < allPictures.size(); ++i) {
         const auto which = allPictures.at(i);
-        auto& each = shown(which);
+        auto& each = pictureState(which);
         const auto place =
             places.at(i).height > 0 && places.at(i).width > 0 ? places.at(i) : Rect{};
         const bool isMoved = !isSameRect(std::exchange(each.rect, place), place) || isNew;
@@ -197,16 +197,16 @@ std::string LiveStage::draw(const PageSession& session, const Choices& choices, 
         }
         const auto rest = !session.moves() ? betweenReducedFrames
             : which == Picture::Nodes      ? Duration{}
-            : which == Picture::Timeline && session.plays()
+            : which == Picture::Timeline && session.isPlaying()
             ? betweenFreeTimelines
-            : betweenSlowPictures * (session.plays() ? 2 : 1);
+            : betweenSlowPictures * (session.isPlaying() ? 2 : 1);
         each.age += passed;
         each.isStale = each.isStale || each.event != moment.event
             || (each.ages && (each.now != moment.now || moment.replay));
         const bool isDue = isMoved || isUrgent || (each.isStale && (stands || each.age >= rest));
         if (isDue) {
             if (place.height > 0) {
-                redraw(which, scene, choices, session.moves() && !isMoved && !session.plays());
+                redraw(which, scene, choices, session.moves() && !isMoved && !session.isPlaying());
             }
             each.event = moment.event;
             each.now = moment.now;
@@ -216,7 +216,7 @@ std::string LiveStage::draw(const PageSession& session, const Choices& choices, 
             continue;
         }
         // A description that changes in each frame is of no use, so it waits until the run stands.
-        const auto name = m_translations.own(namesOfPictures.at(i));
+        const auto name = m_translations.pageTexts(namesOfPictures.at(i));
         auto json = fmt::format(
             R"({{"number":{},"place":[{},{},{},{}],"scale":{},"label":{},"shapes":{}}})", i,
             place.x, place.y, place.width, place.height, m_scale,
@@ -233,22 +233,22 @@ std::string LiveStage::draw(const PageSession& session, const Choices& choices, 
     return "[" + changed + "]";
 }
 
-bool LiveStage::needsTime() const
+bool LiveStage::isAnimating() const
 {
-    return m_boardBefore || std::ranges::any_of(m_shown, &Shown::isStale);
+    return m_boardBefore || std::ranges::any_of(m_pictures, &PictureState::isStale);
 }
 
-render::Point LiveStage::within(Picture which, render::Point point) const
+render::Point LiveStage::toPicturePoint(Picture which, render::Point point) const
 {
-    const auto& place = shown(which).rect;
+    const auto& place = pictureState(which).rect;
     return {point.x / m_scale - place.x, point.y / m_scale - place.y};
 }
 
 render::HitTarget LiveStage::subjectAt(render::Point point) const
 {
     for (const auto which : allPictures) {
-        const auto& each = shown(which);
-        const auto inside = within(which, point);
+        const auto& each = pictureState(which);
+        const auto inside = toPicturePoint(which, point);
         if (each.rect.height <= 0
             || !Rect{0, 0, each.rect.width, each.rect.height}.contains(inside)) {
             continue;
@@ -266,8 +266,8 @@ render::HitTarget LiveStage::subjectAt(render::Point point) const
 
 EventId LiveStage::tapRule(render::Point point)
 {
-    const auto control = m_algorithm.controlAt(within(Picture::Board, point));
-    if (!control || shown(Picture::Board).rect.height <= 0) {
+    const auto control = m_algorithm.controlAt(toPicturePoint(Picture::Board, point));
+    if (!control || pictureState(Picture::Board).rect.height <= 0) {
         return {};
     }
     m_algorithm.activate(*control);
@@ -277,7 +277,7 @@ EventId LiveStage::tapRule(render::Point point)
 std::optional<Rect> LiveStage::cardOf(NodeId node) const
 {
     const auto* card =
-        node && shown(Picture::Nodes).rect.height > 0 ? m_cards.find(node) : nullptr;
+        node && pictureState(Picture::Nodes).rect.height > 0 ? m_cards.find(node) : nullptr;
     if (card == nullptr) {
         return std::nullopt;
     }
@@ -287,8 +287,8 @@ std::optional<Rect> LiveStage::cardOf(NodeId node) const
 
 std::optional<render::PartitionSides> LiveStage::splitAlong(render::Point from, render::Point to) const
 {
-    return shown(Picture::Nodes).rect.height > 0
-        ? render::splitAlong(m_cards, within(Picture::Nodes, from), within(Picture::Nodes, to))
+    return pictureState(Picture::Nodes).rect.height > 0
+        ? render::splitAlong(m_cards, toPicturePoint(Picture::Nodes, from), toPicturePoint(Picture::Nodes, to))
         : std::nullopt;
 }
 

@@ -19,7 +19,7 @@ public:
     enum class Picture : std::uint8_t { Nodes, Board, Timeline, Gauges };
 
     /// What the reader has chosen.
-    struct Choices
+    struct ViewOptions
     {
         double width = 0;
         double height = 0;
@@ -37,9 +37,9 @@ public:
 
     /// A JSON array with the pictures that have changed. While the run moves, only the nodes are
     /// drawn in each frame, unless `isUrgent`.
-    std::string draw(const PageSession&, const Choices&, Duration passed, bool isUrgent);
+    std::string draw(const PageSession&, const ViewOptions&, Duration passed, bool isUrgent);
     /// Whether a later draw() would differ although the session stands still.
-    [[nodiscard]] bool needsTime() const;
+    [[nodiscard]] bool isAnimating() const;
 
     // Of the last draw():
     [[nodiscard]] const render::Vocabulary& vocabulary() const { return m_vocabulary; }
@@ -55,7 +55,7 @@ public:
                                                           render::Point to) const;
 
 private:
-    struct Shown
+    struct PictureState
     {
         render::Rect rect{}; ///< before scaling; empty if it is not shown
         render::Drawing drawing{};
@@ -67,16 +67,16 @@ private:
         std::string json{};
     };
 
-    bool follow(const PageSession&, const Choices&);
-    std::array<render::Rect, 4> layOutPictures(const trace::RunInfo&, const Choices&);
-    [[nodiscard]] Moment momentOf(const PageSession&, const Choices&, Duration passed);
-    void redraw(Picture, const Scene&, const Choices&, bool glides);
-    [[nodiscard]] render::Drawing painted(Picture, const Choices&) const;
-    [[nodiscard]] render::Point within(Picture, render::Point) const;
-    Shown& shown(Picture which) { return m_shown.at(static_cast<std::size_t>(which)); }
-    [[nodiscard]] const Shown& shown(Picture which) const
+    bool syncWithSession(const PageSession&, const ViewOptions&);
+    std::array<render::Rect, 4> layOutPictures(const trace::RunInfo&, const ViewOptions&);
+    [[nodiscard]] SceneState sceneStateOf(const PageSession&, const ViewOptions&, Duration passed);
+    void redraw(Picture, const Scene&, const ViewOptions&, bool glides);
+    [[nodiscard]] render::Drawing painted(Picture, const ViewOptions&) const;
+    [[nodiscard]] render::Point toPicturePoint(Picture, render::Point) const;
+    PictureState& pictureState(Picture which) { return m_pictures.at(static_cast<std::size_t>(which)); }
+    [[nodiscard]] const PictureState& pictureState(Picture which) const
     {
-        return m_shown.at(static_cast<std::size_t>(which));
+        return m_pictures.at(static_cast<std::size_t>(which));
     }
 
     const PageTranslations& m_translations;
@@ -84,7 +84,7 @@ private:
     std::optional<render::TimelineIndex> m_index;
     std::optional<scenario::parser::StageDirector> m_director;
     render::Vocabulary m_vocabulary;
-    std::array<Shown, 4> m_shown;
+    std::array<PictureState, 4> m_pictures;
     std::vector<Picture> m_tabs;
 
     render::AlgorithmViewState m_algorithm;

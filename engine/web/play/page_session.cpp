@@ -187,7 +187,7 @@ void PageSession::finishCommand()
         m_core.cancelVariant();
         m_core.pause();
         m_problem = tookTooLong();
-        isFull();
+        checkEventLimit();
     }
 }
 
@@ -208,7 +208,7 @@ void PageSession::report()
     m_machine.engineReported(true);
 }
 
-void PageSession::settle()
+void PageSession::runPendingCommands()
 {
     while (true) {
         auto output = m_machine.takeOutput();
@@ -253,19 +253,19 @@ void PageSession::advance(Duration time)
         runJobs();
     }
     m_machine.advance(time);
-    settle();
+    runPendingCommands();
     if (m_plays && !m_cursor.followsEnd) {
         replay(time);
     } else if (m_plays) {
         m_core.runSlice(cancelledAfter(session::sliceTime).cancelled);
     }
     report();
-    if (m_plays && m_cursor.followsEnd && (!m_view->snapshot.running || isFull())) {
+    if (m_plays && m_cursor.followsEnd && (!m_view->snapshot.running || checkEventLimit())) {
         // The end of a scenario's lines is no reason to stop.
         const bool goesOn = m_view->snapshot.status.kind == session::Status::Kind::Over;
         goesOn ? startPlayback() : pause();
     }
-    settle();
+    runPendingCommands();
 }
 
 /// Plays the part of the run that lies between the cursor and the end.
@@ -282,7 +282,7 @@ void PageSession::replay(Duration time)
     }
 }
 
-bool PageSession::isFull()
+bool PageSession::checkEventLimit()
 {
     if (branch().trace->size() < maxPageEvents) {
         return false;
@@ -296,7 +296,7 @@ bool PageSession::isFull()
 void PageSession::startPlayback()
 {
     m_cursor = cursor();
-    m_plays = !m_cursor.followsEnd || !isFull();
+    m_plays = !m_cursor.followsEnd || !checkEventLimit();
     m_changed = true;
     if (m_plays && m_cursor.followsEnd) {
         m_core.play(m_pace);
@@ -315,7 +315,7 @@ void PageSession::stopPlayback()
 void PageSession::play()
 {
     m_machine.isNarrating() ? m_machine.setPlaying() : startPlayback();
-    settle();
+    runPendingCommands();
 }
 
 void PageSession::pause()
@@ -323,7 +323,7 @@ void PageSession::pause()
     m_machine.setPlaying(false);
     stopPlayback();
     report();
-    settle();
+    runPendingCommands();
 }
 
 void PageSession::setPace(session::Pace pace)
@@ -346,19 +346,19 @@ void PageSession::jumpTo(std::size_t stop)
     using Phase = lessons::LessonMachine::Phase;
     m_machine.setAnimated(false);
     m_machine.startOrResume();
-    settle();
+    runPendingCommands();
     m_machine.goTo(std::min(stop, m_machine.outline().stops().size() - 1));
-    settle();
+    runPendingCommands();
     // Each text has at most two stops.
     for (auto left = 2 * m_machine.outline().texts().size() + 1;
          left > 0 && m_machine.stopIndex() < stop && m_machine.phase() != Phase::Over; --left) {
         m_machine.isAwaitingAnswer() ? m_machine.answer({}) : m_machine.goForward();
-        settle();
+        runPendingCommands();
     }
     m_machine.setAnimated(m_moves);
     if (m_machine.phase() == Phase::Reading) {
         m_machine.goTo(m_machine.stopIndex()); // now its movement repeats
-        settle();
+        runPendingCommands();
     }
 }
 
@@ -369,7 +369,7 @@ void PageSession::seek(Instant instant)
     const auto event = std::min(eventAt(trace, std::max(instant, Instant{})), end().event);
     m_cursor = {event, std::max(instant, Instant{}), instant >= end().instant};
     report();
-    settle();
+    runPendingCommands();
 }
 
 void PageSession::seek(EventId event)
@@ -377,7 +377,7 @@ void PageSession::seek(EventId event)
     pause();
     m_cursor = {event, (*branch().trace)[event].at, false};
     report();
-    settle();
+    runPendingCommands();
 }
 
 void PageSession::stepBack()
@@ -388,17 +388,17 @@ void PageSession::stepBack()
     seek(before ? trace[before].at : Instant{});
 }
 
-void PageSession::stepOn()
+void PageSession::stepForward()
 {
     pause();
     if (const auto here = cursor(); !here.followsEnd) {
         seek(here.event < end().event ? (*branch().trace)[EventId(here.event.value + 1)].at
                                       : end().instant);
-    } else if (!isFull()) {
+    } else if (!checkEventLimit()) {
         m_core.step(1);
         finishCommand();
         report();
-        settle();
+        runPendingCommands();
     }
 }
 
@@ -406,11 +406,11 @@ void PageSession::runFor(Duration time)
 {
     const auto until = cursor().instant + time;
     seek(until);
-    if (until > end().instant && !isFull()) {
+    if (until > end().instant && !checkEventLimit()) {
         m_core.start({.kind = session::PlaybackGoal::Kind::Until, .time = until - end().instant});
         finishCommand();
         report();
-        settle();
+        runPendingCommands();
     }
 }
 
@@ -420,7 +420,7 @@ void PageSession::undo()
     m_core.undo();
     finishCommand();
     report();
-    settle();
+    runPendingCommands();
 }
 
 void PageSession::redo()
@@ -429,7 +429,7 @@ void PageSession::redo()
     m_core.redo();
     finishCommand();
     report();
-    settle();
+    runPendingCommands();
 }
 
 void PageSession::act(std::string_view line)
@@ -439,7 +439,7 @@ void PageSession::act(std::string_view line)
     if (!name) {
         m_problem = name.error().message;
     }
-    if (!name || (here.followsEnd && isFull())) {
+    if (!name || (here.followsEnd && checkEventLimit())) {
         return;
     }
     m_core.act({std::string(line), *name}, here.event, here.followsEnd && !m_limit);
@@ -457,7 +457,7 @@ void PageSession::act(std::string_view line)
     if (problem.empty() && !m_machine.isNarrating()) {
         startPlayback();
     }
-    settle();
+    runPendingCommands();
 }
 
 } // namespace lightcone::web

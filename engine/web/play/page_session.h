@@ -32,7 +32,7 @@ public:
     [[nodiscard]] const lessons::LessonMachine& machine() const { return m_machine; }
     [[nodiscard]] const session::SessionView& view() const { return *m_view; }
     [[nodiscard]] const session::Branch& branch() const { return m_view->snapshot.branch(); }
-    [[nodiscard]] const trace::RunInfo& about() const { return branch().trace->about(); }
+    [[nodiscard]] const trace::RunInfo& runInfo() const { return branch().trace->about(); }
 
     /// The end of the run, as far as the lesson has uncovered it.
     [[nodiscard]] lessons::LessonCursor end() const;
@@ -41,7 +41,7 @@ public:
     [[nodiscard]] session::StatePtr state() const;
 
     /// Executes the machine's commands until it has no more.
-    void settle();
+    void runPendingCommands();
     /// Wall-clock time has passed.
     void advance(Duration);
     [[nodiscard]] bool needsTime() const;
@@ -53,7 +53,7 @@ public:
     /// Jumps to a stop of the lesson, from 0, or to its end. It gives no new answers.
     void jumpTo(std::size_t stop);
 
-    [[nodiscard]] bool plays() const { return m_plays; }
+    [[nodiscard]] bool isPlaying() const { return m_plays; }
     void play();
     void pause();
     [[nodiscard]] session::Pace pace() const { return m_pace; }
@@ -63,7 +63,7 @@ public:
 
     /// These pause. A step leads to the next instant with an event.
     void stepBack();
-    void stepOn();
+    void stepForward();
     void runFor(Duration);
     void seek(Instant);
     void seek(EventId);
@@ -82,7 +82,7 @@ private:
     void stopPlayback();
     void replay(Duration);
     /// Says so if the run has reached mostPageEvents.
-    bool isFull();
+    bool checkEventLimit();
 
     session::SessionCore m_core;
     session::SessionViewPtr m_view;

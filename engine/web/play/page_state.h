@@ -17,7 +17,7 @@ struct PageState
     bool hasNext = false; ///< the page links to another lesson
     std::unique_ptr<PageSession> session{};
     LiveStage stage{translations};
-    LiveStage::Choices choices{};
+    LiveStage::ViewOptions choices{};
     render::HitTarget selected{};
     std::optional<std::size_t> mistake{}; ///< that the current branch shows, of the card's
     bool hasTraffic = false;
@@ -31,22 +31,22 @@ struct PageState
     [[nodiscard]] const lessons::LessonMachine& machine() const { return session->machine(); }
     [[nodiscard]] bool isLesson() const;
     /// Whether the reader drives the run, and not the lesson.
-    [[nodiscard]] bool isFree() const { return !machine().isOnLessonPath() && !machine().isInTransition(); }
+    [[nodiscard]] bool isFreePlay() const { return !machine().isOnLessonPath() && !machine().isInTransition(); }
     /// Episodes speak the protocol's language, which a lesson's stage may not have taught yet.
-    [[nodiscard]] bool showsEpisodes() const { return isFree() && !stage.vocabulary().staging; }
+    [[nodiscard]] bool showsEpisodes() const { return isFreePlay() && !stage.vocabulary().staging; }
 
     /// One of the page's own texts in its language, with a value for each {}.
-    [[nodiscard]] std::string own(std::string_view pattern,
+    [[nodiscard]] std::string pageText(std::string_view pattern,
                                   std::initializer_list<std::string_view> values = {}) const
     {
-        return render::fillPlaceholders(translations.own(pattern), values);
+        return render::fillPlaceholders(translations.pageTexts(pattern), values);
     }
     [[nodiscard]] std::string nameOf(NodeId) const;
 
     /// nullptr if there is none.
     [[nodiscard]] const explain::incidents::Incident* newestIncident() const;
     /// Begins `costs` anew if the newest incident has changed.
-    void chooseTable(const session::Branch& shown, bool isWanted);
+    void updateIncidentCosts(const session::Branch& shown, bool isWanted);
     /// Of the open question, translated.
     [[nodiscard]] std::vector<std::string> answers() const;
 };
@@ -60,17 +60,17 @@ constexpr std::array<session::Pace, 4> pagePaces{session::lessonPace,
 // lesson_column.cpp
 /// What the lesson, a try or a task says now. A screen reader is told of each change.
 /// The second part has the lists of the lesson's end, which stand below the offers.
-std::pair<Blocks, Blocks> narrationOf(const PageState&);
+std::pair<UiBlocks, UiBlocks> narrationOf(const PageState&);
 /// The tries, tasks, controls and mistakes that can be chosen now.
-Blocks offersOf(const PageState&);
+UiBlocks offersOf(const PageState&);
 /// The large buttons.
-Blocks footerOf(const PageState&);
+UiBlocks footerOf(const PageState&);
 
 // free_play.cpp
 /// What can be done to the run, what has happened in it, and how it can be kept.
-Blocks toolsOf(const PageState&);
+UiBlocks toolsOf(const PageState&);
 /// What can be done to the selected node, link or message.
-Blocks menuOf(const PageState&);
-Blocks tabsOf(const PageState&);
+UiBlocks menuOf(const PageState&);
+UiBlocks tabsOf(const PageState&);
 
 } // namespace lightcone::web

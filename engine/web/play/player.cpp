@@ -50,7 +50,7 @@ Result<PageTranslations> readTranslations(const boost::json::object& opening)
         }
     }
     auto narration = scenario::parser::ScenarioTranslation::parse(textAt(opening, "narration"));
-    const auto own = narration ? translations.own.add(textAt(opening, "pageWords")) : narration.error();
+    const auto own = narration ? translations.pageTexts.add(textAt(opening, "pageWords")) : narration.error();
     if (!own) {
         return own.error();
     }
@@ -71,22 +71,22 @@ bool PageState::isLesson() const
 
 std::string PageState::nameOf(NodeId node) const
 {
-    return lessons::nodeDisplayName(session->about(), node, stage.vocabulary());
+    return lessons::nodeDisplayName(session->runInfo(), node, stage.vocabulary());
 }
 
 class Player::Page : PageState
 {
 public:
     Result<void> open(const boost::json::object& opening);
-    void take(std::string_view verb, const Arguments&);
+    void handleInput(std::string_view verb, const Arguments&);
     std::string frame(Duration passed);
 
 private:
     // Each returns whether it knows the verb.
-    bool takeForLesson(std::string_view verb, const Arguments&);
-    bool takeForRun(std::string_view verb, const Arguments&);
-    bool takeForStage(std::string_view verb, const Arguments&);
-    bool takeForKeeping(std::string_view verb, const Arguments&);
+    bool handleLessonInput(std::string_view verb, const Arguments&);
+    bool handleRunInput(std::string_view verb, const Arguments&);
+    bool handleStageInput(std::string_view verb, const Arguments&);
+    bool handleStorageInput(std::string_view verb, const Arguments&);
     void press(std::string_view key);
 
     Result<void> begin(const std::string& text);
@@ -153,7 +153,7 @@ Result<void> Player::Page::open(const boost::json::object& opening)
         resume({});
     }
     session->machine().startOrResume();
-    session->settle();
+    session->runPendingCommands();
     return {};
 }
 
@@ -167,7 +167,7 @@ Result<void> Player::Page::begin(const std::string& text)
     session = std::make_unique<PageSession>(std::move(*tree));
     session->setMoves(m_moves);
     session->machine().setTranslations({[this](const std::string& each) { return translations.translate(each); }});
-    session->settle();
+    session->runPendingCommands();
     select({});
     mistake.reset();
     return {};
@@ -196,14 +196,14 @@ void Player::Page::resume(const std::string& work, std::string_view attempt)
         session->machine().restoreFromGrades(*grades);
         session->takeProblem(); // an attempt from an older lesson replays differently
         session->machine().startOrResume();
-        session->settle();
+        session->runPendingCommands();
         m_isOwn = true;
         if (!attempt.empty() && !work.empty()) {
             m_stops = resumeAttempt(*session, attempt);
         }
     } else if (!work.empty()) {
         resume(work != m_work ? m_work : std::string());
-        notice = own("Your saved progress cannot be loaded: {}", {begun.error().text()});
+        notice = pageText("Your saved progress cannot be loaded: {}", {begun.error().text()});
     }
 }
 
@@ -211,7 +211,7 @@ void Player::Page::resume(const std::string& work, std::string_view attempt)
 void Player::Page::keepWork()
 {
     const auto attempt = attemptLineOf(machine().attempt());
-    const auto achieved = achievementOf(machine()) + attempt;
+    const auto achieved = gradingFingerprintOf(machine()) + attempt;
     if (m_isOwn && machine().isNarrating() && std::exchange(m_kept, achieved) != achieved) {
         m_work = session->view().toSessionText({}).value();
         m_once += R"(,"work":)" + boost::json::serialize(boost::json::string(attempt + m_work));
@@ -228,7 +228,7 @@ void Player::Page::returnToLesson()
         choices.tab.reset();
         session->machine().goBack();
     }
-    session->settle();
+    session->runPendingCommands();
 }
 
 void Player::Page::playFreely()
@@ -244,7 +244,7 @@ void Player::Page::playFreely()
 
 void Player::Page::showMistake(std::size_t number)
 {
-    const auto name = session->about().card.mistakes.at(number).name;
+    const auto name = session->runInfo().card.mistakes.at(number).name;
     const auto plan = scenario::parser::preparePlan(lesson, {{"mistake", name}});
     if (!plan) {
         notice = plan.error().message;
@@ -254,7 +254,7 @@ void Player::Page::showMistake(std::size_t number)
     }
 }
 
-bool Player::Page::takeForLesson(std::string_view verb, const Arguments& arguments)
+bool Player::Page::handleLessonInput(std::string_view verb, const Arguments& arguments)
 {
     auto& telling = session->machine();
     if (verb == "next") {
@@ -296,13 +296,13 @@ void Player::Page::switchTraffic()
     act(line != lines.end() ? *line : lines.back());
 }
 
-bool Player::Page::takeForRun(std::string_view verb, const Arguments& arguments)
+bool Player::Page::handleRunInput(std::string_view verb, const Arguments& arguments)
 {
     if (verb == "act") {
         act(arguments.text);
         return true;
     }
-    if (!isFree()) {
+    if (!isFreePlay()) {
         return false;
     }
     if (verb == "play") {
@@ -312,7 +312,7 @@ bool Player::Page::takeForRun(std::string_view verb, const Arguments& arguments)
     } else if (verb == "stepBack") {
         session->stepBack();
     } else if (verb == "stepOn") {
-        session->stepOn();
+        session->stepForward();
     } else if (verb == "skip") {
         session->runFor(std::chrono::seconds(1));
     } else if (verb == "seek") {
@@ -338,15 +338,15 @@ bool Player::Page::takeForRun(std::string_view verb, const Arguments& arguments)
 }
 
 /// An open question hides what decides it, and a menu would tell that.
-void Player::Page::select(const HitTarget& subject)
+void Player::Page::select(const HitTarget& target)
 {
-    const bool isNode = subject.kind == HitTarget::Kind::Node || subject.kind == HitTarget::Kind::Lane;
-    selected = machine().isAwaitingAnswer() ? HitTarget{} : subject;
+    const bool isNode = target.kind == HitTarget::Kind::Node || target.kind == HitTarget::Kind::Lane;
+    selected = machine().isAwaitingAnswer() ? HitTarget{} : target;
     selected.kind = isNode && selected.node ? HitTarget::Kind::Node : selected.kind;
     choices.selected = isNode ? selected.node : NodeId{};
 }
 
-bool Player::Page::takeForStage(std::string_view verb, const Arguments& arguments)
+bool Player::Page::handleStageInput(std::string_view verb, const Arguments& arguments)
 {
     if (verb == "size") {
         choices.width = std::clamp(arguments.point(0).x, 120.0, largestStage);
@@ -378,7 +378,7 @@ bool Player::Page::takeForStage(std::string_view verb, const Arguments& argument
     } else if (verb == "drop") {
         choices.drag.reset();
         if (const auto sides = stage.splitAlong(arguments.point(0), arguments.point(2))) {
-            act(render::partitionLine(session->about(), *sides));
+            act(render::partitionLine(session->runInfo(), *sides));
         }
     } else {
         return false;
@@ -394,11 +394,11 @@ void Player::Page::openRun(std::string_view text, bool isLink)
     const bool isWhole = !isLink || text.size() > session::maxScenarioBytes
         || !session::readMetadata(text).fingerprints.empty();
     const auto begun =
-        isWhole ? begin(std::string(text)) : fail(own("it is damaged or incomplete"));
+        isWhole ? begin(std::string(text)) : fail(pageText("it is damaged or incomplete"));
     if (!begun) {
         const auto why = begun.error().text();
-        notice = isLink ? own("This link cannot be opened: {}", {why})
-                        : own("This file cannot be opened: {}", {why});
+        notice = isLink ? pageText("This link cannot be opened: {}", {why})
+                        : pageText("This file cannot be opened: {}", {why});
         return;
     }
     m_isOwn = !isLink;
@@ -410,8 +410,8 @@ void Player::Page::openRun(std::string_view text, bool isLink)
         // An event that is due at that very instant had not happened yet.
         session->runFor(std::chrono::microseconds(*later) - Duration(1));
     }
-    notice = difference.empty() ? own("This is a saved run. The page has replayed it.")
-                                : own("This page replays the run differently: {}", {difference});
+    notice = difference.empty() ? pageText("This is a saved run. The page has replayed it.")
+                                : pageText("This page replays the run differently: {}", {difference});
 }
 
 void Player::Page::openWithSettings(std::string_view settings)
@@ -451,7 +451,7 @@ void Player::Page::save()
     session->pause();
     const auto text = session->view().toSessionText(session->cursor().event).value();
     if (text.size() > session::maxScenarioBytes) {
-        notice = own("This session exceeds the file size limit of 1 MiB.");
+        notice = pageText("This session exceeds the file size limit of 1 MiB.");
         return;
     }
     // Free play, or an attempt at another task, may have solved a task too.
@@ -466,14 +466,14 @@ void Player::Page::save()
                   boost::json::object{{"name", m_name + ".scenario"}, {"text", text}});
 }
 
-bool Player::Page::takeForKeeping(std::string_view verb, const Arguments& arguments)
+bool Player::Page::handleStorageInput(std::string_view verb, const Arguments& arguments)
 {
     if (verb == "share") {
         share();
     } else if (verb == "copied") {
-        notice = arguments.number(0) == 1 ? own("The link is copied.")
+        notice = arguments.number(0) == 1 ? pageText("The link is copied.")
             : arguments.text.size() > 2   ? std::string(arguments.text.substr(2))
-                                          : own("Copy the link from the address bar.");
+                                          : pageText("Copy the link from the address bar.");
     } else if (verb == "save") {
         save();
     } else if (verb == "link" || verb == "open") {
@@ -503,21 +503,21 @@ void Player::Page::press(std::string_view key)
     const bool isForward = key == "ArrowRight" || key == "PageDown";
     if (key == "Escape") {
         select({});
-    } else if (key == "Space" && isFree()) {
-        take(session->plays() ? "pause" : "play", {});
+    } else if (key == "Space" && isFreePlay()) {
+        handleInput(session->isPlaying() ? "pause" : "play", {});
     } else if (isForward || key == "Space") {
-        take(isFree() ? "stepOn" : "next", {});
+        handleInput(isFreePlay() ? "stepOn" : "next", {});
     } else if (key == "ArrowLeft" || key == "PageUp") {
-        take(isFree() ? "stepBack" : "back", {});
+        handleInput(isFreePlay() ? "stepBack" : "back", {});
     } else if (key == "Home" || key == "End") {
-        take(isFree() ? "seek" : "step", {key == "Home" ? "0" : "1000"});
+        handleInput(isFreePlay() ? "seek" : "step", {key == "Home" ? "0" : "1000"});
     } else if (const auto choice =
                    key.size() == 1 ? lessons::choiceOfKey(answers(), key[0]) : std::nullopt) {
-        take("answer", {std::to_string(*choice)});
+        handleInput("answer", {std::to_string(*choice)});
     }
 }
 
-void Player::Page::take(std::string_view verb, const Arguments& arguments)
+void Player::Page::handleInput(std::string_view verb, const Arguments& arguments)
 {
     m_hasInput = true;
     // During a task, the address names the lesson's end.
@@ -531,25 +531,25 @@ void Player::Page::take(std::string_view verb, const Arguments& arguments)
     }
     if (verb == "tap" || verb == "drag" || verb == "act") {
         session->machine().stopRepeating();
-        session->settle();
+        session->runPendingCommands();
     }
     session->machine().setShowsEverything(choices.showsEverything);
     const auto trace = session->branch().trace;
-    const auto known = session->about().card.mistakes.size();
+    const auto known = session->runInfo().card.mistakes.size();
     if (verb == "key") {
         press(arguments.text);
     } else if (const auto number = arguments.index(known); verb == "mistake" && number) {
         showMistake(*number);
-    } else if (!takeForStage(verb, arguments) && !takeForRun(verb, arguments)) {
+    } else if (!handleStageInput(verb, arguments) && !handleRunInput(verb, arguments)) {
         select({});
-        if (!takeForLesson(verb, arguments) && !takeForKeeping(verb, arguments)) {
+        if (!handleLessonInput(verb, arguments) && !handleStorageInput(verb, arguments)) {
             const auto input =
                 fmt::format("{}{}{}", verb, arguments.text.empty() ? "" : " ", arguments.text);
             std::ranges::for_each(handleSidebarInput(session->machine(), input),
                                   [this](const auto& line) { act(line); });
         }
     }
-    session->settle();
+    session->runPendingCommands();
     if (machine().isOnLessonPath() || (verb != "mistake" && session->branch().trace != trace)) {
         mistake.reset();
     }
@@ -569,12 +569,12 @@ void Player::Page::readRun()
         episodeLog = m_reader.episodeLog();
         outline = explain::incidents::outlineOf(m_reader.finder(), episodeLog);
     }
-    chooseTable(shown, showsEpisodes() && !session->plays());
+    updateIncidentCosts(shown, showsEpisodes() && !session->isPlaying());
 }
 
 bool Player::Page::isMeasuring() const
 {
-    return costs && isFree()
+    return costs && isFreePlay()
         && costs->table().state == explain::incidents::CostTable::State::Measuring;
 }
 
@@ -583,8 +583,8 @@ std::string Player::Page::clockText() const
     const auto skipped = machine().skippedIdleTime();
     const auto now = session->cursor().instant.time_since_epoch();
     // A step may be a millisecond long.
-    const bool isExact = isFree() && now >= std::chrono::seconds(1);
-    return skipped ? translations.own(trace::durationText(*skipped) + " later")
+    const bool isExact = isFreePlay() && now >= std::chrono::seconds(1);
+    return skipped ? translations.pageTexts(trace::durationText(*skipped) + " later")
         : isExact  ? trace::secondsText(now, 3)
                    : trace::durationText(now);
 }
@@ -592,13 +592,13 @@ std::string Player::Page::clockText() const
 void Player::Page::addColumn(std::string& json)
 {
     m_sinceColumn = {};
-    if (isFree()) {
+    if (isFreePlay()) {
         readRun();
     }
     const auto& telling = machine();
     keepWork();
     const auto [narration, closing] = narrationOf(*this);
-    const std::array<std::pair<std::string_view, Blocks>, 8> parts{
+    const std::array<std::pair<std::string_view, UiBlocks>, 8> parts{
         {{"notice", {{"notice", notice}}},
          {"narration", narration},
          {"closing", closing},
@@ -619,7 +619,7 @@ void Player::Page::addColumn(std::string& json)
         stage.cardOf(choices.selected).value_or(render::Rect{m_tapped.x, m_tapped.y - 12, 0, 24});
     json += fmt::format(
         R"(,"parts":{{{}}},"mode":"{}","step":{},"progress":"{}","menuAt":[{},{},{}])", changed,
-        isFree()                   ? "free"
+        isFreePlay()                   ? "free"
             : telling.isAwaitingAnswer()    ? "asking"
             : telling.isInTransition() ? "moving"
                                    : "standing",
@@ -637,14 +637,14 @@ std::string Player::Page::frame(Duration passed)
         m_moves ? session->play() : session->runFor(milliseconds(500));
     }
     // What an input has changed is shown before slow work begins.
-    if (!m_hasInput || session->plays()) {
+    if (!m_hasInput || session->isPlaying()) {
         session->advance(passed);
     }
-    if (!m_hasInput && !session->plays() && isMeasuring()) {
+    if (!m_hasInput && !session->isPlaying() && isMeasuring()) {
         costs->step();
     }
     if (auto problem = session->takeProblem(); !problem.empty()) {
-        notice = translations.own.find(problem).value_or(translations.translate(problem));
+        notice = translations.pageTexts.find(problem).value_or(translations.translate(problem));
         m_hasInput = true;
     }
     if (machine().isAwaitingAnswer()) {
@@ -655,11 +655,11 @@ std::string Player::Page::frame(Duration passed)
         choices.tab.reset();
     }
     // While a run plays, the machine reports a change at each event.
-    const bool isUrgent = (session->takeChanged() && !session->plays()) || m_hasInput;
+    const bool isUrgent = (session->takeChanged() && !session->isPlaying()) || m_hasInput;
     m_hasInput = false;
     m_sinceColumn += passed;
     auto json = R"({"pictures":)" + stage.draw(*session, choices, passed, isUrgent);
-    const bool needsTime = session->needsTime() || stage.needsTime();
+    const bool needsTime = session->needsTime() || stage.isAnimating();
     if (isUrgent || !needsTime || m_sinceColumn >= betweenColumns) {
         addColumn(json);
     }
@@ -686,10 +686,10 @@ Player::Player(Player&&) noexcept = default;
 Player& Player::operator=(Player&&) noexcept = default;
 Player::~Player() = default;
 
-void Player::take(std::string_view input)
+void Player::handleInput(std::string_view input)
 {
     const auto verb = input.substr(0, input.find(' '));
-    m_page->take(verb, {input.substr(std::min(verb.size() + 1, input.size()))});
+    m_page->handleInput(verb, {input.substr(std::min(verb.size() + 1, input.size()))});
 }
 
 std::string Player::frame(Duration passed)

@@ -22,7 +22,7 @@ public:
     ~Player();
 
     /// Any text is safe. What cannot be done is said in the next frame.
-    void take(std::string_view input);
+    void handleInput(std::string_view input);
 
     /// Lets wall-clock time pass. Returns what has changed since the last frame, as JSON.
     std::string frame(Duration passed);

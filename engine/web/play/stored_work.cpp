@@ -44,7 +44,7 @@ std::size_t resumeAttempt(PageSession& session, std::string_view line)
     session.jumpTo(std::numeric_limits<std::size_t>::max());
     const auto stops = session.machine().outline().stops().size();
     session.machine().resumeTask(number(0), kept, chosen);
-    session.settle();
+    session.runPendingCommands();
     return stops;
 }
 
@@ -58,7 +58,7 @@ std::string progressOf(const lessons::LessonMachine& machine)
     return isSolved ? "solved" : machine.hasEnded() ? "read" : "";
 }
 
-std::string achievementOf(const lessons::LessonMachine& machine)
+std::string gradingFingerprintOf(const lessons::LessonMachine& machine)
 {
     std::string achieved(machine.firstAnswers().size(), 'a');
     for (std::size_t i = 0; i < machine.offers().tasks.size(); ++i) {

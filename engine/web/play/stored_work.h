@@ -25,6 +25,6 @@ std::size_t resumeAttempt(PageSession&, std::string_view line);
 std::string progressOf(const lessons::LessonMachine&);
 
 /// A text that changes whenever the session may get other grades than before.
-std::string achievementOf(const lessons::LessonMachine&);
+std::string gradingFingerprintOf(const lessons::LessonMachine&);
 
 } // namespace lightcone::web

@@ -9,14 +9,14 @@
 
 namespace lightcone::web {
 
-Moment Moment::at(const Storyboard& storyboard, const Step& step)
+SceneState SceneState::at(const Storyboard& storyboard, const Step& step)
 {
     const auto& focus = step.focus;
     return {step.at,      storyboard.instantOf(step.at), {}, {focus.nodes, focus.links, focus.messages},
             step.coveredFields, step.text.empty()};
 }
 
-Scene::Scene(trace::TracePtr trace, const Moment& moment, const trace::ClusterState& state,
+Scene::Scene(trace::TracePtr trace, const SceneState& moment, const trace::ClusterState& state,
              const render::TimelineIndex& index, const render::TextMeasure& measure,
              const render::Vocabulary& vocabulary, std::vector<render::Gauge> gauges)
     : m_trace(std::move(trace))
@@ -35,7 +35,7 @@ render::TopologyOptions Scene::optionsFor(const render::Rect& place) const
     options.width = place.width;
     options.height = place.height;
     options.now = m_moment.now;
-    options.lostMessageLifetime = m_moment.falling;
+    options.lostMessageLifetime = m_moment.lostMessageDuration;
     options.replay = m_moment.replay;
     options.selected = m_moment.selected;
     options.highlight = m_moment.highlight;
@@ -98,7 +98,7 @@ render::Drawing Scene::timeline(const render::Rect& place) const
     return render::drawRecentSteps(m_index, options, m_measure);
 }
 
-Result<void> forEachScene(const Storyboard& storyboard, std::span<const Moment> moments,
+Result<void> forEachScene(const Storyboard& storyboard, std::span<const SceneState> moments,
                           const render::TextMeasure& measure, const Progress& progress,
                           const std::function<void(std::size_t, const Scene&)>& see)
 {

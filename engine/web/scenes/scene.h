@@ -10,25 +10,25 @@
 namespace lightcone::web {
 
 /// A moment of a story, and what its pictures point at or hide.
-struct Moment
+struct SceneState
 {
     EventId event{};
     Instant now{};
-    Duration falling{}; ///< how long a lost message remains visible
+    Duration lostMessageDuration{}; ///< how long a lost message remains visible
     render::Highlight highlight{};
     std::vector<std::string> covered{};
     bool isClosing = false; ///< the lesson's last text has been read
     NodeId selected{};
     std::optional<render::ReplayMoment> replay{};
 
-    static Moment at(const Storyboard&, const Step&);
+    static SceneState at(const Storyboard&, const Step&);
 };
 
 /// The pictures of one moment, in any size.
 class Scene
 {
 public:
-    Scene(trace::TracePtr, const Moment&, const trace::ClusterState&, const render::TimelineIndex&,
+    Scene(trace::TracePtr, const SceneState&, const trace::ClusterState&, const render::TimelineIndex&,
           const render::TextMeasure&, const render::Vocabulary&, std::vector<render::Gauge>);
 
     /// What the lesson shows at this moment; nullptr: everything.
@@ -48,7 +48,7 @@ private:
     [[nodiscard]] render::TopologyOptions optionsFor(const render::Rect& place) const;
 
     trace::TracePtr m_trace;
-    const Moment& m_moment;
+    const SceneState& m_moment;
     const trace::ClusterState& m_state;
     const render::TimelineIndex& m_index;
     const render::TextMeasure& m_measure;
@@ -58,7 +58,7 @@ private:
 
 /// Passes the scene of each moment, with its index, to see(). The moments must be in order. The
 /// error says that the work was cancelled.
-Result<void> forEachScene(const Storyboard&, std::span<const Moment>, const render::TextMeasure&,
+Result<void> forEachScene(const Storyboard&, std::span<const SceneState>, const render::TextMeasure&,
                           const Progress&,
                           const std::function<void(std::size_t, const Scene&)>& see);
 

@@ -18,7 +18,7 @@ bool isPlainName(std::string_view name)
 
 } // namespace
 
-Result<PageTranslations> PageTranslations::of(const Source& source, std::string_view protocol)
+Result<PageTranslations> PageTranslations::load(const ExportSource& source, std::string_view protocol)
 {
     PageTranslations translations;
     const auto& name = source.language;
@@ -30,7 +30,7 @@ Result<PageTranslations> PageTranslations::of(const Source& source, std::string_
     if (own.empty()) {
         return fail("expected the language en or zh_CN, found '" + name + "'");
     }
-    if (const auto added = translations.own.add(own, file.string()); !added) {
+    if (const auto added = translations.pageTexts.add(own, file.string()); !added) {
         return added.error();
     }
     auto narration = scenario::parser::ScenarioTranslation::loadFor(source.file, name);

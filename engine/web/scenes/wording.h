@@ -14,12 +14,12 @@ namespace lightcone::web {
 struct PageTranslations
 {
     std::string language = "en";
-    language::Phrases own{}; ///< the page's own words: buttons and headings
+    language::Phrases pageTexts{}; ///< the page's own words: buttons and headings
     scenario::parser::ScenarioTranslation narration{};
     render::Vocabulary pictures{};
 
     /// The error says that the language is unknown, or what is wrong with the file's translation.
-    static Result<PageTranslations> of(const Source&, std::string_view protocol);
+    static Result<PageTranslations> load(const ExportSource&, std::string_view protocol);
 
     /// A text of the scenario or the protocol.
     [[nodiscard]] std::string translate(std::string_view text) const;

@@ -103,7 +103,7 @@ std::vector<std::string> modules::missing()
     return {};
 }
 
-Error modules::notBuilt(std::string_view name)
+Error modules::notBuiltError(std::string_view name)
 {
     return fail("a web page cannot load the module " + std::string(name));
 }

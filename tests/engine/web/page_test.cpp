@@ -110,7 +110,7 @@ TEST(Page, PeoplesTextIsNoMarkup)
         EXPECT_THAT(text, Not(HasSubstr(markup)));
     }
     EXPECT_EQ(escaped("a<'\"&\x1b\xff"), "a&#60;&#39;&#34;&#38;\\u001b\uFFFD");
-    EXPECT_EQ(address("../a b/javascript:#.html"), "../a%20b/javascript%3A%23.html");
+    EXPECT_EQ(hrefOf("../a b/javascript:#.html"), "../a%20b/javascript%3A%23.html");
 }
 
 TEST(Page, AllItsOwnWordsAreTranslated)
@@ -133,7 +133,7 @@ TEST(Page, AllItsOwnWordsAreTranslated)
 }
 
 /// The tracks of a film: "board 374".
-std::vector<std::string> tracksIn(const Source& source)
+std::vector<std::string> tracksIn(const ExportSource& source)
 {
     const auto story = storyboardOf(source).value();
     const auto film = boost::json::parse(filmOf(story).value());
@@ -281,14 +281,14 @@ TEST(Slides, AStillShowsTheNodesAndTheirBoardAtTheLastEvent)
 {
     auto source = runOf("cluster raft nodes=3 seed=7\nrun 1s\nrequest put kiwi 1\nrun 1s\n");
     const render::SvgMeasure measure;
-    EXPECT_THAT(wordsOf(still(source, Still::Stage, measure).value()),
+    EXPECT_THAT(wordsOf(still(source, StillLayout::Stage, measure).value()),
                 AllOf(HasSubstr("leader"), HasSubstr("Logs"), HasSubstr("kiwi")));
     source.last = EventId(20);
-    const auto slide = still(source, Still::Slide, measure).value();
+    const auto slide = still(source, StillLayout::Slide, measure).value();
     EXPECT_EQ(slide.width * 9, slide.height * 16);
     EXPECT_THAT(wordsOf(slide), AllOf(HasSubstr("Logs"), Not(HasSubstr("kiwi"))));
     source.recording.states = nullptr;
-    EXPECT_THAT(still(source, Still::Stage, measure).error().message, HasSubstr("states"));
+    EXPECT_THAT(still(source, StillLayout::Stage, measure).error().message, HasSubstr("states"));
 }
 
 } // namespace

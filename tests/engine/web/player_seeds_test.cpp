@@ -18,7 +18,7 @@ std::vector<session::LibraryEntry> simulatedLessons()
     return lessons;
 }
 
-Source sourceOfLesson(const session::LibraryEntry& lesson)
+ExportSource sourceOfLesson(const session::LibraryEntry& lesson)
 {
     return sourceFor(session::openRecording(lesson.file.string()).value());
 }

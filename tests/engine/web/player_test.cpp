@@ -169,7 +169,7 @@ TEST(Player, HurriesWhileAStepMustHold)
                          .value());
     page.jumpTo(9);
     page.machine().startTask(0);
-    page.settle();
+    page.runPendingCommands();
     for (const auto& [act, holds] : {std::pair("crash n1", true), std::pair("restart n1", false)}) {
         page.act(act);
         for (int frame = 0; frame < 4; ++frame) {
@@ -214,7 +214,7 @@ TEST(Player, SolutionsThatWereLeftOutAreNowhere)
     reader.send("task 0");
     reader.send("solution");
     for (const auto& text :
-         {openingOf(source, {}), reader.texts(), reader.link(), reader.session()}) {
+         {playerConfigOf(source, {}), reader.texts(), reader.link(), reader.session()}) {
         EXPECT_THAT(text,
                     AllOf(Not(HasSubstr("solate leader")), Not(HasSubstr("Show a solution"))));
     }
@@ -387,7 +387,7 @@ TEST(Player, HasAllItsWordsInChinese)
     auto source = quiz();
     source.language = "zh_CN";
     EXPECT_THAT(Reader(source).texts("keys"), HasSubstr("继续"));
-    const auto own = PageTranslations::of(source, "raft").value().own;
+    const auto own = PageTranslations::load(source, "raft").value().pageTexts;
     const std::regex call(R"re(\bown\(\s*((?:"[^"]*"\s*)+)[,)])re");
     int count = 0;
     for (const auto& file :
@@ -407,7 +407,7 @@ TEST(Player, HasTheWordsOfTasksAndControlsInChinese)
 {
     auto source = quiz();
     source.language = "zh_CN";
-    const auto phrases = PageTranslations::of(source, "raft").value().pictures.phrases;
+    const auto phrases = PageTranslations::load(source, "raft").value().pictures.phrases;
     const auto code = language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/trial_wording.cpp")
         + language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/column.cpp")
         + language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/node_menu.cpp");

@@ -14,18 +14,18 @@ namespace lightcone::web {
 class Reader
 {
 public:
-    explicit Reader(const Source& source, std::string_view size = "940 800",
-                    const Neighbours& neighbours = {})
-        : m_player(Player::open(openingOf(source, neighbours)).value())
+    explicit Reader(const ExportSource& source, std::string_view size = "940 800",
+                    const SiteNavigation& neighbours = {})
+        : m_player(Player::open(playerConfigOf(source, neighbours)).value())
     {
-        m_player.take("motion 0");
+        m_player.handleInput("motion 0");
         send(fmt::format("size {}", size));
     }
 
     /// Also lets the work that follows end, unless the run plays.
     void send(std::string_view input)
     {
-        m_player.take(input);
+        m_player.handleInput(input);
         for (int frame = 0; frame < 4; ++frame) {
             pass({});
         }

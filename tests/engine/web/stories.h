@@ -8,16 +8,16 @@
 
 namespace lightcone::web {
 
-inline Source sourceFor(session::Recording recording)
+inline ExportSource sourceFor(session::Recording recording)
 {
-    Source source;
+    ExportSource source;
     source.recording = std::move(recording);
     source.resources = LIGHTCONE_SOURCE_DIR "/resources";
     return source;
 }
 
 /// The run of a scenario's text.
-inline Source runOf(const std::string& text)
+inline ExportSource runOf(const std::string& text)
 {
     return sourceFor(
         session::recordScenario(
@@ -26,7 +26,7 @@ inline Source runOf(const std::string& text)
 }
 
 /// A text, a question, its answer, a text and the closing.
-inline Source quiz()
+inline ExportSource quiz()
 {
     return sourceFor(
         session::openRecording(LIGHTCONE_SOURCE_DIR "/tests/web/quiz.scenario").value());

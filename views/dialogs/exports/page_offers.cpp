@@ -17,7 +17,7 @@ namespace {
 enum class Written : std::uint8_t { Playable, Page, Report, Slides, Stage, Slide };
 
 /// A lesson is passed on as its author wrote it, and any other run with what was done to it.
-void makePlayable(web::Source& source, common::run::RunView& run)
+void makePlayable(web::ExportSource& source, common::run::RunView& run)
 {
     source.play = source.wholeLesson = true;
     source.last = {};
@@ -29,10 +29,10 @@ void makePlayable(web::Source& source, common::run::RunView& run)
     }
 }
 
-web::Source sourceFor(Written what, common::run::RunView& run, const Choice& choice)
+web::ExportSource sourceFor(Written what, common::run::RunView& run, const Choice& choice)
 {
     const bool isStill = what == Written::Stage || what == Written::Slide;
-    web::Source source;
+    web::ExportSource source;
     source.recording = {run.trace(), run.states()};
     source.first = choice.first;
     source.last = isStill ? std::max(run.cursor().event(), EventId(1)) : choice.last;
@@ -55,7 +55,7 @@ web::Source sourceFor(Written what, common::run::RunView& run, const Choice& cho
     return source;
 }
 
-Result<Product> makeWith(const web::Module& module, Written what, web::Source source,
+Result<Product> makeWith(const web::Module& module, Written what, web::ExportSource source,
                          const render::TextMeasure& measure, const Progress& progress)
 {
     QString warning;
@@ -73,7 +73,7 @@ Result<Product> makeWith(const web::Module& module, Written what, web::Source so
     }
     if (what == Written::Stage || what == Written::Slide) {
         auto still = module.still(
-            source, what == Written::Stage ? web::Still::Stage : web::Still::Slide, measure);
+            source, what == Written::Stage ? web::StillLayout::Stage : web::StillLayout::Slide, measure);
         return still ? Result<Product>(Product{{std::move(*still)}}) : still.error();
     }
     auto page = (what == Written::Report ? module.report : module.page)(source, progress);

@@ -262,13 +262,13 @@ public:
 
     /// The current branch as a scenario that replays the identical trace; an error if there is
     /// none.
-    [[nodiscard]] virtual Result<std::string> asScenario() const = 0;
+    [[nodiscard]] virtual Result<std::string> toScenarioText() const = 0;
 
     /// The same with all other branches in comments, as far as scenarios can repeat them. It opens
     /// at that event.
     [[nodiscard]] virtual Result<std::string> toSessionText(EventId /*shown*/) const
     {
-        return asScenario();
+        return toScenarioText();
     }
 
     /// The flight recorder; nullptr if the session watches no real nodes.

@@ -52,9 +52,9 @@ public:
     std::uint16_t portTo(NodeId) override { return 0; }
     void scheduleStep(Duration, std::function<void()> step) override { m_loop.post(std::move(step)); }
     void recordState() override { }
-    void wrote(node::PayloadPtr, node::Sync) override { }
+    void recordWrite(node::PayloadPtr, node::Sync) override { }
     [[nodiscard]] RequestId request() const override { return {}; }
-    void missed(RequestId, NodeId) override { }
+    void recordNoResponse(RequestId, NodeId) override { }
     void log(std::string_view) override { }
 
 private:

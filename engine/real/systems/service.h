@@ -40,14 +40,14 @@ public:
     virtual void recordState() = 0;
 
     /// Records that it has appended a record to its durable log. Of the card's write shape.
-    virtual void wrote(node::PayloadPtr record, node::Sync) = 0;
+    virtual void recordWrite(node::PayloadPtr record, node::Sync) = 0;
 
     /// The request of the present Service::ask().
     [[nodiscard]] virtual RequestId request() const = 0;
 
     /// Records that a request fails because that member has not answered. No message shows a
     /// connection that is refused.
-    virtual void missed(RequestId, NodeId) = 0;
+    virtual void recordNoResponse(RequestId, NodeId) = 0;
 
     /// A line of its own log.
     virtual void log(std::string_view line) = 0;

@@ -299,7 +299,7 @@ void BranchingSession::redo()
     post([this] { m_core.redo(); });
 }
 
-Result<std::string> BranchingSession::asScenario() const
+Result<std::string> BranchingSession::toScenarioText() const
 {
     return published()->current()->scenario();
 }

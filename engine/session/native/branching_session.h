@@ -65,7 +65,7 @@ public:
     [[nodiscard]] bool canUndo() const final { return published()->canUndo; }
     [[nodiscard]] bool canRedo() const final { return published()->canRedo; }
 
-    [[nodiscard]] Result<std::string> asScenario() const final;
+    [[nodiscard]] Result<std::string> toScenarioText() const final;
     [[nodiscard]] Result<std::string> toSessionText(EventId shown) const final;
     Result<void> save(const std::string& path, const Progress&) final;
 

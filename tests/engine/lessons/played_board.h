@@ -62,12 +62,12 @@ public:
         return cells;
     }
 
-    [[nodiscard]] std::size_t count(IconKind mark) const
+    [[nodiscard]] std::size_t count(IconKind kind) const
     {
         const auto items = board().drawing.items;
-        return static_cast<std::size_t>(std::ranges::count_if(items, [mark](const DrawingItem& item) {
+        return static_cast<std::size_t>(std::ranges::count_if(items, [kind](const DrawingItem& item) {
             const auto* own = std::get_if<IconItem>(&item.shape);
-            return own != nullptr && own->icon == mark;
+            return own != nullptr && own->icon == kind;
         }));
     }
 

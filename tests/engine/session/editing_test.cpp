@@ -17,7 +17,7 @@ std::string withFirstFaultAt(const std::string& lines, int from, int to, NodeId 
     run.runTo(2000);
     const auto edited =
         run.edit(ChangeFault{run.fault(0), instantAtMs(from), instantAtMs(to), {}, node});
-    EXPECT_THAT(run.session->asScenario().value(), testing::StartsWith(editedCluster));
+    EXPECT_THAT(run.session->toScenarioText().value(), testing::StartsWith(editedCluster));
     return edited ? edited->text.substr(editedCluster.size()) : edited.error().message;
 }
 

@@ -293,7 +293,7 @@ TEST(LessonSchedule, DoesNotChangeTheRun)
     }
     const auto reported = watched.rest();
     EXPECT_EQ(traceHash(*reported.branch().trace), traceHash(*expected.trace));
-    const auto scenario = watched.session->asScenario();
+    const auto scenario = watched.session->toScenarioText();
     ASSERT_TRUE(scenario) << scenario.error().text();
     EXPECT_EQ(traceHash(*performed(ringPlan(*scenario)).trace), traceHash(*expected.trace));
 }
@@ -307,7 +307,7 @@ TEST(LessonSchedule, SavesALessonInTheMiddle)
     watched.session->answer("n1");
     narrationOn(watched);
     const auto reported = watched.rest();
-    const auto scenario = watched.session->asScenario();
+    const auto scenario = watched.session->toScenarioText();
     ASSERT_TRUE(scenario);
     const auto replayed = performed(ringPlan(*scenario));
     EXPECT_EQ(traceHash(*replayed.trace), traceHash(*reported.branch().trace)) << *scenario;

@@ -128,7 +128,7 @@ TEST(RecordedSession, ContinuesOnANewBranch)
     watched.session->runFor(milliseconds(200));
     EXPECT_GT(watched.rest().branch().events, end + 2);
     // Its continuation can be replayed too.
-    const auto scenario = watched.session->asScenario();
+    const auto scenario = watched.session->toScenarioText();
     ASSERT_TRUE(scenario);
     EXPECT_EQ(trace::traceHash(*performed(ringPlan(*scenario)).trace),
               trace::traceHash(*watched.rest().branch().trace));

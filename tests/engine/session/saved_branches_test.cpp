@@ -151,7 +151,7 @@ TEST(SavedBranches, AFileWithoutBranchesOpensAtItsEnd)
     watched.session->runFor(1s);
     const auto events = watched.rest().branch().events;
     const auto path = std::filesystem::path(testing::TempDir()) / "one_branch.scenario";
-    std::ofstream(path) << watched.session->asScenario().value();
+    std::ofstream(path) << watched.session->toScenarioText().value();
     const auto opened = openFile(path).value()->snapshot();
     std::filesystem::remove(path);
     EXPECT_EQ(opened.branch().events, events);

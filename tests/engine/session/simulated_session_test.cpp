@@ -351,7 +351,7 @@ TEST_P(Clicks, ReplayFromTheirScenario)
     for (const auto& branch : watched.rest().branches) {
         watched.session->switchTo(branch.id);
         const auto snapshot = watched.rest();
-        const auto scenario = watched.session->asScenario();
+        const auto scenario = watched.session->toScenarioText();
         ASSERT_TRUE(scenario);
         const auto replayed = performed(ringPlan(*scenario));
         ASSERT_EQ(replayed.trace->size(), snapshot.branch().events) << *scenario;
@@ -380,7 +380,7 @@ TEST(SimulatedSession, AnswersWhileItRunsAtFullSpeed)
         watched.session->stateAt(snapshot.current, EventId(branch.events),
                                  [&](const StatePtr& state) { states += state ? 1 : 0; });
         (void)watched.session->whyNot("crash n1");
-        (void)watched.session->asScenario();
+        (void)watched.session->toScenarioText();
         const auto acts = snapshot.branch().events;
         ASSERT_TRUE(watched.session->act("request add 1", EventId(acts)));
         std::this_thread::sleep_for(milliseconds(3));

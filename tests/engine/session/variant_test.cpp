@@ -54,7 +54,7 @@ TEST(LeftScript, IsSavedAsTheScenarioWithoutThoseLines)
     ASSERT_TRUE(watched.act("crash n3"));
     watched.session->runFor(std::chrono::milliseconds(50));
     const auto left = watched.rest();
-    const auto text = watched.session->asScenario();
+    const auto text = watched.session->toScenarioText();
     ASSERT_TRUE(text);
     EXPECT_EQ(text->find("crash n2"), std::string::npos);
     const auto again = recordScenario(ringPlan(*text));

@@ -418,7 +418,7 @@ void FakeSession::answer(std::string choice)
     change([](auto& snapshot) { snapshot.question.reset(); });
 }
 
-Result<std::string> FakeSession::asScenario() const
+Result<std::string> FakeSession::toScenarioText() const
 {
     return {boost::system::in_place_value, scenario};
 }

@@ -41,7 +41,7 @@ public:
     [[nodiscard]] bool canUndo() const override { return undoable; }
     [[nodiscard]] bool canRedo() const override { return redoable; }
     void answer(std::string choice) override;
-    [[nodiscard]] Result<std::string> asScenario() const override;
+    [[nodiscard]] Result<std::string> toScenarioText() const override;
     Result<void> save(const std::string& path, const Progress& progress) override;
 
     /// Continues the run by that many heartbeats.

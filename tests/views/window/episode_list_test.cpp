@@ -245,7 +245,7 @@ TEST_F(WhatHappened, TheMenuOfANodeSavesAndRestoresItsDisk)
     };
     choose("Save a copy");
     choose("Restore the saved copy");
-    EXPECT_THAT(run().session().asScenario().value(),
+    EXPECT_THAT(run().session().toScenarioText().value(),
                 testing::ContainsRegex("disk n2 save.*disk n2 restore"));
     EXPECT_THAT(list().rows().back()->text().toStdString(),
                 testing::HasSubstr("You restored an older disk of n2"));
@@ -260,7 +260,7 @@ TEST_F(WhatHappened, TrafficComesBackAsItBegan)
         runFor(std::chrono::milliseconds(100));
         ASSERT_TRUE(waitUntil([&] { return window().settled() && traffic->isChecked() == isOn; }));
     }
-    EXPECT_THAT(run().session().asScenario().value(),
+    EXPECT_THAT(run().session().toScenarioText().value(),
                 testing::ContainsRegex("load stop.*rate=7/s keys=64"));
 }
 

@@ -141,7 +141,7 @@ TEST_F(Experiments, AWhatIfNotGoesOnWithManySeeds)
     EXPECT_THAT(text("lines"), HasSubstr(" s  </td><td>crash n3 (in one half"));
     press("open");
     ASSERT_TRUE(waitUntil([&] { return run().snapshot().branches.size() == 2; }));
-    EXPECT_THAT(run().session().asScenario().value(), HasSubstr(" reseed "));
+    EXPECT_THAT(run().session().toScenarioText().value(), HasSubstr(" reseed "));
 }
 
 TEST_F(Experiments, TheStoryOfARunBeginsAtItsFork)

@@ -50,7 +50,7 @@ protected:
         emit dialog->runRequested(dialog->scenario());
         EXPECT_TRUE(testing_support::waitUntil([&] { return bool(tenthReply()); }));
         EXPECT_TRUE(run.snapshot().running) << "it keeps playing";
-        EXPECT_THAT(run.session().asScenario().value(),
+        EXPECT_THAT(run.session().toScenarioText().value(),
                     testing::HasSubstr("\nload loop=open rate="));
         EXPECT_FALSE(run.session().canUndo()) << "the load is a line, not an act";
         return tenthReply() ? session::fingerprintOf(*run.trace(), {}, tenthReply()) : 0;
@@ -90,7 +90,7 @@ TEST_F(NewRunWithTraffic, OneDragOfTheSliderChangesOnlyTheRate)
     auto& slider = *window.findChild<QSlider*>("trafficRate");
     EXPECT_FALSE(slider.parentWidget()->isHidden());
     const auto before = slider.value();
-    const auto text = [&] { return run.session().asScenario().value(); };
+    const auto text = [&] { return run.session().toScenarioText().value(); };
     slider.setSliderDown(true);
     slider.setSliderPosition(before + 1);
     slider.setSliderPosition(before + 3);

@@ -406,9 +406,9 @@ TEST_F(CalmWindow, OneButtonRepairsEverythingAndOneUndoTakesItBack)
         use("undo");
         use("redo");
         EXPECT_EQ(faults(), 0U);
-        EXPECT_THAT(run().session().asScenario().value(),
+        EXPECT_THAT(run().session().toScenarioText().value(),
                     testing::ContainsRegex("request slow 1 [^\n]*b3.*request fail 0 [^\n]*b3"));
-        EXPECT_THAT(run().session().asScenario().value(), testing::HasSubstr("cpu b4 ok"));
+        EXPECT_THAT(run().session().toScenarioText().value(), testing::HasSubstr("cpu b4 ok"));
         use("undo");
         EXPECT_EQ(faults(), broken);
         EXPECT_FALSE(run().session().canUndo());

@@ -219,7 +219,7 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
     search->click();
     ASSERT_TRUE(says("Found a run that violates"));
     watch->click();
-    EXPECT_NE(run.session().asScenario().value().find("say \""), std::string::npos);
+    EXPECT_NE(run.session().toScenarioText().value().find("say \""), std::string::npos);
     ASSERT_EQ(run.snapshot().branches.size(), 2U);
     EXPECT_TRUE(waitUntil([&] {
         if (!run.snapshot().running) { // The lesson pauses the run when it begins to tell.
@@ -231,7 +231,7 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
     const auto first = run.snapshot().branches.front();
     run.session().switchTo(first.id);
     EXPECT_TRUE(waitUntil([&] { return run.trace() == first.trace && window->settled(); }));
-    EXPECT_EQ(run.session().asScenario().value().find("say \""), std::string::npos);
+    EXPECT_EQ(run.session().toScenarioText().value().find("say \""), std::string::npos);
 }
 
 TEST_F(StartWindow, FindsARunThatLosesAnAcknowledgedWrite)

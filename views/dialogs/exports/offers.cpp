@@ -99,7 +99,7 @@ Result<Product> exportEvents(const trace::TracePtr& trace, const trace::StateSou
 
 std::string scenarioOf(common::run::RunView& run)
 {
-    const auto repeated = run.session().asScenario();
+    const auto repeated = run.session().toScenarioText();
     return repeated ? *repeated : run.trace()->about().scenario;
 }
 

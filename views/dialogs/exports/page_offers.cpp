@@ -24,7 +24,7 @@ void makePlayable(web::ExportSource& source, common::run::RunView& run)
     const bool tells = std::ranges::any_of(run.snapshot().lineResults, [](const auto& line) {
         return line.kind != session::LineResult::Kind::Expect;
     });
-    if (const auto repeated = run.session().asScenario(); repeated && !tells) {
+    if (const auto repeated = run.session().toScenarioText(); repeated && !tells) {
         source.scenario = *repeated;
     }
 }

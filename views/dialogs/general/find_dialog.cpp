@@ -23,7 +23,7 @@ FindDialog::FindDialog(const common::theme::Theme& theme, common::run::RunView& 
                        QWidget* parent)
     : QDialog(parent)
     , m_trace(run.trace())
-    , m_scenario(run.session().asScenario())
+    , m_scenario(run.session().toScenarioText())
     , m_now(now)
     , m_question(new QLineEdit(this))
     , m_fromNow(new QCheckBox(tr("Change nothing before %1").arg(EventFormatter::at(now)), this))

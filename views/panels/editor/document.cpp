@@ -93,7 +93,7 @@ void Document::read()
         report(state, isSame ? m_errors : std::vector<Error>());
     };
     if (!m_run.trace() || !session::isEditable(m_run.snapshot().branch())) {
-        const auto text = m_run.trace() ? m_run.session().asScenario() : fail({});
+        const auto text = m_run.trace() ? m_run.session().toScenarioText() : fail({});
         show(text ? *text : std::string(), State::ReadOnly);
         return;
     }

@@ -170,7 +170,7 @@ pages::compare::ComparePage* CompareCommands::breakRule(const node::RuleCard& ru
             }
         }
     }
-    const auto text = lesson.isEmpty() ? m_shared.run.session().asScenario()
+    const auto text = lesson.isEmpty() ? m_shared.run.session().toScenarioText()
                                        : session::scenarioTextOf(lesson.toStdString());
     return showMistake(
         mistake,

@@ -72,7 +72,7 @@ ExperimentCommands::ExperimentCommands(const WindowContext& shared, Actions& act
             findMitigations(*incident);
             return;
         }
-        complain(begin(m_shared.run.session().asScenario(),
+        complain(begin(m_shared.run.session().toScenarioText(),
                        [](const auto& engine, const auto& text, const auto& progress) {
                            return engine.designOfRun(text, progress);
                        }));
@@ -162,7 +162,7 @@ Result<void> ExperimentCommands::open(const QString& path)
 
 void ExperimentCommands::repeat(const session::WhatIfRun& whatIf)
 {
-    complain(begin(m_shared.run.session().asScenario(),
+    complain(begin(m_shared.run.session().toScenarioText(),
                    [&](const auto& engine, const auto& text, const auto& progress) {
                        return engine.designOfFork(text, whatIf, progress);
                    }));

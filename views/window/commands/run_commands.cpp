@@ -186,7 +186,7 @@ void RunCommands::shrinkRun()
         return;
     }
     m_shared.transport.pause();
-    const auto text = m_shared.run.session().asScenario();
+    const auto text = m_shared.run.session().toScenarioText();
     const auto trace = m_shared.run.trace();
     const EventId last(m_shared.run.events());
     const auto open = [&](const Progress& progress) {

@@ -31,7 +31,7 @@ TextCommands::TextCommands(const WindowContext& shared, Actions& actions, FileCo
 void TextCommands::copy()
 {
     auto& run = m_shared.run;
-    const auto scenario = run.session().asScenario();
+    const auto scenario = run.session().toScenarioText();
     const auto here = m_shared.cursor.event();
     if (!scenario || here > session::lastMarkedEvent) {
         emit run.failed(scenario ? tr("Copy as text works only within the first two million "

@@ -99,7 +99,7 @@ void ProgramPanels::adopt()
     m_follow->clear();
     m_stage.setOffered(PanelId::Follow, false);
     if (const auto text =
-            run.isOpen() && run.can().checkAtEnd ? run.session().asScenario() : fail({})) {
+            run.isOpen() && run.can().checkAtEnd ? run.session().toScenarioText() : fail({})) {
         if (auto read = scenario::parser::parseScenario(*text)) {
             m_scenario = std::move(*read);
             for (const auto& setting : m_scenario->cluster.settings) {
@@ -278,7 +278,7 @@ void ProgramPanels::search(trace::TracePtr failed)
     m_shared.transport.pause();
     m_shrunkFrom = m_shared.settings.shrunk ? m_shrunkFrom : m_challenge;
     // What the person has done by hand belongs to the runs that are tried.
-    const auto text = failed ? fail({}) : m_shared.run.session().asScenario();
+    const auto text = failed ? fail({}) : m_shared.run.session().toScenarioText();
     const auto acted = text ? scenario::parser::parseScenario(*text) : text.error();
     auto* dialog =
         new pages::programs::SeedDialog(acted ? *acted : *m_scenario, std::move(failed), &m_window);

@@ -141,7 +141,7 @@ public:
         const bool due = news
             ? now - m_watermarkAt >= 5 * interval
             : !m_sentWatermark || now - std::max(m_watermarkAt, m_entriesSentAt) >= interval;
-        if (open() && due && m_next > m_watched->feed().last()) {
+        if (open() && due && m_next > m_watched->inputLog().last()) {
             m_watermarkAt = now;
             m_sentWatermark = true;
             watermark();
@@ -182,7 +182,7 @@ private:
             return fail("only one subscription is allowed per connection: open another connection");
         }
         m_watching = true;
-        const auto& feed = m_watched->feed();
+        const auto& feed = m_watched->inputLog();
         const bool same = watch.incarnation == feed.incarnation();
         if (watch.from == WatchFrom::After && same && watch.entry <= feed.last()
             && watch.entry + 1 >= feed.oldest()) {
@@ -201,7 +201,7 @@ private:
     /// Nothing is missing if the node has restarted and all entries since then are available.
     void sendInputsMissing(const Watch& watch, const UnencodedCheckpoint& checkpoint)
     {
-        const auto& feed = m_watched->feed();
+        const auto& feed = m_watched->inputLog();
         InputsMissing missing{
             watch.incarnation, watch.entry + 1, watch.incarnation != feed.incarnation(), {}};
         if (watch.incarnation == feed.incarnation()) {
@@ -226,7 +226,7 @@ private:
             send(CommandRejected{inspect.id,
                                 "the states that were requested before are still being sent"});
         } else if (inspect.topic == Topic::State) {
-            sendCheckpoint(inspect.id, m_watched->feed().state());
+            sendCheckpoint(inspect.id, m_watched->inputLog().state());
         } else {
             send(TextReply{inspect.id, m_watched->configuration()});
         }
@@ -304,7 +304,7 @@ private:
     /// Sends new entries. Returns whether there were any.
     bool sendNewEntries()
     {
-        const auto& feed = m_watched->feed();
+        const auto& feed = m_watched->inputLog();
         bool news = false;
         while (open() && m_next <= feed.last()) {
             if (m_next < feed.oldest()) {
@@ -330,15 +330,15 @@ private:
     {
         const auto time = m_watched->tick();
         // Reading the clock may have recorded a standstill, whose entries must come first.
-        if (const auto last = m_watched->feed().last(); m_next > last) {
-            send(Watermark{time, last, m_watched->wall()});
+        if (const auto last = m_watched->inputLog().last(); m_next > last) {
+            send(Watermark{time, last, m_watched->wallTime()});
         }
     }
 
     void sendCheckpoint(std::uint64_t id, UnencodedCheckpoint kept)
     {
         if (open()) {
-            const bool isSmall = m_watched->feed().isSmall(kept);
+            const bool isSmall = m_watched->inputLog().isSmall(kept);
             m_checkpoints.push_back({id, m_encoder->encode(std::move(kept), isSmall, m_form), 0});
         }
         sendCheckpointParts();

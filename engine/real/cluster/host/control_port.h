@@ -26,13 +26,13 @@ public:
     ObservedNode& operator=(const ObservedNode&) = delete;
     virtual ~ObservedNode() = default;
 
-    [[nodiscard]] virtual const InputLog& feed() const = 0;
+    [[nodiscard]] virtual const InputLog& inputLog() const = 0;
 
     /// A hybrid time that is not earlier than any existing entry and not later than any future one.
     virtual HybridTime tick() = 0;
 
     /// The machine's wall clock: nanoseconds since the Unix epoch.
-    [[nodiscard]] virtual std::int64_t wall() const = 0;
+    [[nodiscard]] virtual std::int64_t wallTime() const = 0;
 
     /// describe::encode() of the setup's parameters.
     [[nodiscard]] virtual Bytes parameters() const = 0;

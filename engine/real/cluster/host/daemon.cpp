@@ -234,9 +234,9 @@ public:
     std::function<void(const Error&)> onExcluded;
 
     // ObservedNode
-    [[nodiscard]] const InputLog& feed() const override { return m_host->inputLog(); }
+    [[nodiscard]] const InputLog& inputLog() const override { return m_host->inputLog(); }
     HybridTime tick() override { return m_host->tick(); }
-    [[nodiscard]] std::int64_t wall() const override { return wallNow(); }
+    [[nodiscard]] std::int64_t wallTime() const override { return wallNow(); }
     [[nodiscard]] Bytes parameters() const override
     {
         return encodeParameters(m_plan.protocol->card(), m_plan.setup->parameters);

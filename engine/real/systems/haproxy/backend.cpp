@@ -196,7 +196,7 @@ private:
         }
         m_state.wrote = fmt::format("{}={}", asked.key, value);
         m_host.recordState();
-        m_host.wrote(
+        m_host.recordWrite(
             node::makePayloadOf<Write>(Incremented{asked.request, asked.key, value, again}),
             node::Sync::Forced);
         return value;

@@ -158,7 +158,7 @@ private:
             const auto* refusal = node::payloadIf<node::Refusal>(what.get());
             if (refusal != nullptr
                 && refusal->reason.starts_with(contactOfShard(shard).address.text())) {
-                m_host.missed(id, shard);
+                m_host.recordNoResponse(id, shard);
             }
             done(how, what);
         };
@@ -174,7 +174,7 @@ private:
     {
         transaction.refusal = answer.error.empty() ? "rolled back" : reasonOf(answer.code);
         if (!answer.error.empty() && answer.code.empty()) {
-            m_host.missed(transaction.request, shard);
+            m_host.recordNoResponse(transaction.request, shard);
         }
     }
 
@@ -289,7 +289,7 @@ private:
         transaction.phase = commits ? Phase::Committing : Phase::Aborting;
         m_host.recordState();
         if (commits) {
-            m_host.wrote(node::makePayloadOf<Record>(CommitRecord{number}), node::Sync::Forced);
+            m_host.recordWrite(node::makePayloadOf<Record>(CommitRecord{number}), node::Sync::Forced);
         } else {
             m_host.log(fmt::format("T{} is aborted: {}", number, transaction.refusal));
         }
@@ -375,7 +375,7 @@ private:
         m_transactions.erase(number);
         m_host.recordState();
         if (commits && append(fmt::format("end {}\n", number), node::Sync::Lazy)) {
-            m_host.wrote(node::makePayloadOf<Record>(EndRecord{number}), node::Sync::Lazy);
+            m_host.recordWrite(node::makePayloadOf<Record>(EndRecord{number}), node::Sync::Lazy);
         }
     }
 

@@ -138,12 +138,12 @@ void ServiceRunner::recordState()
     }
 }
 
-void ServiceRunner::wrote(node::PayloadPtr record, node::Sync sync)
+void ServiceRunner::recordWrite(node::PayloadPtr record, node::Sync sync)
 {
     m_dependencies.recorder.recordWrite(m_id, std::move(record), sync);
 }
 
-void ServiceRunner::missed(RequestId request, NodeId peer)
+void ServiceRunner::recordNoResponse(RequestId request, NodeId peer)
 {
     m_dependencies.recorder.add({.node = m_id,
                            .peer = peer,

@@ -47,9 +47,9 @@ public:
     [[nodiscard]] std::uint16_t portTo(NodeId) override;
     void scheduleStep(Duration, std::function<void()>) override;
     void recordState() override;
-    void wrote(node::PayloadPtr, node::Sync) override;
+    void recordWrite(node::PayloadPtr, node::Sync) override;
     [[nodiscard]] RequestId request() const override { return m_request; }
-    void missed(RequestId, NodeId) override;
+    void recordNoResponse(RequestId, NodeId) override;
     void log(std::string_view) override;
 
 private:

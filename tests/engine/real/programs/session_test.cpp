@@ -382,9 +382,9 @@ TEST_F(OwnNodes, AreSavedAsARecordingAndAsAScenario)
     EXPECT_THAT(saved.rules, testing::ElementsAre("rule hold tell"));
     EXPECT_TRUE(saved.flights.at(0).held);
 
-    const auto text = session->asScenario().value();
+    const auto text = session->toScenarioText().value();
     act("drop " + flight(0));
-    EXPECT_THAT(session->asScenario().error().message, HasSubstr("save the trace"));
+    EXPECT_THAT(session->toScenarioText().error().message, HasSubstr("save the trace"));
     EXPECT_THAT(openScenario(text).error().message, HasSubstr("needs your consent"));
     start(text);
     ASSERT_TRUE(test::comesTrue([&] { return !all(Kind::Cut).empty(); }));

@@ -56,12 +56,12 @@ public:
 
     Result<MemberStatus> poll(Probe& probe)
     {
-        std::optional<Result<MemberStatus>> reading;
-        probe.poll(std::chrono::seconds(30), [&](auto answer) { reading = std::move(answer); });
-        while (!reading) {
+        std::optional<Result<MemberStatus>> status;
+        probe.poll(std::chrono::seconds(30), [&](auto answer) { status = std::move(answer); });
+        while (!status) {
             turn();
         }
-        return std::move(*reading);
+        return std::move(*status);
     }
 
     IoLoop loop;

@@ -29,7 +29,7 @@ TEST(Reenact, ShrinksALiveRunThatWasContinuedAsASimulation)
                                    [](const auto& each) { return each.verdict.isViolated(); });
     }));
     ASSERT_TRUE(soon([&] { return !run->snapshot().running; }));
-    ASSERT_FALSE(run->asScenario());
+    ASSERT_FALSE(run->toScenarioText());
 
     const real::cluster::testing::TemporaryDirectory directory;
     const auto file = (directory.path / "run.lightcone").string();

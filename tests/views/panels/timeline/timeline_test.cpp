@@ -319,8 +319,8 @@ TEST_F(Shown, OperationsSayWhenTheyMayHaveTakenEffect)
 {
     testing_support::perform(run, testing_support::staleRead);
     const auto request = run.linearizability()->linearization->points.front().request;
-    const render::HitTarget subject{render::HitTarget::Kind::Operation, request};
-    EXPECT_TRUE(canvas().describe(subject).contains("may have taken effect"));
+    const render::HitTarget target{render::HitTarget::Kind::Operation, request};
+    EXPECT_TRUE(canvas().describe(target).contains("may have taken effect"));
 }
 
 class Overviewed : public Shown

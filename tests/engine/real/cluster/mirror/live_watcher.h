@@ -90,9 +90,9 @@ private:
             : m_node(&node)
         {
         }
-        [[nodiscard]] const cluster::InputLog& feed() const override { return *m_node->feed(); }
+        [[nodiscard]] const cluster::InputLog& inputLog() const override { return *m_node->feed(); }
         cluster::HybridTime tick() override { return m_node->watermark(); }
-        [[nodiscard]] std::int64_t wall() const override { return m_node->wall(); }
+        [[nodiscard]] std::int64_t wallTime() const override { return m_node->wall(); }
         [[nodiscard]] Bytes parameters() const override { return {}; }
         [[nodiscard]] std::string configuration() const override { return {}; }
         [[nodiscard]] bool allowsFaults() const override { return false; }

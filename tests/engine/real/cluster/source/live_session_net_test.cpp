@@ -465,7 +465,7 @@ TEST(LiveSession, CanBeSavedAndOpened)
             EXPECT_EQ(read.node(member.id)->state, truth->node(member.id)->state) << event.value;
         }
     }
-    EXPECT_FALSE(run.asScenario());
+    EXPECT_FALSE(run.toScenarioText());
 }
 
 TEST(LiveSession, SimulationKeepsLinkAndDiskFaults)
@@ -561,7 +561,7 @@ TEST(LiveSession, ContinuesAsASimulation)
     const std::set<std::string> both{"c1", "c2"};
     EXPECT_EQ(clientsIn(*snapshot.branch().trace), both) << "a simulation counts on";
     EXPECT_EQ(clientsIn(*opened->trace), both);
-    EXPECT_FALSE(run.asScenario());
+    EXPECT_FALSE(run.toScenarioText());
     EXPECT_EQ(nodes.run([&] { return nodes.cluster.daemons.size(); }), 3u) << "it was not real";
     run.switchTo(BranchId(1));
     ASSERT_TRUE(eventually([&] { return run.snapshot().current == BranchId(1); }));

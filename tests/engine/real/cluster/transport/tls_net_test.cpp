@@ -29,10 +29,10 @@ class Wallet
 public:
     Wallet() { authority = makeAuthority("test").value(); }
 
-    TlsFiles files(const CertificateSubject& subject, const Validity& validity = {},
+    TlsFiles files(const CertificateSubject& certificateSubject, const Validity& validity = {},
                    const Credentials* by = nullptr)
     {
-        const auto credentials = issueCertificate(by == nullptr ? authority : *by, subject, validity);
+        const auto credentials = issueCertificate(by == nullptr ? authority : *by, certificateSubject, validity);
         const auto base = directory.path / std::to_string(++m_count);
         const auto write = [&](const char* end, const std::string& text) {
             const auto path = base.string() + end;

@@ -99,9 +99,9 @@ public:
         }
     }
 
-    [[nodiscard]] const InputLog& feed() const override { return log; }
+    [[nodiscard]] const InputLog& inputLog() const override { return log; }
     HybridTime tick() override { return {++time, 0}; }
-    [[nodiscard]] std::int64_t wall() const override { return 77; }
+    [[nodiscard]] std::int64_t wallTime() const override { return 77; }
     [[nodiscard]] Bytes parameters() const override { return "parameters"; }
     [[nodiscard]] std::string configuration() const override { return R"({"protocol":"raft"})"; }
     [[nodiscard]] bool allowsFaults() const override { return faults; }

@@ -244,8 +244,8 @@ TEST_F(RealSession, TakesActsAndKeepsThemAsAScenario)
     EXPECT_EQ(state().links.at(0).model, "holds bytes back");
     ASSERT_TRUE(run->act("crash n2", last()));
     await([&] { return now().nodes[1].state == session::LiveNode::State::Ended; });
-    await([&] { return run->asScenario().value().ends_with(" crash n2\n"); });
-    EXPECT_TRUE(planned(run->asScenario().value()));
+    await([&] { return run->toScenarioText().value().ends_with(" crash n2\n"); });
+    EXPECT_TRUE(planned(run->toScenarioText().value()));
 
     run->fork(EventId(1), "other");
     await([&] { return now().problem.starts_with("a real system cannot go back"); });

@@ -83,7 +83,7 @@ protected:
         const auto probe =
             redisSystem().probe(loop, contact, [](std::string_view) { return NodeId(1); });
         std::optional<Result<MemberStatus>> outcome;
-        probe->poll(timeout, [&](Result<MemberStatus> reading) { outcome = std::move(reading); });
+        probe->poll(timeout, [&](Result<MemberStatus> status) { outcome = std::move(status); });
         return awaited(outcome);
     }
 

@@ -37,13 +37,13 @@ protected:
             ++m_test.polls[host];
             m_test.contacts[host] = m_contact;
             const auto found = m_test.servers.find(host);
-            Result<MemberStatus> reading = fail(host + " is gone");
+            Result<MemberStatus> status = fail(host + " is gone");
             if (found != m_test.servers.end()) {
                 const auto& server = found->second;
                 if (server.hangs) {
                     return;
                 }
-                reading = server.password != m_contact.password
+                status = server.password != m_contact.password
                     ? Result<MemberStatus>(fail("refuses '" + m_contact.password + "'"))
                     : MemberStatus{describe::toValue(1),
                               true,
@@ -51,7 +51,7 @@ protected:
                               server.others,
                               server.instance};
             }
-            m_alarm.set({}, [done, reading] { done(reading); });
+            m_alarm.set({}, [done, status] { done(status); });
         }
 
     private:

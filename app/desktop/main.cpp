@@ -45,13 +45,13 @@ Result<std::unique_ptr<session::Session>> openToEnd(const std::string& path)
 
 void listProtocols(window::Services& services)
 {
-    services.offers.clear();
+    services.clusterProtocols.clear();
     services.protocols.clear();
     for (const auto* protocol : node::catalog()) {
         const auto& card = protocol->card();
         const bool counts = std::ranges::any_of(
             card.parameters, [](const auto& each) { return each.name == "nodes"; });
-        services.offers.push_back(
+        services.clusterProtocols.push_back(
             {QString::fromStdString(card.id), QString::fromStdString(card.title), counts});
     }
     const auto folder = resources() + QStringLiteral("/scenarios");
@@ -74,10 +74,10 @@ window::Services makeServices()
         return modules::loaded<real::cluster::Module>().connect(plan, progress);
     };
     services.listProtocols = listProtocols;
-    services.shelves = desktop::libraryGroups;
+    services.lessonGroups = desktop::libraryGroups;
     const auto data = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation);
-    services.flights = data + QStringLiteral("/lightcone/flights");
-    services.unsaved = data + QStringLiteral("/lightcone/unsaved");
+    services.recorderFolder = data + QStringLiteral("/lightcone/flights");
+    services.unsavedFolder = data + QStringLiteral("/lightcone/unsaved");
     services.manual = resources() + QStringLiteral("/manual");
     services.resources = resources();
     services.samples = resources() + QStringLiteral("/nodes");
@@ -85,7 +85,7 @@ window::Services makeServices()
     const auto lessons =
         session::loadLibrary((resources() + QStringLiteral("/scenarios")).toStdString());
     if (!lessons.empty()) {
-        services.first = QString::fromStdString(lessons.front().file.string());
+        services.defaultFile = QString::fromStdString(lessons.front().file.string());
     }
     return services;
 }
@@ -168,8 +168,8 @@ QString understand(const QCommandLineParser& parser, const Options& options,
         if (name != QStringLiteral("light") && name != QStringLiteral("dark")) {
             return QStringLiteral("--theme must be light or dark, not %1.").arg(name);
         }
-        commandLine.mode = name == QStringLiteral("light") ? common::theme::Mode::Light
-                                                           : common::theme::Mode::Dark;
+        commandLine.mode = name == QStringLiteral("light") ? common::theme::ThemeMode::Light
+                                                           : common::theme::ThemeMode::Dark;
     }
     if (parser.isSet(options.size)) {
         const auto parts = parser.value(options.size).split(QLatin1Char('x'));
@@ -295,11 +295,11 @@ int main(int argc, char** argv)
         }
         // Ignores the user's settings, so that a picture looks the same for everybody.
         commandLine.settings = QStringLiteral("/nonexistent/lightcone.ini");
-        commandLine.mode = commandLine.mode.value_or(common::theme::Mode::Dark);
+        commandLine.mode = commandLine.mode.value_or(common::theme::ThemeMode::Dark);
         commandLine.language =
             commandLine.language.isEmpty() ? QStringLiteral("en") : commandLine.language;
     }
-    common::run::Glossary::setFolder(resources() + QStringLiteral("/scenarios"));
-    window::Desktop desktop(makeServices(), commandLine);
+    common::run::ProtocolTranslations::setFolder(resources() + QStringLiteral("/scenarios"));
+    window::DesktopApp desktop(makeServices(), commandLine);
     return desktop.run();
 }

@@ -36,7 +36,7 @@ std::vector<const node::Protocol*> inCourseOrder(const std::vector<session::Libr
     return protocols;
 }
 
-std::vector<panels::library::ProtocolGroup> libraryGroups(const QString& language)
+std::vector<panels::library::LessonGroup> libraryGroups(const QString& language)
 {
     const auto folder = resources() + QStringLiteral("/scenarios");
     const auto paths = session::allLearningPaths(folder.toStdString());
@@ -45,24 +45,24 @@ std::vector<panels::library::ProtocolGroup> libraryGroups(const QString& languag
         std::ranges::copy_if(path.lessons, std::back_inserter(entries),
                              [&](const auto& entry) { return entry.folder == path.id; });
     }
-    std::vector<panels::library::ProtocolGroup> shelves;
+    std::vector<panels::library::LessonGroup> shelves;
     for (const auto* protocol : inCourseOrder(entries)) {
         const auto& card = protocol->card();
         const auto own = QString::fromStdString(modules::lessonFolderOf(card.id).string());
         const auto path = std::ranges::find(paths, card.id, &session::LearningPath::id);
-        auto shelf = window::shelfOf(path != paths.end() ? *path : session::LearningPath{card.id},
+        auto shelf = window::lessonGroupOf(path != paths.end() ? *path : session::LearningPath{card.id},
                                      own.isEmpty() ? folder : own, language);
         shelf.family = QString::fromStdString(card.family);
-        shelf.title = common::run::Glossary::text(card.id, card.title);
-        shelf.summary = common::run::Glossary::text(card.id, card.summary);
+        shelf.title = common::run::ProtocolTranslations::text(card.id, card.title);
+        shelf.summary = common::run::ProtocolTranslations::text(card.id, card.summary);
         shelves.push_back(std::move(shelf));
     }
     for (const auto& path : paths) {
         if (!path.title.empty() && node::findProtocol(path.id) == nullptr) {
-            shelves.push_back(window::shelfOf(path, folder, language));
+            shelves.push_back(window::lessonGroupOf(path, folder, language));
         }
     }
-    if (auto real = window::realSystemsShelf(entries, language); !real.items.empty()) {
+    if (auto real = window::realSystemsGroup(entries, language); !real.items.empty()) {
         shelves.push_back(std::move(real));
     }
     return shelves;

@@ -17,6 +17,6 @@ QString resources();
 std::vector<const node::Protocol*> inCourseOrder(const std::vector<session::LibraryEntry>& entries);
 
 /// The learning paths, with texts in that language.
-std::vector<panels::library::ProtocolGroup> libraryGroups(const QString& language);
+std::vector<panels::library::LessonGroup> libraryGroups(const QString& language);
 
 } // namespace lightcone::desktop

@@ -39,16 +39,16 @@ void followADrag(benchmark::State& state)
                  .value());
     run.session().runFor(length);
     processEventsUntil(
-        [&] { return run.now() >= Instant(length) && run.isFullyChecked() && strip.settled(); });
+        [&] { return run.now() >= Instant(length) && run.isFullyChecked() && strip.isUpToDate(); });
 
     auto& editor = strip.editor();
     editor.begin(strip.runStrip()->bars.at(0));
     int moves = 0;
     for ([[maybe_unused]] auto each : state) {
         editor.update(
-            editor.original().moved(Grip::Whole, (++moves % 10 + 1) * 50ms, 50ms, run.now()));
+            editor.original().moved(DragHandle::Whole, (++moves % 10 + 1) * 50ms, 50ms, run.now()));
         processEventsUntil([&] {
-            return editor.result() && editor.result()->draft == editor.draft() && strip.settled();
+            return editor.result() && editor.result()->draft == editor.draft() && strip.isUpToDate();
         });
         if (!editor.preview()) {
             state.SkipWithError(editor.result()->error.c_str());
@@ -56,7 +56,7 @@ void followADrag(benchmark::State& state)
         }
         strip.repaint();
     }
-    state.counters["events"] = static_cast<double>(run.events());
+    state.counters["events"] = static_cast<double>(run.eventCount());
 }
 BENCHMARK(followADrag)
     ->Arg(20)

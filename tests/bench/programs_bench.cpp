@@ -37,10 +37,10 @@ int main(int argc, char** argv)
     theme.applyTo(application);
     common::run::RunView run;
     common::theme::Cursor& cursor = run.cursor();
-    common::run::Transport transport(cursor, run);
+    common::run::PlaybackController transport(cursor, run);
     window::Settings settings(folder.filePath("settings.ini"));
     window::Services services;
-    services.shelves = [](const QString&) { return std::vector<panels::library::ProtocolGroup>(); };
+    services.lessonGroups = [](const QString&) { return std::vector<panels::library::LessonGroup>(); };
     window::MainWindow window({theme, cursor, run, transport, settings, services});
     window.show();
     QApplication::processEvents();
@@ -64,7 +64,7 @@ int main(int argc, char** argv)
     QApplication::exec();
 
     std::uint64_t messages = 0;
-    trace::forEach(*run.trace(), EventId(1), EventId(run.events()),
+    trace::forEach(*run.trace(), EventId(1), EventId(run.eventCount()),
                    [&](EventId, const trace::Event& event) {
                        messages += event.kind == trace::Kind::Deliver ? 1 : 0;
                    });
@@ -72,7 +72,7 @@ int main(int argc, char** argv)
     const auto last = ages.back();
     std::ranges::sort(ages);
     fmt::print("{}: {:.0f} messages/s; behind by {} (median), {} (most), {} (in the end)\n",
-               common::run::EventFormatter::status(run.snapshot()).toStdString(),
+               common::run::EventFormatter::statusText(run.snapshot()).toStdString(),
                static_cast<double>(messages) / seconds.count(), toText(ages[ages.size() / 2]),
                toText(ages.back()), toText(last));
     return 0;

@@ -44,8 +44,8 @@ void timed(
 
 void askForEvents(MainWindow& window)
 {
-    auto* table = window.findChild<panels::operations::Operations*>();
-    const auto listed = [&] { return table->model().settled() && table->model().total() > 0; };
+    auto* table = window.findChild<panels::operations::OperationsView*>();
+    const auto listed = [&] { return table->model().isUpToDate() && table->model().totalCount() > 0; };
     timed(
         "the slowest requests", [&] { window.actions()["operations"]->trigger(); }, listed);
     timed(
@@ -54,11 +54,11 @@ void askForEvents(MainWindow& window)
         "those never answered",
         [&] { table->findChild<QComboBox*>()->setCurrentText("No response"); }, listed);
     auto* timeline = window.findChild<panels::timeline::Timeline*>();
-    const auto& events = window.findChild<panels::events::Events*>()->model();
+    const auto& events = window.findChild<panels::events::EventsView*>()->model();
     for (const auto* filter : {"operation == c4#300", "underway > 4900us", "anyKey == k7"}) {
         timed(
             filter, [&] { timeline->filterBy(filter); },
-            [&] { return timeline->canvas().settled() && !events.progress(); });
+            [&] { return timeline->canvas().isUpToDate() && !events.progress(); });
     }
     timeline->filterBy({});
 }
@@ -67,7 +67,7 @@ void askForEvents(MainWindow& window)
 void askForMoments(MainWindow& window)
 {
     window.actions()["until"]->trigger();
-    auto* dialog = window.findChild<dialogs::general::UntilDialog*>();
+    auto* dialog = window.findChild<dialogs::general::RunUntilDialog*>();
     dialog->findChild<QComboBox*>()->setEditText("max(term) > 1");
     for (const std::string button : {"first", "next", "previous"}) {
         timed(button + " moment",
@@ -75,7 +75,7 @@ void askForMoments(MainWindow& window)
     }
     timed(
         "a watched row", [&] { dialog->findChild<QPushButton*>("watch")->click(); },
-        [&] { return window.findChild<panels::timeline::WatchRow*>()->settled(); });
+        [&] { return window.findChild<panels::timeline::WatchRow*>()->isUpToDate(); });
 }
 
 /// Measures the time from a question in the window to its complete answer.
@@ -85,26 +85,26 @@ void askEverything()
     common::theme::Theme theme;
     common::run::RunView run;
     common::theme::Cursor& cursor = run.cursor();
-    common::run::Transport transport{cursor, run};
+    common::run::PlaybackController transport{cursor, run};
     Settings settings{folder.filePath(QStringLiteral("settings.ini"))};
     Services services{
-        {}, [](const QString&) { return std::vector<panels::library::ProtocolGroup>(); }, {}, {}};
+        {}, [](const QString&) { return std::vector<panels::library::LessonGroup>(); }, {}, {}};
     MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
     window.resize(1400, 900);
     window.show();
     run.open(session::openScenario(longRun).value());
     run.session().play({session::Pace::Kind::Unbounded, 1});
-    await([&] { return run.events() > 0 && !run.snapshot().running && window.settled(); });
-    fmt::print("| question, of {} events | answered after |\n|---|---|\n", run.events());
+    await([&] { return run.eventCount() > 0 && !run.snapshot().running && window.isUpToDate(); });
+    fmt::print("| question, of {} events | answered after |\n|---|---|\n", run.eventCount());
     askForEvents(window);
     askForMoments(window);
     const auto plan =
         preparePlan(scenario::parser::parseScenario(longRun).value(), {{"preVote", "false"}});
     const auto other = session::RunPrefix::from(session::recordScenario(plan.value()).value());
-    pages::compare::Compared both;
+    pages::compare::ComparedRuns both;
     timed(
         "the comparison of two runs",
-        [&] { both.read(session::RunPrefix::from(run.snapshot().branch()), other).value(); },
+        [&] { both.analyse(session::RunPrefix::from(run.snapshot().branch()), other).value(); },
         [] { return true; });
 }
 

@@ -86,7 +86,7 @@ double watched(common::run::RunView& run, Duration time)
     events.exec();
     std::uint64_t done = 0;
     auto begin = Instant::max();
-    trace::forEach(*run.trace(), EventId(1), EventId(run.events()),
+    trace::forEach(*run.trace(), EventId(1), EventId(run.eventCount()),
                    [&](EventId, const trace::Event& event) {
                        if (event.kind == trace::Kind::Reply
                            && static_cast<node::Answer>(event.detail) == node::Answer::Done) {
@@ -114,11 +114,11 @@ int main(int argc, char** argv)
         common::theme::Theme theme;
         theme.applyTo(application);
         common::run::RunView run;
-        common::run::Transport transport(run.cursor(), run);
+        common::run::PlaybackController transport(run.cursor(), run);
         window::Settings settings(folder.filePath("settings.ini"));
         window::Services services;
-        services.shelves = [](const QString&) {
-            return std::vector<panels::library::ProtocolGroup>();
+        services.lessonGroups = [](const QString&) {
+            return std::vector<panels::library::LessonGroup>();
         };
         window::MainWindow window({theme, run.cursor(), run, transport, settings, services});
         window.show();

@@ -79,7 +79,7 @@ void frame(benchmark::State& state)
     const auto scale = s.scale(static_cast<int>(state.range(1)));
     for (auto _ : state) {
         const auto drawing = render::drawTimeline(s.index, scale, s.options, s.measure);
-        const auto image = s.painter.image(drawing, 1);
+        const auto image = s.painter.renderImage(drawing, 1);
         benchmark::DoNotOptimize(image.constBits());
     }
 }
@@ -91,7 +91,7 @@ void overview(benchmark::State& state)
     auto& s = scene(state.range(0));
     const auto scale = s.scale(static_cast<int>(state.range(1)));
     for (auto _ : state) {
-        const auto image = s.painter.image(render::drawOverview(s.spans, scale, {}, s.measure), 1);
+        const auto image = s.painter.renderImage(render::drawOverview(s.spans, scale, {}, s.measure), 1);
         benchmark::DoNotOptimize(image.constBits());
     }
 }
@@ -104,7 +104,7 @@ void steps(benchmark::State& state)
     const render::StepAxisView view{.anchor = s.options.selected, .x = 800};
     for (auto _ : state) {
         const auto steps = render::drawStepTimeline(s.index, s.scale(0), view, s.options, s.measure);
-        const auto image = s.painter.image(steps.drawing, 1);
+        const auto image = s.painter.renderImage(steps.drawing, 1);
         benchmark::DoNotOptimize(image.constBits());
     }
 }

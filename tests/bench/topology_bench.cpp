@@ -140,7 +140,7 @@ void frame(benchmark::State& state)
     Load load(static_cast<std::uint64_t>(state.range(0)));
     for (auto _ : state) {
         for (const auto& drawing : load.drawings()) {
-            const auto image = load.painter.image(drawing, 1);
+            const auto image = load.painter.renderImage(drawing, 1);
             benchmark::DoNotOptimize(image.constBits());
         }
     }

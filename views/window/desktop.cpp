@@ -73,33 +73,33 @@ void waitForPicture(int milliseconds, const std::function<bool()>& done)
 
 } // namespace
 
-Desktop::Desktop(Services services, CommandLine commandLine, QObject* parent)
+DesktopApp::DesktopApp(Services services, CommandLine commandLine, QObject* parent)
     : QObject(parent)
     , m_services(std::move(services))
     , m_commandLine(std::move(commandLine))
     , m_settings(m_commandLine.settings)
     , m_transport(m_cursor, m_run)
-    , m_autosave(m_commandLine.picture.isEmpty() ? m_services.unsaved : QString(), m_run)
+    , m_autosave(m_commandLine.picture.isEmpty() ? m_services.unsavedFolder : QString(), m_run)
 {
-    m_magnifier.set(requestedScale());
+    m_magnifier.setFactor(requestedScale());
     connect(&m_portal, &PortalSettings::changed, this, [this] {
-        if (const auto shade = m_portal.shade()) {
-            m_theme.setSystemShade(*shade);
+        if (const auto shade = m_portal.colorScheme()) {
+            m_theme.setSystemColorScheme(*shade);
         }
-        followScale();
+        applyScale();
     });
     m_theme.setMode(m_commandLine.mode.value_or(m_settings.mode()));
     m_theme.setReducedMotion(m_settings.reducedMotion());
     m_theme.applyTo(*qApp);
-    m_transport.setPace(m_settings.pace(common::run::Transport::defaultPace));
-    connect(&m_transport, &common::run::Transport::changed, this,
+    m_transport.setPace(m_settings.pace(common::run::PlaybackController::defaultPace));
+    connect(&m_transport, &common::run::PlaybackController::changed, this,
             [this] { m_settings.setPace(m_transport.chosenPace()); });
     const auto remembered = m_settings.language();
     m_language = !m_commandLine.language.isEmpty() ? m_commandLine.language
         : !remembered.isEmpty()                    ? remembered
                                                    : QLocale::system().name();
-    m_translators.speak(m_language);
-    connect(&m_replacement, &QTimer::timeout, this, &Desktop::replaceWindow);
+    m_translators.setLanguage(m_language);
+    connect(&m_replacement, &QTimer::timeout, this, &DesktopApp::replaceWindow);
     const auto listProtocols = [this] {
         if (m_services.listProtocols) {
             m_services.listProtocols(m_services);
@@ -113,12 +113,12 @@ Desktop::Desktop(Services services, CommandLine commandLine, QObject* parent)
     makeWindow();
 }
 
-Desktop::~Desktop()
+DesktopApp::~DesktopApp()
 {
     m_window.reset();
 }
 
-void Desktop::makeWindow()
+void DesktopApp::makeWindow()
 {
     m_window = std::make_unique<MainWindow>(
         WindowContext{m_theme, m_cursor, m_run, m_transport, m_settings, m_services});
@@ -128,23 +128,23 @@ void Desktop::makeWindow()
         m_replacement.start(0);
     });
     connect(m_window.get(), &MainWindow::textSizeChosen, this, [this](int steps) {
-        const auto next = m_magnifier.nearest(requestedScale() + steps * Magnifier::step);
+        const auto next = m_magnifier.nearestFactor(requestedScale() + steps * UiScaler::step);
         m_settings.setTextScale(steps == 0 ? 1 : next / m_portal.textScale());
-        followScale();
+        applyScale();
     });
     m_window->installEventFilter(this);
     auto* files = m_window->findChild<FileCommands*>();
     m_autosave.watch(*files);
-    connect(&m_autosave, &Autosave::failed, m_window.get(), &MainWindow::warn);
-    connect(files, &FileCommands::recoveryRequested, this, [this] { offerUnsaved(true); });
+    connect(&m_autosave, &Autosave::failed, m_window.get(), &MainWindow::showWarning);
+    connect(files, &FileCommands::recoveryRequested, this, [this] { offerRecovery(true); });
 }
 
-double Desktop::requestedScale() const
+double DesktopApp::requestedScale() const
 {
-    return m_magnifier.nearest(m_portal.textScale() * m_settings.textScale());
+    return m_magnifier.nearestFactor(m_portal.textScale() * m_settings.textScale());
 }
 
-void Desktop::followScale()
+void DesktopApp::applyScale()
 {
     if (requestedScale() != m_magnifier.factor()) {
         m_replacement.start(0);
@@ -152,7 +152,7 @@ void Desktop::followScale()
 }
 
 /// Wayland does not tell a window that it is minimised, but there too it is no longer exposed.
-bool Desktop::eventFilter(QObject* watched, QEvent* event)
+bool DesktopApp::eventFilter(QObject* watched, QEvent* event)
 {
     auto* handle = m_window ? m_window->windowHandle() : nullptr;
     if (handle != nullptr && event->type() == QEvent::Show && watched == m_window.get()) {
@@ -165,7 +165,7 @@ bool Desktop::eventFilter(QObject* watched, QEvent* event)
     return false;
 }
 
-void Desktop::offerUnsaved(bool alsoIfNone)
+void DesktopApp::offerRecovery(bool alsoIfNone)
 {
     auto copies = UnsavedCopy::takeAbandoned(m_autosave.folder());
     if (alsoIfNone || !copies.empty()) {
@@ -176,7 +176,7 @@ void Desktop::offerUnsaved(bool alsoIfNone)
 }
 
 /// Replaces the window, but not while one of its commands waits for a dialog or for long work.
-void Desktop::replaceWindow()
+void DesktopApp::replaceWindow()
 {
     if (thread()->loopLevel() > 1 || QApplication::activeModalWidget() != nullptr
         || QApplication::activePopupWidget() != nullptr) {
@@ -184,24 +184,24 @@ void Desktop::replaceWindow()
         return;
     }
     m_replacement.stop();
-    m_translators.speak(m_language);
+    m_translators.setLanguage(m_language);
     const bool isRescaled = requestedScale() != m_magnifier.factor();
-    m_magnifier.set(requestedScale());
+    m_magnifier.setFactor(requestedScale());
     const auto old = std::move(m_window);
     makeWindow();
-    m_window->takeOver(*old, isRescaled);
+    m_window->restoreFrom(*old, isRescaled);
 }
 
-QString Desktop::fileToOpen() const
+QString DesktopApp::fileToOpen() const
 {
     auto paths = common::run::pathsIn(m_commandLine.file);
     for (auto& path : paths) {
         path = QDir::cleanPath(QFileInfo(path).absoluteFilePath());
     }
-    return m_commandLine.file.isEmpty() ? m_services.first : common::run::fileSetOf(paths);
+    return m_commandLine.file.isEmpty() ? m_services.defaultFile : common::run::fileSetOf(paths);
 }
 
-int Desktop::run()
+int DesktopApp::run()
 {
     if (!m_commandLine.picture.isEmpty()) {
         return drawPicture();
@@ -222,7 +222,7 @@ int Desktop::run()
     return QApplication::exec();
 }
 
-void Desktop::start()
+void DesktopApp::start()
 {
     m_window->show();
     const auto file = fileToOpen();
@@ -250,21 +250,21 @@ void Desktop::start()
     }
     QTimer::singleShot(0, m_window.get(), [this, file] {
         if (m_commandLine.file.isEmpty()) {
-            m_window->findChild<LiveCommands*>()->offerInterrupted();
+            m_window->findChild<LiveCommands*>()->offerInterruptedRecording();
         } else {
             m_window->open(file);
             if (m_commandLine.at) {
                 m_transport.goTo(EventId(*m_commandLine.at));
             }
         }
-        offerUnsaved(false);
+        offerRecovery(false);
     });
 }
 
-Result<void> Desktop::openForPicture(const QString& file)
+Result<void> DesktopApp::openForPicture(const QString& file)
 {
-    if (LogCommands::isForeign(file)) {
-        return m_window->logs().openUnasked(file);
+    if (LogCommands::needsImport(file)) {
+        return m_window->logs().openWithoutDialogs(file);
     }
     if (ExperimentCommands::isExperiment(file)) {
         return m_window->experiments().open(file);
@@ -276,13 +276,13 @@ Result<void> Desktop::openForPicture(const QString& file)
     m_run.open(std::move(*opened));
     m_window->setPath(file);
     // A saved session is at its end already, and so is a recording that cannot continue.
-    if (!m_run.snapshot().opensAt && (!m_run.isRecorded() || m_run.takesActs())) {
+    if (!m_run.snapshot().opensAt && (!m_run.isRecorded() || m_run.acceptsActs())) {
         m_run.session().play({session::Pace::Kind::Unbounded, 1});
     }
     return {};
 }
 
-void Desktop::settleRunForPicture(const QString& file)
+void DesktopApp::settleRunForPicture(const QString& file)
 {
     // Nobody can answer the scenario's questions here, so the first choice is taken. The run then
     // continues; if it stands still, it has ended.
@@ -296,28 +296,28 @@ void Desktop::settleRunForPicture(const QString& file)
             }
             return false;
         }
-        return snapshot.finished || (!snapshot.running && m_run.events() > 0);
+        return snapshot.finished || (!snapshot.running && m_run.eventCount() > 0);
     });
     m_run.session().pause();
     waitForPicture(settleTime, [] { return false; });
-    waitForPicture(longestSettle, [this] { return m_window->settled(); });
+    waitForPicture(longestSettle, [this] { return m_window->isUpToDate(); });
     // A log opens at what it has found.
-    if (m_commandLine.at || !LogCommands::isForeign(file)) {
-        m_transport.goTo(EventId(m_commandLine.at.value_or(m_run.events())));
-        m_window->frame();
+    if (m_commandLine.at || !LogCommands::needsImport(file)) {
+        m_transport.goTo(EventId(m_commandLine.at.value_or(m_run.eventCount())));
+        m_window->resetTimelineView();
     }
 
     waitForPicture(settleTime, [] { return false; });
     waitForPicture(longestSettle,
-                   [this] { return m_window->settled() && m_run.state() != nullptr; });
+                   [this] { return m_window->isUpToDate() && m_run.state() != nullptr; });
 }
 
 // Runs the file to its end, lets all views draw, and writes a picture of the window.
-int Desktop::drawPicture()
+int DesktopApp::drawPicture()
 {
     const auto file = fileToOpen();
     const QFileInfo out(m_commandLine.picture);
-    if (!common::theme::isPictureEnding(out.suffix().toLower())) {
+    if (!common::theme::isPictureExtension(out.suffix().toLower())) {
         tell(tr("%1 cannot be written as a picture: its name must end in .png, .pdf or .svg.")
                  .arg(m_commandLine.picture));
         return 2;
@@ -335,14 +335,14 @@ int Desktop::drawPicture()
         settleRunForPicture(file);
     }
     if (m_run.isOpen() && (!m_commandLine.request.isEmpty() || !m_commandLine.episode.isEmpty())) {
-        const auto figure = dialogs::exports::Offers(m_theme, m_run)
-                                .named(m_commandLine.request.toStdString(),
+        const auto figure = dialogs::exports::ExportOfferFactory(m_theme, m_run)
+                                .namedFigureJob(m_commandLine.request.toStdString(),
                                        m_commandLine.episode.toStdString())({});
         return statusOfPicture(
-            figure ? dialogs::exports::writeProduct(*figure, m_theme, m_commandLine.picture)
+            figure ? dialogs::exports::writeExportOutput(*figure, m_theme, m_commandLine.picture)
                    : figure.error());
     }
-    waitForPicture(longestRun, [this] { return m_window->experiments().settled(); });
+    waitForPicture(longestRun, [this] { return m_window->experiments().isUpToDate(); });
     waitForPicture(settleTime, [] { return false; });
     const auto written = common::theme::writePicture(
         m_commandLine.picture, m_window->size(), [this](QPainter& painter) {

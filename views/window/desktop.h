@@ -26,7 +26,7 @@ struct CommandLine
     QString file; ///< the file to open, or a set of logs; empty: the start page
     QString picture; ///< where to write the window's picture; empty: show the window
     QSize size{1680, 1050}; ///< the size of that picture
-    std::optional<common::theme::Mode> mode{};
+    std::optional<common::theme::ThemeMode> mode{};
     std::optional<std::uint64_t> at{}; ///< the event to show; otherwise the end
     QString language{}; ///< empty: the remembered or the system's language
     QString settings{}; ///< an alternative settings file; empty: the user's
@@ -36,13 +36,13 @@ struct CommandLine
 
 /// The running program: the open run, the theme, and a window that is recreated when the language
 /// or the size of text changes.
-class Desktop final : public QObject
+class DesktopApp final : public QObject
 {
     Q_OBJECT
 
 public:
-    Desktop(Services services, CommandLine commandLine, QObject* parent = nullptr);
-    ~Desktop() override;
+    DesktopApp(Services services, CommandLine commandLine, QObject* parent = nullptr);
+    ~DesktopApp() override;
 
     /// Runs until the window is closed, or writes the picture. Returns the exit status.
     int run();
@@ -62,8 +62,8 @@ private:
     void makeWindow();
     void replaceWindow();
     [[nodiscard]] double requestedScale() const;
-    void followScale();
-    void offerUnsaved(bool alsoIfNone);
+    void applyScale();
+    void offerRecovery(bool alsoIfNone);
     int drawPicture();
     Result<void> openForPicture(const QString& file);
     void settleRunForPicture(const QString& file);
@@ -73,11 +73,11 @@ private:
     CommandLine m_commandLine;
     Settings m_settings;
     PortalSettings m_portal{this};
-    Magnifier m_magnifier;
+    UiScaler m_magnifier;
     common::theme::Theme m_theme;
     common::run::RunView m_run;
     common::theme::Cursor& m_cursor = m_run.cursor();
-    common::run::Transport m_transport;
+    common::run::PlaybackController m_transport;
     Autosave m_autosave;
     ModuleWatch m_modules;
     QString m_language;

@@ -10,14 +10,14 @@
 
 namespace lightcone::window {
 
-panels::library::Item itemOf(const session::LibraryEntry& entry, const QString& language)
+panels::library::LibraryItem itemOf(const session::LibraryEntry& entry, const QString& language)
 {
     const auto path = q(entry.file.string());
-    const Translation translation(path, language);
-    panels::library::Item item{translation.of(q(entry.title)), translation.of(q(entry.summary)),
+    const ScenarioTranslation translation(path, language);
+    panels::library::LibraryItem item{translation.translate(q(entry.title)), translation.translate(q(entry.summary)),
                                path, entry.minutes};
     for (const auto& name : entry.injectedBugs) {
-        item.mistakes << q(name);
+        item.injectedBugs << q(name);
     }
     item.core = entry.core;
     for (const auto& topic : entry.topics) {
@@ -27,13 +27,13 @@ panels::library::Item itemOf(const session::LibraryEntry& entry, const QString& 
     return item;
 }
 
-panels::library::ProtocolGroup shelfOf(const session::LearningPath& path, const QString& folder,
+panels::library::LessonGroup lessonGroupOf(const session::LearningPath& path, const QString& folder,
                                        const QString& language)
 {
-    const Translation translation(folder + QStringLiteral("/courses.txt"), language);
-    const auto summary = translation.of(q(path.summary));
-    panels::library::ProtocolGroup shelf{QStringLiteral("Across the protocols"),
-                                         translation.of(q(path.title)),
+    const ScenarioTranslation translation(folder + QStringLiteral("/courses.txt"), language);
+    const auto summary = translation.translate(q(path.summary));
+    panels::library::LessonGroup shelf{QStringLiteral("Across the protocols"),
+                                         translation.translate(q(path.title)),
                                          summary,
                                          {},
                                          summary,
@@ -45,10 +45,10 @@ panels::library::ProtocolGroup shelfOf(const session::LearningPath& path, const 
     return shelf;
 }
 
-panels::library::ProtocolGroup realSystemsShelf(const std::vector<session::LibraryEntry>& entries,
+panels::library::LessonGroup realSystemsGroup(const std::vector<session::LibraryEntry>& entries,
                                                 const QString& language)
 {
-    panels::library::ProtocolGroup shelf{
+    panels::library::LessonGroup shelf{
         QStringLiteral("Real systems"),
         QCoreApplication::translate("lightcone::window::RealShelf", "Real systems"),
         QCoreApplication::translate(

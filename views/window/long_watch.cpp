@@ -12,35 +12,35 @@ namespace lightcone::window {
 
 using session::UserActivity;
 
-LongWatch::LongWatch(common::run::RunView& run, const common::theme::Cursor& cursor,
+LiveRunMonitor::LiveRunMonitor(common::run::RunView& run, const common::theme::Cursor& cursor,
                      QObject* parent, std::chrono::milliseconds untilAway)
     : QObject(parent)
     , m_run(run)
     , m_cursor(cursor)
 {
-    m_present.setSingleShot(true);
-    m_present.setInterval(untilAway);
+    m_presenceTimer.setSingleShot(true);
+    m_presenceTimer.setInterval(untilAway);
     m_reports.setInterval(std::chrono::seconds(1));
-    connect(&m_present, &QTimer::timeout, this, &LongWatch::attend);
-    connect(&m_reports, &QTimer::timeout, this, &LongWatch::report);
-    connect(&cursor, &common::theme::Cursor::changed, this, &LongWatch::attend);
-    connect(&run, &common::run::RunView::opened, this, &LongWatch::begin);
+    connect(&m_presenceTimer, &QTimer::timeout, this, &LiveRunMonitor::updateAttention);
+    connect(&m_reports, &QTimer::timeout, this, &LiveRunMonitor::reportRecorderStatus);
+    connect(&cursor, &common::theme::Cursor::changed, this, &LiveRunMonitor::updateAttention);
+    connect(&run, &common::run::RunView::opened, this, &LiveRunMonitor::resetForRun);
     connect(&run, &common::run::RunView::linearizabilityChanged, this,
-            &LongWatch::keepIfImpossible);
-    begin();
+            &LiveRunMonitor::keepIfNotLinearizable);
+    resetForRun();
 }
 
-void LongWatch::begin()
+void LiveRunMonitor::resetForRun()
 {
     m_attention = UserActivity::Present;
-    m_keptImpossible = false;
-    m_run.setSeldom(false);
+    m_keptViolation = false;
+    m_run.setSlowPolling(false);
     if (auto* watch = dialogs::connect::watchOf(m_run)) {
         m_reported = watch->recorderStatus();
         m_reported.problem.clear();
         watch->setUserActivity(m_attention);
         QCoreApplication::instance()->installEventFilter(this);
-        m_present.start();
+        m_presenceTimer.start();
         m_reports.start();
     } else {
         QCoreApplication::instance()->removeEventFilter(this);
@@ -48,7 +48,7 @@ void LongWatch::begin()
     }
 }
 
-bool LongWatch::eventFilter(QObject* /*watched*/, QEvent* event)
+bool LiveRunMonitor::eventFilter(QObject* /*watched*/, QEvent* event)
 {
     switch (event->type()) {
     case QEvent::MouseMove:
@@ -57,8 +57,8 @@ bool LongWatch::eventFilter(QObject* /*watched*/, QEvent* event)
     case QEvent::ShortcutOverride:
     case QEvent::KeyPress:
     case QEvent::WindowActivate:
-        m_present.start();
-        attend();
+        m_presenceTimer.start();
+        updateAttention();
         break;
     default:
         break;
@@ -66,25 +66,25 @@ bool LongWatch::eventFilter(QObject* /*watched*/, QEvent* event)
     return false;
 }
 
-void LongWatch::attend()
+void LiveRunMonitor::updateAttention()
 {
     auto* watch = dialogs::connect::watchOf(m_run);
     const auto attention = !m_cursor.followsEnd() || !m_run.showsRealNodes() ? UserActivity::InThePast
-        : m_present.isActive()                                               ? UserActivity::Present
+        : m_presenceTimer.isActive()                                               ? UserActivity::Present
                                                                              : UserActivity::Away;
     if (watch != nullptr && std::exchange(m_attention, attention) != attention) {
         watch->setUserActivity(attention);
-        m_run.setSeldom(attention == UserActivity::Away);
+        m_run.setSlowPolling(attention == UserActivity::Away);
     }
 }
 
-void LongWatch::report()
+void LiveRunMonitor::reportRecorderStatus()
 {
     const auto* watch = dialogs::connect::watchOf(m_run);
     if (watch == nullptr) {
         return;
     }
-    attend();
+    updateAttention();
     const auto before = std::exchange(m_reported, watch->recorderStatus());
     if (m_reported.truncations != before.truncations) {
         emit statusReported(tr("Older events are no longer shown. Open them under File ▸ Flight recorder."));
@@ -94,17 +94,17 @@ void LongWatch::report()
                       .arg(q(m_reported.capturedFiles.back().string())));
     }
     if (!m_reported.problem.empty() && m_reported.problem != before.problem) {
-        emit warned(q(m_reported.problem));
+        emit warningReported(q(m_reported.problem));
     }
 }
 
 /// The session knows its invariants, but linearizability is judged for the window.
-void LongWatch::keepIfImpossible()
+void LiveRunMonitor::keepIfNotLinearizable()
 {
     auto* watch = dialogs::connect::watchOf(m_run);
     const auto& linearizability = m_run.linearizability();
     if (watch != nullptr && m_run.showsRealNodes() && linearizability
-        && linearizability->verdict.isViolated() && !std::exchange(m_keptImpossible, true)) {
+        && linearizability->verdict.isViolated() && !std::exchange(m_keptViolation, true)) {
         watch->captureAround(linearizability->verdict.event, linearizability->verdict.text);
     }
 }

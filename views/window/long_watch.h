@@ -10,37 +10,37 @@
 namespace lightcone::window {
 
 /// Tells a live run what the user does, and tells the user what its flight recorder does.
-class LongWatch final : public QObject
+class LiveRunMonitor final : public QObject
 {
     Q_OBJECT
 
 public:
     /// untilAway: the time without keys and mouse after which the window is drawn seldom.
-    LongWatch(common::run::RunView& run, const common::theme::Cursor& cursor, QObject* parent,
+    LiveRunMonitor(common::run::RunView& run, const common::theme::Cursor& cursor, QObject* parent,
               std::chrono::milliseconds untilAway = std::chrono::seconds(60));
 
     [[nodiscard]] session::UserActivity attention() const { return m_attention; }
 
 signals:
     void statusReported(const QString& message);
-    void warned(const QString& message);
+    void warningReported(const QString& message);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void begin();
-    void attend();
-    void report();
-    void keepIfImpossible();
+    void resetForRun();
+    void updateAttention();
+    void reportRecorderStatus();
+    void keepIfNotLinearizable();
 
     common::run::RunView& m_run;
     const common::theme::Cursor& m_cursor;
-    QTimer m_present; ///< runs while the user counts as present
+    QTimer m_presenceTimer; ///< runs while the user counts as present
     QTimer m_reports;
     session::UserActivity m_attention = session::UserActivity::Present;
     session::RecorderStatus m_reported;
-    bool m_keptImpossible = false;
+    bool m_keptViolation = false;
 };
 
 } // namespace lightcone::window

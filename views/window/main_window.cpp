@@ -55,7 +55,7 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     m_stage = new Stage(shared.theme, m_pages);
     m_pages->addWidget(m_stage);
     setCentralWidget(m_pages);
-    connect(&shared.run, &common::run::RunView::opened, m_stage, &Stage::startOver);
+    connect(&shared.run, &common::run::RunView::opened, m_stage, &Stage::resetForRun);
 
     m_panels = new PanelSet(m_shared, m_actions, *m_stage);
     m_commands = new WindowCommands(m_shared, m_actions, *m_panels, *this);
@@ -63,15 +63,15 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     addViewAndHelp();
     m_menus = new Menus(m_actions, m_commands->files(), *m_panels, *this);
     connect(m_menus, &Menus::paletteRequested, m_commands, &WindowCommands::showPalette);
-    m_panels->frameColumn();
+    m_panels->buildColumn();
     connectRun();
     m_panels->connectTo(*m_commands);
-    new SpaceKey(this);
+    new SpaceKeyFilter(this);
     new FocusScroller(this);
-    new dialogs::general::ScreenFit(this);
+    new dialogs::general::DialogScreenFitter(this);
 
-    takeFirstSize(*this, m_shared.settings.geometry());
-    m_stage->restore(m_shared.settings.layout());
+    applyInitialGeometry(*this, m_shared.settings.geometry());
+    m_stage->restoreState(m_shared.settings.layout());
     m_panels->logPanels().updateVisibility();
     m_panels->refreshLibrary();
     m_panels->refreshTabs();
@@ -82,30 +82,30 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
 
 MainWindow::~MainWindow()
 {
-    delete m_comparison; // while the members are there that hear of it
+    delete m_page; // while the members are there that hear of it
 }
 
-void MainWindow::takeOver(MainWindow& old, bool isRescaled)
+void MainWindow::restoreFrom(MainWindow& old, bool isRescaled)
 {
     old.rememberLayout();
     m_cluster = old.m_cluster;
-    m_commands->files().takeOver(old.m_commands->files());
+    m_commands->files().restoreFrom(old.m_commands->files());
     restoreGeometry(m_shared.settings.geometry());
     if (isRescaled) {
         keepOnScreen(*this);
     }
-    logs().takeOver(old.logs());
-    m_stage->takeOver(*old.m_stage);
+    logs().restoreFrom(old.logs());
+    m_stage->restoreFrom(*old.m_stage);
     m_panels->filter().setQuery(old.m_panels->filter().query());
     showTitle();
     m_commands->refresh();
     show();
-    m_panels->lesson().takeOver(old.m_panels->lesson());
+    m_panels->lesson().restoreFrom(old.m_panels->lesson());
     if (old.m_panels->timeline().canvas().showsOverview()) {
         m_panels->timeline().canvas().showOverview();
     }
-    findChild<ScenarioCommands*>()->takeOver(*old.findChild<ScenarioCommands*>());
-    experiments().takeOver(old.experiments());
+    findChild<ScenarioCommands*>()->restoreFrom(*old.findChild<ScenarioCommands*>());
+    experiments().restoreFrom(old.experiments());
     if (old.startPage().isShown()) {
         startPage().show();
     }
@@ -116,12 +116,12 @@ void MainWindow::connectCommands()
     const auto* files = &m_commands->files();
     connect(files, &FileCommands::pathChanged, this, &MainWindow::showPath);
     connect(files, &FileCommands::saved, this, &MainWindow::showTitle);
-    connect(files, &FileCommands::replacing, this, [this] {
+    connect(files, &FileCommands::aboutToReplaceRun, this, [this] {
         m_lastProblem.clear();
         m_remarks = 0;
         m_cluster.clear();
         m_stage->setOffered(PanelId::Library, false);
-        delete m_comparison;
+        delete m_page;
         m_panels->timeline().setFocus(); // a hidden button of the start page would keep the keys
     });
     connect(files, &FileCommands::openingChanged, this,
@@ -133,14 +133,14 @@ void MainWindow::connectCommands()
         if (m_panels->logPanels().areShown()) {
             m_commands->refresh();
         } else if (!event) {
-            m_panels->lesson().begin();
-        } else if (event.value < m_shared.run.events()) {
-            m_shared.transport.goTo(event);
+            m_panels->lesson().startIfLesson();
+        } else if (event.value < m_shared.run.eventCount()) {
+            m_shared.playback.goTo(event);
         }
     });
     connect(&m_commands->compare(), &CompareCommands::comparisonOpened, this,
-            &MainWindow::showComparison);
-    connect(&experiments(), &ExperimentCommands::pageOpened, this, &MainWindow::showComparison);
+            &MainWindow::showPage);
+    connect(&experiments(), &ExperimentCommands::pageOpened, this, &MainWindow::showPage);
     connect(&m_commands->live(), &LiveCommands::connected, this, [this](const QString& title) {
         m_cluster = title;
         showTitle();
@@ -152,12 +152,12 @@ void MainWindow::addViewAndHelp()
     const auto* view = new ViewCommands(m_shared, m_actions, *m_panels, *this);
     connect(view, &ViewCommands::paletteRequested, m_commands, &WindowCommands::showPalette);
     connect(view, &ViewCommands::defaultLayoutRequested, this, &MainWindow::resetLayout);
-    connect(view, &ViewCommands::presentationToggled, this, [this] { present(!m_presents); });
+    connect(view, &ViewCommands::presentationToggled, this, [this] { setPresenting(!m_presents); });
     connect(view, &ViewCommands::languageChosen, this, &MainWindow::languageChosen);
     connect(view, &ViewCommands::textSizeChosen, this, &MainWindow::textSizeChosen);
 
     auto& files = m_commands->files();
-    const auto* writer = new LessonWriter(m_shared, m_actions, files, m_panels->notice(),
+    const auto* writer = new LessonAuthoring(m_shared, m_actions, files, m_panels->notice(),
                                           m_panels->lesson().player(), *this);
     new ScenarioCommands(m_shared, m_actions, files, *m_stage, *writer);
     new HelpCommands(m_shared, m_actions, *this);
@@ -173,17 +173,17 @@ void MainWindow::connectRun()
         const auto problem = trace ? EventFormatter::protocolText(trace->about(), engines) : q(engines);
         if (problem != m_lastProblem) {
             m_lastProblem = problem;
-            m_panels->notice().warn(problem);
+            m_panels->notice().showWarning(problem);
         }
         const auto& remarks = m_shared.run.snapshot().warnings;
         if (std::exchange(m_remarks, remarks.size()) < remarks.size() && trace
             && !m_panels->lesson().player().isNarrating()) {
-            warn(EventFormatter::protocolText(trace->about(), remarks.back().text));
+            showWarning(EventFormatter::protocolText(trace->about(), remarks.back().text));
         }
         showTitle();
         m_commands->refresh();
     });
-    connect(&run, &common::run::RunView::failed, this, &MainWindow::warn);
+    connect(&run, &common::run::RunView::actFailed, this, &MainWindow::showWarning);
     connect(&run, &common::run::RunView::stateChanged, m_commands, &WindowCommands::refresh);
     connect(&cursor, &common::theme::Cursor::changed, m_commands, &WindowCommands::refresh);
 
@@ -196,7 +196,7 @@ void MainWindow::connectRun()
                 const auto& remarks = m_shared.run.snapshot().warnings;
                 const auto before = std::exchange(reported, remarks.empty() ? "" : remarks.back().text);
                 if (before != reported && !before.empty() && m_shared.run.trace()) {
-                    m_panels->notice().withdraw(
+                    m_panels->notice().hideMessage(
                         common::run::EventFormatter::protocolText(m_shared.run.trace()->about(), before));
                 }
             });
@@ -217,34 +217,34 @@ void MainWindow::setPath(const QString& path)
     m_commands->files().setPath(path);
 }
 
-std::vector<Command> MainWindow::commands()
+std::vector<PaletteCommand> MainWindow::commands()
 {
     return m_commands->paletteEntries();
 }
 
-void MainWindow::warn(const QString& sentence)
+void MainWindow::showWarning(const QString& sentence)
 {
-    m_panels->notice().warn(sentence);
+    m_panels->notice().showWarning(sentence);
 }
 
-void MainWindow::tell(const QString& sentence)
+void MainWindow::showNotice(const QString& sentence)
 {
-    m_panels->notice().tell(sentence);
+    m_panels->notice().showInfo(sentence);
 }
 
-void MainWindow::compareWith(const pages::compare::CompareChoice::Choice& choice)
+void MainWindow::compareWith(const pages::compare::CompareDialog::CompareTarget& choice)
 {
     m_commands->compare().compareWith(choice);
 }
 
-const pages::lesson::Player& MainWindow::lesson() const
+const pages::lesson::LessonPlayer& MainWindow::lesson() const
 {
     return m_panels->lesson().player();
 }
 
-void MainWindow::tellLesson()
+void MainWindow::startLesson()
 {
-    m_panels->lesson().tell();
+    m_panels->lesson().setNarrating();
 }
 
 LogCommands& MainWindow::logs()
@@ -262,28 +262,28 @@ StartCommands& MainWindow::startPage()
     return m_commands->start();
 }
 
-bool MainWindow::settled() const
+bool MainWindow::isUpToDate() const
 {
-    return !m_commands->files().isOpening() && m_shared.run.isFullyChecked() && m_panels->settled();
+    return !m_commands->files().isOpening() && m_shared.run.isFullyChecked() && m_panels->isUpToDate();
 }
 
-void MainWindow::frame()
+void MainWindow::resetTimelineView()
 {
-    m_panels->timeline().canvas().frame();
+    m_panels->timeline().canvas().resetView();
 }
 
 void MainWindow::resetLayout()
 {
     m_stage->setOffered(PanelId::Library, false);
-    m_stage->restore({});
-    m_stage->startOver();
+    m_stage->restoreState({});
+    m_stage->resetForRun();
     m_panels->logPanels().updateVisibility();
 }
 
 void MainWindow::resizeEvent(QResizeEvent* event)
 {
     QMainWindow::resizeEvent(event);
-    m_panels->lesson().sizeColumn();
+    m_panels->lesson().updateColumnWidth();
 }
 
 void MainWindow::showModules()
@@ -332,7 +332,7 @@ void MainWindow::arrangeForLesson(bool telling)
     m_commands->refresh();
 }
 
-void MainWindow::present(bool on)
+void MainWindow::setPresenting(bool on)
 {
     if (on == m_presents) {
         return;
@@ -345,37 +345,37 @@ void MainWindow::present(bool on)
     }
     setWindowState(on ? m_statesBefore | Qt::WindowFullScreen : m_statesBefore);
     menuBar()->setVisible(!on);
-    m_panels->lesson().setLarge(on);
+    m_panels->lesson().setLargeText(on);
 }
 
-void MainWindow::showComparison(QWidget* page)
+void MainWindow::showPage(QWidget* page)
 {
-    delete m_comparison;
-    present(false);
+    delete m_page;
+    setPresenting(false);
     startPage().hide();
-    if (!m_shared.transport.followsRealNodes()) {
-        m_shared.transport.pause();
+    if (!m_shared.playback.followsRealNodes()) {
+        m_shared.playback.pause();
     }
-    m_comparison = page;
+    m_page = page;
     m_commands->setSuspended(true);
     page->setParent(m_pages, Qt::Widget);
     m_pages->setCurrentIndex(m_pages->addWidget(page));
     page->setFocus();
-    connect(page, &QObject::destroyed, this, &MainWindow::leaveComparison);
+    connect(page, &QObject::destroyed, this, &MainWindow::closePage);
     if (const auto* compared = qobject_cast<pages::compare::ComparePage*>(page)) {
         connect(compared, &pages::compare::ComparePage::exportRequested, &m_commands->exports(),
                 &ExportCommands::askExportOfChart);
         connect(
             compared, &pages::compare::ComparePage::seedsRequested, this,
-            [this, whatIf = compared->compared().whatIf] { experiments().repeat(*whatIf); },
+            [this, whatIf = compared->compared().whatIf] { experiments().repeatOverSeeds(*whatIf); },
             Qt::QueuedConnection);
     }
     m_menus->hideRunCommands();
 }
 
-void MainWindow::leaveComparison()
+void MainWindow::closePage()
 {
-    m_comparison.clear();
+    m_page.clear();
     m_commands->setSuspended(false);
     m_pages->setCurrentWidget(m_stage);
     m_menus->showAllCommands();
@@ -385,13 +385,13 @@ void MainWindow::leaveComparison()
 
 void MainWindow::rememberLayout()
 {
-    present(false);
-    m_shared.settings.setLayout(saveGeometry(), m_stage->saved());
+    setPresenting(false);
+    m_shared.settings.setLayout(saveGeometry(), m_stage->saveState());
 }
 
 void MainWindow::closeEvent(QCloseEvent* event)
 {
-    if (!m_commands->files().mayLeave()) {
+    if (!m_commands->files().confirmLeave()) {
         event->ignore();
         return;
     }

@@ -38,7 +38,7 @@ public:
     void setPath(const QString& path);
 
     /// Appears in the place of another window on the same run, and goes on where that one is.
-    void takeOver(MainWindow& old, bool isRescaled = false);
+    void restoreFrom(MainWindow& old, bool isRescaled = false);
 
     /// Shows the lessons of protocols that have been loaded, and what is still missing.
     void showModules();
@@ -48,40 +48,40 @@ public:
     void rememberLayout();
 
     /// Fills the screen with the picture, the lesson and the legend, in large type.
-    void present(bool on);
+    void setPresenting(bool on);
 
     /// Shows a page in the place of the column and the stage, until the page is destroyed. The
     /// window owns it, and destroys it when another page or another run comes. Meanwhile the
     /// commands that act on the run are gone, so that the page gets their keys.
-    void showComparison(QWidget* page);
+    void showPage(QWidget* page);
 
     /// Brings a panel into view, such as PanelId::Checks or PanelId::Timeline.
-    void reveal(PanelId panel) { m_stage->reveal(panel); }
+    void revealPanel(PanelId panel) { m_stage->reveal(panel); }
     [[nodiscard]] Stage& stage() const { return *m_stage; }
 
-    [[nodiscard]] const Actions& actions() const { return m_actions; }
+    [[nodiscard]] const ActionRegistry& actions() const { return m_actions; }
 
     /// The commands that are currently possible, for the palette.
-    [[nodiscard]] std::vector<Command> commands();
+    [[nodiscard]] std::vector<PaletteCommand> commands();
 
     /// Shows a message in the window without blocking it.
-    void warn(const QString& sentence);
-    void tell(const QString& sentence);
+    void showWarning(const QString& sentence);
+    void showNotice(const QString& sentence);
 
     /// Opens a comparison of this run with another.
-    void compareWith(const pages::compare::CompareChoice::Choice& choice);
+    void compareWith(const pages::compare::CompareDialog::CompareTarget& choice);
 
     /// A lesson that is being told: its text stops the run until the person goes on.
-    [[nodiscard]] const pages::lesson::Player& lesson() const;
-    void tellLesson();
+    [[nodiscard]] const pages::lesson::LessonPlayer& lesson() const;
+    void startLesson();
 
     [[nodiscard]] LogCommands& logs();
     [[nodiscard]] ExperimentCommands& experiments();
     [[nodiscard]] StartCommands& startPage();
 
     /// Whether all views are up to date.
-    [[nodiscard]] bool settled() const;
-    void frame(); ///< chooses the timeline's initial view
+    [[nodiscard]] bool isUpToDate() const;
+    void resetTimelineView(); ///< chooses the timeline's initial view
 
 signals:
     void languageChosen(const QString& language);
@@ -101,16 +101,16 @@ private:
     void showPath(const QString& path);
     void showTitle();
     void arrangeForLesson(bool telling);
-    void leaveComparison();
+    void closePage();
 
     WindowContext m_shared;
-    Actions m_actions;
+    ActionRegistry m_actions;
     QStackedWidget* m_pages = nullptr; ///< the stage, and a comparison
     Stage* m_stage = nullptr;
     PanelSet* m_panels = nullptr;
     WindowCommands* m_commands = nullptr;
     Menus* m_menus = nullptr;
-    QPointer<QWidget> m_comparison;
+    QPointer<QWidget> m_page;
     bool m_presents = false;
     Qt::WindowStates m_statesBefore; ///< the presentation
     QString m_lastProblem;

@@ -27,24 +27,24 @@ void PanelSet::registerPanels()
     auto& run = m_shared.run;
     auto* window = m_stage.window();
 
-    auto& happened = add<HappenedPanel>();
+    auto& happened = add<EpisodesPanel>();
     add<LibraryPanel>();
     auto* topology = new panels::topology::Topology(theme, cursor, run, window);
     m_timeline = &add<TimelinePanel>().view();
     m_filter = new FilterBar(theme, run, window);
     auto* inspector = new panels::inspector::Inspector(theme, cursor, run, window);
     inspector->showAllFields(m_shared.settings.allFields());
-    add<FlightsPanel>();
+    add<InFlightPanel>();
     add<ChecksPanel>(happened);
     add<EventsPanel>();
     auto& requests = add<RequestsPanel>();
     add<ChartsPanel>(requests);
     add<NodesPanel>();
-    m_notice = new Notice(theme, window);
+    m_notice = new NoticeBar(theme, window);
     auto& cluster = add<ClusterPanel>(*topology);
     m_lesson = &cluster.lesson();
     auto* range = new panels::strip::RangeDetails(theme, run, *inspector, window);
-    add<StripPanel>(*topology);
+    add<FaultStripPanel>(*topology);
     add<DetailsPanel>(*inspector, *range, cluster);
 }
 

@@ -25,10 +25,10 @@ struct Services
         open;
 
     /// The library's scenarios, with texts in that language ("en", "zh_CN").
-    std::function<std::vector<panels::library::ProtocolGroup>(const QString& language)> shelves;
+    std::function<std::vector<panels::library::LessonGroup>(const QString& language)> lessonGroups;
 
     /// Opened for a picture if no file was given; may be empty.
-    QString first;
+    QString defaultFile;
 
     QString version;
 
@@ -47,10 +47,10 @@ struct Services
     std::function<Result<std::unique_ptr<session::Session>>(const std::string& text)> openText{};
 
     /// The protocols that can be simulated.
-    std::vector<pages::start::Protocol> protocols{};
+    std::vector<pages::start::ProtocolInfo> protocols{};
 
     /// The protocols that can run as a real cluster.
-    std::vector<dialogs::connect::Offer> offers{};
+    std::vector<dialogs::connect::ClusterProtocol> clusterProtocols{};
 
     /// Fills `protocols` and `offers`, also again when more protocols have been loaded.
     std::function<void(Services&)> listProtocols{};
@@ -59,13 +59,13 @@ struct Services
     QString samples{};
 
     /// The folder of flight recordings; empty: real nodes are not recorded.
-    QString flights{};
+    QString recorderFolder{};
 
     /// The folder with the parts of web pages; empty: none are exported.
     QString resources{};
 
     /// The folder for copies of unsaved sessions; empty: none are written or offered.
-    QString unsaved{};
+    QString unsavedFolder{};
 };
 
 } // namespace lightcone::window

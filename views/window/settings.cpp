@@ -55,29 +55,29 @@ void Settings::forgetLayout()
     m_settings.remove(QStringLiteral("window/stage"));
 }
 
-common::theme::Mode Settings::mode() const
+common::theme::ThemeMode Settings::mode() const
 {
     const auto name = m_settings.value(QStringLiteral("look/theme")).toString();
-    return name == QStringLiteral("light") ? common::theme::Mode::Light
-        : name == QStringLiteral("dark")   ? common::theme::Mode::Dark
-                                           : common::theme::Mode::System;
+    return name == QStringLiteral("light") ? common::theme::ThemeMode::Light
+        : name == QStringLiteral("dark")   ? common::theme::ThemeMode::Dark
+                                           : common::theme::ThemeMode::System;
 }
 
-void Settings::setMode(common::theme::Mode mode)
+void Settings::setMode(common::theme::ThemeMode mode)
 {
     m_settings.setValue(QStringLiteral("look/theme"),
-                        mode == common::theme::Mode::Light      ? QStringLiteral("light")
-                            : mode == common::theme::Mode::Dark ? QStringLiteral("dark")
+                        mode == common::theme::ThemeMode::Light      ? QStringLiteral("light")
+                            : mode == common::theme::ThemeMode::Dark ? QStringLiteral("dark")
                                                                 : QStringLiteral("system"));
 }
 
-pages::start::Remembered Settings::newRun() const
+pages::start::NewRunSettings Settings::newRun() const
 {
     return {m_settings.value(QStringLiteral("newRun/clusters")).toStringList(),
             m_settings.value(QStringLiteral("newRun/rate")).toInt()};
 }
 
-void Settings::setNewRun(const pages::start::Remembered& remembered)
+void Settings::setNewRun(const pages::start::NewRunSettings& remembered)
 {
     m_settings.setValue(QStringLiteral("newRun/clusters"), remembered.clusters);
     m_settings.setValue(QStringLiteral("newRun/rate"), remembered.rate);
@@ -123,7 +123,7 @@ void Settings::setPlacement(const QString& protocol, const QString& placement)
     m_settings.setValue(QStringLiteral("placement/") + protocol, placement);
 }
 
-void Settings::push(const QString& key, const QString& entry, int maximum)
+void Settings::prependToList(const QString& key, const QString& entry, int maximum)
 {
     auto list = m_settings.value(key).toStringList();
     list.removeAll(entry);
@@ -143,9 +143,9 @@ QStringList Settings::recent() const
     return there;
 }
 
-void Settings::opened(const QString& path)
+void Settings::addRecent(const QString& path)
 {
-    push(QStringLiteral("files/recent"), QFileInfo(path).absoluteFilePath(), maxRecentFiles);
+    prependToList(QStringLiteral("files/recent"), QFileInfo(path).absoluteFilePath(), maxRecentFiles);
 }
 
 void Settings::forgetRecent()
@@ -190,22 +190,22 @@ void Settings::setCharts(const QStringList& keys)
     m_settings.setValue(QStringLiteral("charts"), keys);
 }
 
-QStringList Settings::questions() const
+QStringList Settings::recentQueries() const
 {
     return m_settings.value(QStringLiteral("run/until")).toStringList();
 }
 
-void Settings::asked(const QString& question)
+void Settings::addRecentQuery(const QString& question)
 {
-    push(QStringLiteral("run/until"), question, maxRecentQueries);
+    prependToList(QStringLiteral("run/until"), question, maxRecentQueries);
 }
 
-dialogs::connect::Remembered Settings::connection() const
+dialogs::connect::ConnectionSettings Settings::connection() const
 {
     const auto text = [this](const char* key) {
         return m_settings.value(QStringLiteral("connect/") + QLatin1String(key)).toString();
     };
-    dialogs::connect::Remembered last{
+    dialogs::connect::ConnectionSettings last{
         text("file"),      text("addresses"),
         text("authority"), text("certificate"),
         text("key"),       m_settings.value(QStringLiteral("connect/fromOldest"), true).toBool(),
@@ -224,7 +224,7 @@ dialogs::connect::Remembered Settings::connection() const
     return last;
 }
 
-void Settings::connected(const dialogs::connect::Remembered& connection)
+void Settings::setConnection(const dialogs::connect::ConnectionSettings& connection)
 {
     const auto put = [this](const char* key, const QVariant& value) {
         m_settings.setValue(QStringLiteral("connect/") + QLatin1String(key), value);
@@ -234,7 +234,7 @@ void Settings::connected(const dialogs::connect::Remembered& connection)
         m_settings.beginGroup(QStringLiteral("watch/") + system);
         m_settings.setValue(QStringLiteral("addresses"), watch.addresses);
         m_settings.setValue(QStringLiteral("user"), watch.user);
-        m_settings.setValue(QStringLiteral("authority"), watch.authority);
+        m_settings.setValue(QStringLiteral("authority"), watch.caCertificate);
         m_settings.setValue(QStringLiteral("certificate"), watch.certificate);
         m_settings.setValue(QStringLiteral("key"), watch.key);
         m_settings.setValue(QStringLiteral("serverName"), watch.serverName);
@@ -247,7 +247,7 @@ void Settings::connected(const dialogs::connect::Remembered& connection)
     }
     put("file", connection.file);
     put("addresses", connection.addresses);
-    put("authority", connection.authority);
+    put("authority", connection.caCertificate);
     put("certificate", connection.certificate);
     put("key", connection.key);
     put("fromOldest", connection.fromOldest);
@@ -265,7 +265,7 @@ dialogs::connect::StartPlan Settings::cluster() const
         m_settings.value(QStringLiteral("cluster/system")).toString()};
 }
 
-void Settings::started(const dialogs::connect::StartPlan& plan)
+void Settings::setCluster(const dialogs::connect::StartPlan& plan)
 {
     m_settings.setValue(QStringLiteral("cluster/system"), plan.system);
     if (!plan.system.isEmpty()) {
@@ -295,12 +295,12 @@ void Settings::setPace(int pace)
     }
 }
 
-bool Settings::goesOnByItself() const
+bool Settings::autoplay() const
 {
     return m_settings.value(QStringLiteral("lesson/goesOnByItself"), false).toBool();
 }
 
-void Settings::setGoesOnByItself(bool goes)
+void Settings::setAutoplay(bool goes)
 {
     m_settings.setValue(QStringLiteral("lesson/goesOnByItself"), goes);
 }
@@ -310,7 +310,7 @@ bool Settings::hasFinished(const QString& lesson) const
     return m_settings.value(finishedKey(lesson), false).toBool();
 }
 
-void Settings::finished(const QString& lesson)
+void Settings::markFinished(const QString& lesson)
 {
     m_settings.setValue(finishedKey(lesson), true);
 }
@@ -339,7 +339,7 @@ bool Settings::hasSolved(const QString& challenge) const
     return m_settings.value(QStringLiteral("challenges/solved_") + challenge, false).toBool();
 }
 
-void Settings::solved(const QString& challenge)
+void Settings::markSolved(const QString& challenge)
 {
     m_settings.setValue(QStringLiteral("challenges/solved_") + challenge, true);
 }

@@ -29,8 +29,8 @@ public:
     void setLayout(const QByteArray& geometry, const QByteArray& layout);
     void forgetLayout();
 
-    [[nodiscard]] common::theme::Mode mode() const;
-    void setMode(common::theme::Mode mode);
+    [[nodiscard]] common::theme::ThemeMode mode() const;
+    void setMode(common::theme::ThemeMode mode);
     [[nodiscard]] bool reducedMotion() const;
     void setReducedMotion(bool reduced);
 
@@ -44,7 +44,7 @@ public:
 
     /// The newest first, at most ten. Missing files are left out.
     [[nodiscard]] QStringList recent() const;
-    void opened(const QString& path);
+    void addRecent(const QString& path);
     void forgetRecent();
 
     /// The text of the mapping by which recent files were read; empty if there was none.
@@ -64,20 +64,20 @@ public:
     void setAllFields(bool all);
 
     /// The queries of "run until", newest first.
-    [[nodiscard]] QStringList questions() const;
-    void asked(const QString& question);
+    [[nodiscard]] QStringList recentQueries() const;
+    void addRecentQuery(const QString& question);
 
     /// The last connection to nodes, without secrets.
-    [[nodiscard]] dialogs::connect::Remembered connection() const;
-    void connected(const dialogs::connect::Remembered& connection);
+    [[nodiscard]] dialogs::connect::ConnectionSettings connection() const;
+    void setConnection(const dialogs::connect::ConnectionSettings& connection);
 
     /// The choices for the last new runs.
-    [[nodiscard]] pages::start::Remembered newRun() const;
-    void setNewRun(const pages::start::Remembered& remembered);
+    [[nodiscard]] pages::start::NewRunSettings newRun() const;
+    void setNewRun(const pages::start::NewRunSettings& remembered);
 
     /// The last real cluster that was started.
     [[nodiscard]] dialogs::connect::StartPlan cluster() const;
-    void started(const dialogs::connect::StartPlan& plan);
+    void setCluster(const dialogs::connect::StartPlan& plan);
 
     /// The cluster line of the last run of one's own nodes.
     [[nodiscard]] QString program() const;
@@ -89,19 +89,19 @@ public:
 
     /// Whether a run has met all targets of the challenge.
     [[nodiscard]] bool hasSolved(const QString& challenge) const;
-    void solved(const QString& challenge);
+    void markSolved(const QString& challenge);
 
     /// The place among the speeds.
     [[nodiscard]] int pace(int byDefault) const;
     void setPace(int pace);
 
     /// Whether lessons go on when a text has been read.
-    [[nodiscard]] bool goesOnByItself() const;
-    void setGoesOnByItself(bool goes);
+    [[nodiscard]] bool autoplay() const;
+    void setAutoplay(bool goes);
 
     /// Whether the person has followed a lesson to its end.
     [[nodiscard]] bool hasFinished(const QString& lesson) const;
-    void finished(const QString& lesson);
+    void markFinished(const QString& lesson);
 
     /// The cluster that was connected last. Never stored, because it has secrets.
     std::optional<real::cluster::ConnectPlan> lastCluster;
@@ -123,7 +123,7 @@ public:
     std::optional<real::programs::RepeatResult> repeated;
 
 private:
-    void push(const QString& key, const QString& entry, int maximum);
+    void prependToList(const QString& key, const QString& entry, int maximum);
 
     mutable QSettings m_settings;
 };

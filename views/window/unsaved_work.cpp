@@ -30,7 +30,7 @@ std::vector<trace::Annotation> UnsavedWork::notesOf(const session::Branch& branc
     return branch.trace->annotations().upTo(EventId(trace::Trace::maxEvents));
 }
 
-void UnsavedWork::begin(const common::run::RunView& run)
+void UnsavedWork::resetForRun(const common::run::RunView& run)
 {
     *this = {};
     m_work = workOf(run);
@@ -46,29 +46,29 @@ bool UnsavedWork::fitsInAScenario(const common::run::RunView& run)
         && std::ranges::any_of(branches, [](const auto& each) { return each.abilities.grow; });
 }
 
-bool UnsavedWork::any(const common::run::RunView& run, bool isLesson) const
+bool UnsavedWork::hasUnsavedWork(const common::run::RunView& run, bool isLesson) const
 {
     if (!run.trace()) {
         return false;
     }
     if (!fitsInAScenario(run)) {
-        return !branches(run).empty();
+        return !unsavedBranches(run).empty();
     }
-    return (m_keeps || !isLesson ? mayHaveAny(run) : hasNotes(run)) && workOf(run) != m_work;
+    return (m_keeps || !isLesson ? mayHaveWork(run) : hasNotes(run)) && workOf(run) != m_work;
 }
 
-bool UnsavedWork::mayHaveAny(const common::run::RunView& run)
+bool UnsavedWork::mayHaveWork(const common::run::RunView& run)
 {
     return run.session().canUndo() || run.showsRealNodes() // these have no undo
         || run.snapshot().branches.size() > 1 || hasNotes(run);
 }
 
-std::vector<session::Branch> UnsavedWork::branches(const common::run::RunView& run) const
+std::vector<session::Branch> UnsavedWork::unsavedBranches(const common::run::RunView& run) const
 {
     const auto& snapshot = run.snapshot();
     // Programs that only ran their scenario can run it again.
     const bool mayHaveActs = run.session().canUndo() || run.showsRealNodes(); // these have no undo
-    const bool onlyRan = run.can().grow && run.can().writeScenario && snapshot.branches.size() == 1
+    const bool onlyRan = run.abilities().grow && run.abilities().writeScenario && snapshot.branches.size() == 1
         && (!mayHaveActs || workOf(run) == m_work);
     auto unsaved = snapshot.branches;
     std::erase_if(unsaved, [&](const session::Branch& branch) {
@@ -81,26 +81,26 @@ std::vector<session::Branch> UnsavedWork::branches(const common::run::RunView& r
     return unsaved;
 }
 
-void UnsavedWork::recovered()
+void UnsavedWork::markRecovered()
 {
     *this = {};
-    keep();
+    markWorthKeeping();
 }
 
-void UnsavedWork::savedScenario(const std::string& text)
+void UnsavedWork::markScenarioSaved(const std::string& text)
 {
     m_work = session::userChangesIn(text);
-    keep();
+    markWorthKeeping();
 }
 
-void UnsavedWork::savedRecording(const common::run::RunView& run, const session::Branch& branch,
+void UnsavedWork::markRecordingSaved(const common::run::RunView& run, const session::Branch& branch,
                                  std::vector<trace::Annotation> notes)
 {
     m_recorded[branch.id] = {branch.events, std::move(notes)};
     if (run.snapshot().branches.size() == 1) {
         m_work = workOf(run);
     }
-    keep();
+    markWorthKeeping();
 }
 
 } // namespace lightcone::window

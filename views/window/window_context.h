@@ -15,7 +15,7 @@ struct WindowContext
     common::theme::Theme& theme;
     common::theme::Cursor& cursor;
     common::run::RunView& run;
-    common::run::Transport& transport;
+    common::run::PlaybackController& playback;
     Settings& settings;
     const Services& services;
 };

@@ -45,9 +45,9 @@ crash p2
     {
         return *window().findChild<panels::topology::BoardView*>();
     }
-    [[nodiscard]] panels::inspector::AccountView& details() const
+    [[nodiscard]] panels::inspector::ExplanationView& details() const
     {
-        return *window().findChild<panels::inspector::AccountView*>();
+        return *window().findChild<panels::inspector::ExplanationView*>();
     }
 
     [[nodiscard]] bool tells(const QString& text) const
@@ -58,7 +58,7 @@ crash p2
 
     void follow(std::string_view head) const
     {
-        const auto& lines = details().account().lines;
+        const auto& lines = details().explanation().lines;
         const auto line =
             std::ranges::find_if(lines, [&](auto& each) { return each.head.starts_with(head); });
         ASSERT_NE(line, lines.end()) << head;
@@ -94,7 +94,7 @@ TEST_F(WhyWindow, TwoClicksSayWhyANodeAborted)
 {
     clickNodes(render::HitTarget::Kind::Node);
     ASSERT_TRUE(tells("tm1 aborts transaction 2"));
-    window().reveal(PanelId::Happened);
+    window().revealPanel(PanelId::Episodes);
     clickNodes(render::HitTarget::Kind::Node);
     ASSERT_TRUE(tells("tm1 aborts transaction 2"));
     follow("tm1 aborts transaction 2");
@@ -121,7 +121,7 @@ TEST_F(WhyWindow, StructuresStayFoldedUntilTheyAreAskedFor)
     for (const auto& field : changed()) {
         EXPECT_TRUE(!model.hasChildren(field) || tree.isRowHidden(field.row(), {})) << field.row();
     }
-    const auto lines = details().account().lines;
+    const auto lines = details().explanation().lines;
     const auto raw =
         std::ranges::find(lines, render::ExplanationText::Section::Structures, &render::ExplanationText::Line::part);
     ASSERT_NE(raw, lines.end());
@@ -139,7 +139,7 @@ TEST_F(WhyWindow, AMessageBetweenTheNodesTellsItsFate)
     const auto later = run().cursor().instant() + std::chrono::milliseconds(10);
     run().cursor().setInstant(trace::eventAt(*run().trace(), later), later);
     ASSERT_TRUE(arrives());
-    window().reveal(PanelId::Happened);
+    window().revealPanel(PanelId::Episodes);
     clickNodes(render::HitTarget::Kind::Flight);
     EXPECT_TRUE(tells("The message reached"));
     EXPECT_EQ(run().cursor().instant(), later);
@@ -149,7 +149,7 @@ TEST_F(WhyWindow, AMessageBetweenTheNodesTellsItsFate)
 
 TEST_F(WhyWindow, AUseOfARuleReplacesTheSelectedRequest)
 {
-    run().selection().pick({.name = "c1#1"});
+    run().selection().selectRequest({.name = "c1#1"});
     ASSERT_TRUE(testing_support::waitUntil([&] { return run().selection().request() != nullptr; }));
     ASSERT_TRUE(arrives());
     ASSERT_TRUE(board().showAlgorithm("abortsOnSilence"));
@@ -161,7 +161,7 @@ TEST_F(WhyWindow, AUseOfARuleReplacesTheSelectedRequest)
 TEST_F(WhyWindow, NodesBehindAnEnlargedBoardDoNotZoom)
 {
     auto& nodes = *window().findChild<panels::topology::Topology*>();
-    nodes.showParts(panels::topology::Topology::Parts::Board);
+    nodes.showParts(panels::topology::Topology::VisibleParts::Board);
     const auto width = nodes.layout().find(NodeId(1))->width;
     for (auto* target : std::initializer_list<QWidget*>{&board(), &nodes}) {
         QWheelEvent wheel({4, 4}, {}, {}, {0, 360}, {}, {}, Qt::NoScrollPhase, false);

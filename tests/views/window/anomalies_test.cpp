@@ -29,7 +29,7 @@ TEST_F(Opened, EachAnomalyLeadsFromItsRowToItsOperations)
                        [&] { window.findChild<dialogs::general::ConsentDialog*>()->accept(); });
     window.open(file.fileName());
     ASSERT_TRUE(testing_support::waitUntil([&] { return run.snapshot().finished; }));
-    auto* list = window.findChild<panels::inspector::Checks*>()->findChild<QTreeView*>();
+    auto* list = window.findChild<panels::inspector::ChecksView*>()->findChild<QTreeView*>();
     const auto* canvas = window.findChild<panels::timeline::Canvas*>();
     for (const auto* name : {"lost-update", "G2"}) {
         const auto rows = list->model()->match(list->model()->index(0, 0), Qt::DisplayRole,
@@ -60,11 +60,11 @@ TEST_F(Opened, OnlyTransactionsHaveAModelToChoose)
     for (int i = 0; i < model->count(); ++i) {
         model->setCurrentIndex(i);
         EXPECT_TRUE(dialog.plan());
-        EXPECT_TRUE(dialog.line().endsWith("consistencyModels=" + model->currentText()));
+        EXPECT_TRUE(dialog.clusterLine().endsWith("consistencyModels=" + model->currentText()));
     }
     dialog.findChild<QComboBox*>("workload")->setCurrentIndex(0);
     EXPECT_FALSE(model->isVisibleTo(&dialog));
-    EXPECT_FALSE(dialog.line().contains("consistencyModels"));
+    EXPECT_FALSE(dialog.clusterLine().contains("consistencyModels"));
 }
 
 } // namespace

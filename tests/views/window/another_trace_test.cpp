@@ -64,9 +64,9 @@ protected:
     void settle()
     {
         ASSERT_TRUE(waitUntil([&] {
-            return !run().snapshot().running && window().settled() && run().state()
-                && (row() == nullptr || row()->settled())
-                && !window().findChild<panels::events::Events*>()->model().progress();
+            return !run().snapshot().running && window().isUpToDate() && run().state()
+                && (row() == nullptr || row()->isUpToDate())
+                && !window().findChild<panels::events::EventsView*>()->model().progress();
         }));
     }
 
@@ -96,8 +96,8 @@ TEST_F(AnotherTrace, AForkLeavesNoEventsInAWatchedRowOrAFilter)
     QTest::keySequence(&start, Qt::ALT | Qt::Key_C);
     ASSERT_TRUE(waitUntil([&] { return start.findChild<QCheckBox*>()->isChecked(); }));
     QTest::keyClick(&start, Qt::Key_Return);
-    ASSERT_TRUE(waitUntil([&] { return run().events() > 0; }));
-    auto& until = dialogAfter<dialogs::general::UntilDialog>(Qt::Key_F6);
+    ASSERT_TRUE(waitUntil([&] { return run().eventCount() > 0; }));
+    auto& until = dialogAfter<dialogs::general::RunUntilDialog>(Qt::Key_F6);
     until.findChild<QComboBox*>()->setEditText(QStringLiteral("kind == send"));
     QTest::keySequence(&until, Qt::ALT | Qt::Key_W);
     ASSERT_TRUE(waitUntil([&] { return row() != nullptr; }));
@@ -106,7 +106,7 @@ TEST_F(AnotherTrace, AForkLeavesNoEventsInAWatchedRowOrAFilter)
     press(QKeySequence::Find);
     QTest::keyClicks(window().focusWidget(), QStringLiteral("kind == drop"));
     QTest::keyClick(window().focusWidget(), Qt::Key_Return);
-    ASSERT_EQ(window().findChild<panels::events::Events*>()->model().filter(), "kind == drop");
+    ASSERT_EQ(window().findChild<panels::events::EventsView*>()->model().filter(), "kind == drop");
     settle();
     const auto main = run().snapshot().current;
     const auto sends = row()->periods();
@@ -124,15 +124,15 @@ TEST_F(AnotherTrace, AForkLeavesNoEventsInAWatchedRowOrAFilter)
 TEST_F(AnotherTrace, NoPanelKeepsAnythingOfAnUndoneOrClosedRun)
 {
     testing_support::perform(run(), testing_support::staleRead);
-    ASSERT_TRUE(window().findChild<panels::timeline::Timeline*>()->watch("any(role == leader)"));
+    ASSERT_TRUE(window().findChild<panels::timeline::Timeline*>()->addWatch("any(role == leader)"));
     window().actions()["operations"]->trigger();
     run().cursor().setNode(NodeId(2));
-    const auto before = run().events();
+    const auto before = run().eventCount();
     run().act("crash n3");
-    ASSERT_TRUE(waitUntil([&] { return run().events() > before; }));
+    ASSERT_TRUE(waitUntil([&] { return run().eventCount() > before; }));
     runFor(std::chrono::seconds(1));
     paintWhile([&] { window().actions()["undo"]->trigger(); });
-    EXPECT_EQ(run().events(), before);
+    EXPECT_EQ(run().eventCount(), before);
     paintWhile([&] { run().open(nullptr); });
 }
 
@@ -146,7 +146,7 @@ ask "Who leads?" choices "one" | "two" answer "two"
 )"));
     ASSERT_TRUE(waitUntil([&] {
         if (!window().lesson().isAwaitingAnswer()) {
-            window().findChild<pages::lesson::Panel*>()->goOn();
+            window().findChild<pages::lesson::LessonColumn*>()->goForward();
         }
         return window().lesson().isAwaitingAnswer();
     }));

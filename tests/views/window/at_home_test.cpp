@@ -69,9 +69,9 @@ TEST_F(OnADesktop, ReadsTheFontsOfGnomeAndKde)
 
 TEST(Magnifier, EnlargesNewWindowsAsFarAsTheScreenAllows)
 {
-    Magnifier magnifier;
-    EXPECT_EQ(magnifier.nearest(2), 1) << "the screen of tests is only 800 pixels wide";
-    magnifier.set(1.5);
+    UiScaler magnifier;
+    EXPECT_EQ(magnifier.nearestFactor(2), 1) << "the screen of tests is only 800 pixels wide";
+    magnifier.setFactor(1.5);
     QWidget widget;
     widget.show();
     EXPECT_EQ(widget.devicePixelRatioF(), 1.5);
@@ -81,8 +81,8 @@ TEST(Magnifier, KeepsAnEnlargedWindowOnTheScreen)
 {
     QWidget widget;
     widget.setGeometry(100, 100, 600, 400);
-    Magnifier magnifier;
-    magnifier.set(1.5);
+    UiScaler magnifier;
+    magnifier.setFactor(1.5);
     keepOnScreen(widget);
     EXPECT_TRUE(QRect(0, 0, 534, 534).contains(widget.geometry()));
     EXPECT_EQ(widget.height(), 400);
@@ -134,7 +134,7 @@ TEST_F(OnADesktop, AsksBeforeAnAddedSuffixReplacesAFile)
             }
         });
         person.start(10);
-        return dialogs::exports::askWhere(&window(), "Save", folder.filePath("run"),
+        return dialogs::exports::askSavePath(&window(), "Save", folder.filePath("run"),
                                           "Runs (*.csv);;Chart (*.svg)");
     };
     EXPECT_EQ(pathFor("new", QMessageBox::No), folder.filePath("new.csv"));
@@ -146,9 +146,9 @@ TEST_F(OnADesktop, APinchZoomsTheTimeline)
 {
     openRun();
     auto& canvas = *window().findChild<panels::timeline::Canvas*>();
-    ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
+    ASSERT_TRUE(waitUntil([&] { return window().isUpToDate(); }));
     canvas.chooseSteps(false);
-    ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
+    ASSERT_TRUE(waitUntil([&] { return window().isUpToDate(); }));
     const auto span = [&] { return canvas.scale().last() - canvas.scale().first; };
     const auto before = span();
     const QPointF at = canvas.rect().center();
@@ -175,10 +175,10 @@ TEST_F(OnADesktop, TheStartPageKeepsItsCardsAndTheFocusOnASmallScreen)
     window().resize(960, 540);
     window().startPage().show();
     auto* page = window().findChild<pages::start::StartPage*>();
-    pages::start::Path path{"Two-phase commit", "Summary", {}, {}};
+    pages::start::LessonPathInfo path{"Two-phase commit", "Summary", {}, {}};
     path.lessons.emplace_back();
     page->setPaths(std::vector(12, path));
-    page->setMissing(QStringLiteral("This text takes several lines. ").repeated(12));
+    page->setMissingText(QStringLiteral("This text takes several lines. ").repeated(12));
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
     QObject::connect(qApp, &QApplication::focusChanged, page, [this](QWidget*, const QWidget* now) {
         EXPECT_FALSE(window().centralWidget()->isAncestorOf(now));
@@ -189,7 +189,7 @@ TEST_F(OnADesktop, TheStartPageKeepsItsCardsAndTheFocusOnASmallScreen)
     }
     QObject::disconnect(qApp, nullptr, page, nullptr);
     EXPECT_EQ(window().size(), QSize(960, 540));
-    for (const auto* card : page->findChildren<pages::start::PathCard*>()) {
+    for (const auto* card : page->findChildren<pages::start::LessonPathCard*>()) {
         EXPECT_EQ(card->height(), card->sizeHint().height());
         EXPECT_TRUE(card->titleSize());
     }
@@ -201,7 +201,7 @@ TEST_F(OnADesktop, TheStartPageShowsTheSelectedLessonOnASmallScreen)
     window().resize(960, 540);
     window().startPage().show();
     auto* page = window().findChild<pages::start::StartPage*>();
-    pages::start::Path path{"Title", "Summary", {}, {}};
+    pages::start::LessonPathInfo path{"Title", "Summary", {}, {}};
     path.lessons.resize(20);
     page->setPaths(std::vector(12, path));
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
@@ -221,7 +221,7 @@ TEST_F(OnADesktop, ARunOnASmallScreenHidesNeitherTheFocusNorANode)
     run().open(session::openScenario("cluster raft nodes=5\nrequest put x 7\n").value());
     runFor(std::chrono::milliseconds(500));
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
-    ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
+    ASSERT_TRUE(waitUntil([&] { return window().isUpToDate(); }));
     auto* nodes = window().findChild<panels::topology::Topology*>();
     for (const auto* button : nodes->findChildren<QToolButton*>()) {
         if (button->accessibleName() == "Partition the network") {
@@ -261,7 +261,7 @@ TEST_F(OnADesktop, TabMarksThePanesThatDrawThemselves)
     openRun();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
-    for (auto* pane : std::array<QWidget*, 3>{window().stage().panel(PanelId::Happened).content,
+    for (auto* pane : std::array<QWidget*, 3>{window().stage().panel(PanelId::Episodes).content,
                                               window().findChild<panels::topology::Topology*>(),
                                               window().findChild<panels::timeline::Canvas*>()}) {
         const auto hasColouredEdge = [&] {
@@ -280,7 +280,7 @@ TEST_F(OnADesktop, ANewWindowKeepsTheOverview)
     window().findChild<panels::timeline::Timeline*>()->showOverview();
     const QPointer old = &window();
     window().actions()["chinese"]->trigger(); // replaces the window, as another text size does
-    ASSERT_TRUE(waitUntil([&] { return !old && window().settled(); }));
+    ASSERT_TRUE(waitUntil([&] { return !old && window().isUpToDate(); }));
     EXPECT_TRUE(window().findChild<panels::timeline::Canvas*>()->showsOverview());
 }
 

@@ -69,9 +69,9 @@ protected:
             testing_support::waitUntil([&] { return panel().isVisible() && panel().valueTree(); }));
     }
 
-    [[nodiscard]] pages::programs::FollowPanel& panel() const
+    [[nodiscard]] pages::programs::FollowValuePanel& panel() const
     {
-        return *window().findChild<pages::programs::FollowPanel*>();
+        return *window().findChild<pages::programs::FollowValuePanel*>();
     }
     [[nodiscard]] real::programs::ValueTree story() const
     {
@@ -95,7 +95,7 @@ TEST_F(ChallengeWindow, AChallengeRunsFromTheStartPageAndAgainWhenItsProgramChan
     write("mine.py", "raise SystemExit('not written yet')\n");
     window().startPage().show();
     auto& page = window().startPage().page();
-    page.choose(0);
+    page.selectPath(0);
     ASSERT_EQ(page.lessons().topLevelItemCount(), 14);
     emit page.lessons().itemClicked(page.lessons().topLevelItem(0), 0);
     ASSERT_TRUE(testing_support::waitUntil(
@@ -112,8 +112,8 @@ TEST_F(ChallengeWindow, AChallengeRunsFromTheStartPageAndAgainWhenItsProgramChan
     ASSERT_TRUE(says("All targets are met."));
     EXPECT_TRUE(says("availability: 100%"));
     window().startPage().show();
-    ASSERT_NE(page.next(), nullptr);
-    EXPECT_EQ(page.next()->file, "challenge:2");
+    ASSERT_NE(page.nextLesson(), nullptr);
+    EXPECT_EQ(page.nextLesson()->file, "challenge:2");
 }
 
 TEST_F(ChallengeWindow, ALostBroadcastIsFollowedToItsCauseAndShrunk)
@@ -124,22 +124,22 @@ TEST_F(ChallengeWindow, ALostBroadcastIsFollowedToItsCauseAndShrunk)
     EXPECT_EQ(window().findChild<ProgramPanels*>()->highlight().messages.size(), 3U);
     EXPECT_TRUE(says("messages per operation: 0.8"));
 
-    auto* checks = window().findChild<panels::inspector::Checks*>()->findChild<QTreeView*>();
+    auto* checks = window().findChild<panels::inspector::ChecksView*>()->findChild<QTreeView*>();
     emit checks->clicked(checks->model()->index(2, 0));
     EXPECT_TRUE(testing_support::waitUntil([&] { return story().subject == 8; }));
 
     press("Shrink");
     ASSERT_TRUE(testing_support::waitUntil([&] {
-        const auto* dialog = window().findChild<pages::programs::SeedDialog*>();
+        const auto* dialog = window().findChild<pages::programs::SeedSearchDialog*>();
         return dialog != nullptr && !dialog->isWorking();
     }));
-    window().findChild<pages::programs::SeedDialog*>()->accept();
+    window().findChild<pages::programs::SeedSearchDialog*>()->accept();
     ASSERT_TRUE(says("The shrunk run fails"));
     EXPECT_THAT(
         row(),
         testing::ContainsRegex("to 2 nodes, 1 request, 1 fault. It failed in [1-8] of 8 runs."));
     ASSERT_TRUE(testing_support::waitUntil([&] { return story().steps.size() == 3; }));
-    EXPECT_LT(run().events(), 60U);
+    EXPECT_LT(run().eventCount(), 60U);
     EXPECT_TRUE(testing_support::waitUntil([&] { return storyTabs() == 1; }));
 
     press("Run again");

@@ -28,14 +28,14 @@ protected:
         window().open(write("own.scenario", "cluster raft nodes=3\n"));
         ASSERT_TRUE(waitUntil([&] { return run().trace() != nullptr; }));
         QLocale::setDefault(QLocale(QStringLiteral("zh_CN")));
-        common::run::Glossary::setFolder(
+        common::run::ProtocolTranslations::setFolder(
             QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
     }
 
     ~ChineseErrorsInTheWindow() override
     {
         QLocale::setDefault(m_locale);
-        common::run::Glossary::setFolder({});
+        common::run::ProtocolTranslations::setFolder({});
     }
 
     const QLocale m_locale;
@@ -55,7 +55,7 @@ TEST_F(ChineseErrorsInTheWindow, NewRunShowsTheRangeAtTheField)
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     const QSignalSpy expected(&dialog, &pages::start::NewRunDialog::runRequested);
     const auto runWith = [&](int row, const char* value) {
-        dialog.settings().item(row, 1)->setText(value);
+        dialog.settingsTable().item(row, 1)->setText(value);
         for (auto* button : dialog.findChildren<QPushButton*>()) {
             if (button->isDefault()) {
                 button->click();
@@ -68,11 +68,11 @@ TEST_F(ChineseErrorsInTheWindow, NewRunShowsTheRangeAtTheField)
     EXPECT_THAT(label->text().toStdString(), HasSubstr("应为：1 到 "));
     EXPECT_TRUE(dialog.findChild<QLineEdit*>("main.nodes")->property("wrong").toBool());
 
-    dialog.settings().item(0, 1)->setText("3");
+    dialog.settingsTable().item(0, 1)->setText("3");
     EXPECT_EQ(dialog.findChild<QLabel*>("fieldError"), nullptr);
     runWith(1, "soon");
-    EXPECT_THAT(dialog.settings().item(1, 2)->text().toStdString(), HasSubstr("应为：时长"));
-    EXPECT_EQ(dialog.settings().currentRow(), 1);
+    EXPECT_THAT(dialog.settingsTable().item(1, 2)->text().toStdString(), HasSubstr("应为：时长"));
+    EXPECT_EQ(dialog.settingsTable().currentRow(), 1);
     EXPECT_EQ(expected.count(), 0);
 }
 

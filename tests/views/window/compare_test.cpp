@@ -80,10 +80,10 @@ class CompareTest : public testing::Test
 {
 protected:
     void open(session::Recording left, session::Recording right,
-              pages::compare::CompareView view = pages::compare::CompareView::Overview)
+              pages::compare::CompareMode view = pages::compare::CompareMode::Overview)
     {
-        pages::compare::Compared both{.names = {"one", "other"}};
-        ASSERT_TRUE(both.read(session::RunPrefix::from(std::move(left)),
+        pages::compare::ComparedRuns both{.names = {"one", "other"}};
+        ASSERT_TRUE(both.analyse(session::RunPrefix::from(std::move(left)),
                               session::RunPrefix::from(std::move(right))));
         compared = std::make_unique<pages::compare::ComparePage>(palette, std::move(both));
         compared->setAttribute(Qt::WA_DeleteOnClose, false);
@@ -91,7 +91,7 @@ protected:
         compared->show();
         compared->setView(view);
         QCoreApplication::processEvents();
-        ASSERT_TRUE(waitUntil([this] { return compared->settled(); }));
+        ASSERT_TRUE(waitUntil([this] { return compared->isUpToDate(); }));
     }
 
     [[nodiscard]] const pages::compare::DifferencesModel& differences() const
@@ -99,11 +99,11 @@ protected:
         return compared->charts().differences();
     }
 
-    [[nodiscard]] const pages::compare::DifferencesModel::Row* row(const QString& name) const
+    [[nodiscard]] const pages::compare::DifferencesModel::DifferenceRow* row(const QString& name) const
     {
         const auto& rows = differences().rows();
         const auto found =
-            std::ranges::find(rows, name, &pages::compare::DifferencesModel::Row::name);
+            std::ranges::find(rows, name, &pages::compare::DifferencesModel::DifferenceRow::name);
         return found != rows.end() ? &*found : nullptr;
     }
 
@@ -123,20 +123,20 @@ TEST_F(CompareTest, SidesShareOneMoment)
     compared->goTo(moment);
     for (std::size_t i = 0; i < 2; ++i) {
         auto& side = compared->side(i);
-        EXPECT_EQ(side.at(), trace::eventAt(*side.trace(), moment));
+        EXPECT_EQ(side.currentEvent(), trace::eventAt(*side.trace(), moment));
         ASSERT_TRUE(waitUntil(
-            [&] { return side.run().state() && side.run().state()->event == side.at(); }));
+            [&] { return side.run().state() && side.run().state()->event == side.currentEvent(); }));
     }
-    EXPECT_NE(compared->side(0).at(), compared->side(1).at()) << "other dice";
-    compared->setAlign(pages::compare::ComparePage::Align::Event);
+    EXPECT_NE(compared->side(0).currentEvent(), compared->side(1).currentEvent()) << "other dice";
+    compared->setAlign(pages::compare::ComparePage::AlignBy::Event);
     compared->goTo(EventId(50));
-    EXPECT_EQ(compared->side(0).at(), EventId(50));
-    EXPECT_EQ(compared->side(1).at(), EventId(50));
+    EXPECT_EQ(compared->side(0).currentEvent(), EventId(50));
+    EXPECT_EQ(compared->side(1).currentEvent(), EventId(50));
     QTest::keyClick(compared.get(), Qt::Key_Right);
-    EXPECT_EQ(compared->side(1).at(), EventId(51));
+    EXPECT_EQ(compared->side(1).currentEvent(), EventId(51));
     QTest::keyClick(compared.get(), Qt::Key_End);
-    EXPECT_EQ(compared->side(0).at().value, compared->side(0).trace()->size());
-    EXPECT_EQ(compared->side(1).at().value, compared->side(1).trace()->size());
+    EXPECT_EQ(compared->side(0).currentEvent().value, compared->side(0).trace()->size());
+    EXPECT_EQ(compared->side(1).currentEvent().value, compared->side(1).trace()->size());
 }
 
 TEST_F(CompareTest, ShowsBothOverviewsOnOneAxis)
@@ -162,7 +162,7 @@ TEST_F(CompareTest, ShowsBothOverviewsOnOneAxis)
 
 TEST_F(CompareTest, HasBothBoardsOnALaptop)
 {
-    open(recordingOf("seed=4"), recordingOf("seed=5"), pages::compare::CompareView::Nodes);
+    open(recordingOf("seed=4"), recordingOf("seed=5"), pages::compare::CompareMode::Nodes);
     for (std::size_t i = 0; i < 2; ++i) {
         const auto& board = compared->side(i).findChild<panels::topology::Topology*>()->board();
         EXPECT_TRUE(waitUntil([&] { return board.isVisible(); }));
@@ -174,19 +174,19 @@ TEST_F(CompareTest, HasBothBoardsOnALaptop)
 
 TEST_F(CompareTest, TheMessagesOfBothRunsHaveOneScale)
 {
-    open(recordingOf("seed=4"), recordingOf("seed=5"), pages::compare::CompareView::Messages);
+    open(recordingOf("seed=4"), recordingOf("seed=5"), pages::compare::CompareMode::Messages);
     compared->goTo(Instant(std::chrono::milliseconds(700)));
     auto& upper = compared->side(0).timeline();
     auto& lower = compared->side(1).timeline();
-    ASSERT_TRUE(waitUntil([&] { return upper.settled() && lower.settled(); }));
+    ASSERT_TRUE(waitUntil([&] { return upper.isUpToDate() && lower.isUpToDate(); }));
     upper.zoom(500, 0.5);
     upper.pan(70);
-    ASSERT_TRUE(waitUntil([&] { return upper.settled() && lower.settled(); }));
+    ASSERT_TRUE(waitUntil([&] { return upper.isUpToDate() && lower.isUpToDate(); }));
     for (const double x : {100.0, 800.0}) {
         EXPECT_NEAR(lower.scale().x(upper.scale().at(x)), x, 0.5);
     }
     lower.goToStart();
-    EXPECT_LT(compared->side(0).at().value, 10U) << "one timeline moves both runs";
+    EXPECT_LT(compared->side(0).currentEvent().value, 10U) << "one timeline moves both runs";
 }
 
 TEST_F(CompareTest, PlaysBothRunsAndStopsAtTheirEnd)
@@ -195,26 +195,26 @@ TEST_F(CompareTest, PlaysBothRunsAndStopsAtTheirEnd)
     QTest::keyClick(compared.get(), Qt::Key_End);
     QTest::keyClick(compared.get(), Qt::Key_Space);
     ASSERT_TRUE(compared->isPlaying());
-    const auto begun = compared->side(1).at();
+    const auto begun = compared->side(1).currentEvent();
     EXPECT_LT(begun.value, compared->side(1).trace()->size() / 4) << "from the beginning";
-    ASSERT_TRUE(waitUntil([&] { return compared->side(1).at() > begun; }));
+    ASSERT_TRUE(waitUntil([&] { return compared->side(1).currentEvent() > begun; }));
     const auto& [left, right] = std::tie(compared->side(0), compared->side(1));
     EXPECT_EQ(left.run().cursor().instant(), right.run().cursor().instant());
     QTest::keyClick(compared.get(), Qt::Key_Left);
     EXPECT_FALSE(compared->isPlaying());
     compared->play();
     for (int i = 0; i < 1000 && compared->isPlaying(); ++i) {
-        compared->pass(std::chrono::minutes(1));
+        compared->advancePlayback(std::chrono::minutes(1));
     }
     EXPECT_FALSE(compared->isPlaying());
-    EXPECT_EQ(left.at().value, left.trace()->size());
-    EXPECT_EQ(right.at().value, right.trace()->size());
+    EXPECT_EQ(left.currentEvent().value, left.trace()->size());
+    EXPECT_EQ(right.currentEvent().value, right.trace()->size());
 }
 
 TEST_F(CompareTest, ShowsDifferencesAndDifferentSettings)
 {
     open(recordingOf("seed=4"), recordingOf("seed=4 preVote=false"),
-         pages::compare::CompareView::Charts);
+         pages::compare::CompareMode::Charts);
     EXPECT_THAT(remarks(), testing::StartsWith("Settings that differ: preVote\n"));
     ASSERT_NE(row(QStringLiteral("messages sent")), nullptr);
     const auto* first = row(QStringLiteral("first different event"));
@@ -232,7 +232,7 @@ TEST_F(CompareTest, ShowsDifferencesAndDifferentSettings)
 
 TEST_F(CompareTest, IdenticalRunsDifferInNothing)
 {
-    open(recordingOf("seed=4"), recordingOf("seed=4"), pages::compare::CompareView::Charts);
+    open(recordingOf("seed=4"), recordingOf("seed=4"), pages::compare::CompareMode::Charts);
     EXPECT_EQ(remarks(), "No event differs.");
     EXPECT_TRUE(textsNamed(*compared, "onlyFirst").isEmpty());
     ASSERT_TRUE(waitUntil(
@@ -248,7 +248,7 @@ TEST_F(CompareTest, IdenticalRunsDifferInNothing)
 TEST_F(CompareTest, TwoProtocolsAreComparedByTheirNumbers)
 {
     open(recordingOf("seed=4"), recordingOf("seed=4", "paxos"),
-         pages::compare::CompareView::Charts);
+         pages::compare::CompareMode::Charts);
     EXPECT_EQ(row(QStringLiteral("first different event")), nullptr);
     EXPECT_EQ(differences().headerData(2, Qt::Horizontal, Qt::DisplayRole),
               QStringLiteral("other"));
@@ -259,7 +259,7 @@ TEST_F(CompareTest, TwoProtocolsAreComparedByTheirNumbers)
 
 TEST_F(CompareTest, ChartsShowBothAndAClickMovesBoth)
 {
-    open(recordingOf("seed=4"), recordingOf("seed=5"), pages::compare::CompareView::Charts);
+    open(recordingOf("seed=4"), recordingOf("seed=5"), pages::compare::CompareMode::Charts);
     ASSERT_GE(compared->charts().panels().size(), 5U);
     QCoreApplication::processEvents();
     EXPECT_FALSE(compared->side(0).timeline().isVisible());
@@ -274,7 +274,7 @@ TEST_F(CompareTest, ChartsShowBothAndAClickMovesBoth)
     const auto moment = plot->instantAt(area.center().x());
     for (std::size_t i = 0; i < 2; ++i) {
         const auto& trace = *compared->side(i).trace();
-        const auto gap = trace[compared->side(i).at()].at - moment;
+        const auto gap = trace[compared->side(i).currentEvent()].at - moment;
         EXPECT_LT(std::abs(gap.count()), 100'000'000);
     }
 }
@@ -285,7 +285,7 @@ TEST_F(CompareTest, TheModelIsSound)
     const QAbstractItemModelTester tester(&model,
                                           QAbstractItemModelTester::FailureReportingMode::Fatal);
     model.setTitles("one", "other");
-    model.show({{{Measure::Done, {}, Unit::Count, BetterDirection::More, 4.0}, 5.0},
+    model.setRows({{{Measure::Done, {}, Unit::Count, BetterDirection::More, 4.0}, 5.0},
                 {{Measure::Open, {}, Unit::Count, BetterDirection::Less, 4.0}, 4.0},
                 {{Measure::P99, {}, Unit::Time, BetterDirection::Less, 1e6}, 21e6}},
                {{"n1 term", "3", "4", {}, 0}});
@@ -327,7 +327,7 @@ TEST_F(WhatIfWindow, ComparesARunWithItselfWithoutAFault)
 {
     EXPECT_FALSE(commands.whyNoWhatIf(EventId(1)).isEmpty());
     ASSERT_EQ(commands.whyNoWhatIf(act("crash n4")), QString());
-    auto* page = commands.whatIfNot(act("crash n4"));
+    auto* page = commands.compareWithoutAct(act("crash n4"));
     ASSERT_NE(page, nullptr);
     settle();
     EXPECT_TRUE(page->isVisible());
@@ -359,7 +359,7 @@ TEST_F(WhatIfWindow, ComparesARunWithItselfWithoutAFault)
 TEST_F(WhatIfWindow, KeepsTheWhatIfAsABranchThatCanBeCompared)
 {
     const auto main = run.snapshot().current;
-    commands.whatIfNot(act("crash n4"))->findChild<QPushButton*>("keep")->click();
+    commands.compareWithoutAct(act("crash n4"))->findChild<QPushButton*>("keep")->click();
     ASSERT_TRUE(waitUntil([&] { return run.snapshot().branch().name == "without crash n4"; }));
     EXPECT_EQ(run.now(), Instant(std::chrono::seconds(6)));
     auto* page = commands.compareWith({main, {}, "main"});
@@ -396,35 +396,35 @@ TEST(CompareChoiceTest, OffersBranchesAndScenarios)
     perform(run, "cluster raft nodes=3 seed=1\nrun 200ms");
     run.session().fork(EventId(20), "what if");
     ASSERT_TRUE(waitUntil([&] {
-        run.soon();
+        run.pollSoon();
         return run.snapshot().branches.size() == 2;
     }));
-    const std::vector<panels::library::ProtocolGroup> shelves{
+    const std::vector<panels::library::LessonGroup> shelves{
         {"Consensus",
          "Raft",
          "",
          {{"An election", "", "/a/an_election.scenario"}, {"Mine", "", "/a/mine.scenario"}}}};
-    pages::compare::CompareChoice dialog(theme, run, "/a/mine.scenario", shelves, nullptr);
+    pages::compare::CompareDialog dialog(theme, run, "/a/mine.scenario", shelves, nullptr);
     ASSERT_EQ(dialog.list().count(), 3) << "the other branch, the same, the other scenario";
-    EXPECT_TRUE(dialog.choice().branch) << "who has forked wants to see what became of it";
+    EXPECT_TRUE(dialog.selectedTarget().branch) << "who has forked wants to see what became of it";
     auto* compare = dialog.findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok);
     EXPECT_TRUE(compare->isEnabled());
     auto* search = dialog.findChildren<QLineEdit*>().first();
     QTest::keyClick(search, Qt::Key_Down);
-    EXPECT_EQ(dialog.choice().path, QStringLiteral("/a/mine.scenario"));
-    EXPECT_EQ(dialog.choice().title, QStringLiteral("Mine")) << "as the library calls it";
+    EXPECT_EQ(dialog.selectedTarget().path, QStringLiteral("/a/mine.scenario"));
+    EXPECT_EQ(dialog.selectedTarget().title, QStringLiteral("Mine")) << "as the library calls it";
     EXPECT_FALSE(compare->isEnabled()) << "a scenario differs from itself in nothing";
     dialog.findChildren<QLineEdit*>().last()->setText(QStringLiteral(" seed=7 "));
     EXPECT_TRUE(compare->isEnabled());
-    EXPECT_EQ(dialog.choice().settings, QStringLiteral("seed=7"));
-    dialog.narrow(QStringLiteral("branch"));
-    EXPECT_TRUE(dialog.choice().branch);
-    EXPECT_TRUE(dialog.choice().settings.isEmpty()) << "a branch has none";
-    dialog.narrow(QStringLiteral("raft elec"));
-    EXPECT_EQ(dialog.choice().path, QStringLiteral("/a/an_election.scenario"));
-    dialog.narrow(QStringLiteral("nothing of the kind"));
-    EXPECT_FALSE(dialog.choice().branch);
-    EXPECT_TRUE(dialog.choice().path.isEmpty());
+    EXPECT_EQ(dialog.selectedTarget().settings, QStringLiteral("seed=7"));
+    dialog.setFilterText(QStringLiteral("branch"));
+    EXPECT_TRUE(dialog.selectedTarget().branch);
+    EXPECT_TRUE(dialog.selectedTarget().settings.isEmpty()) << "a branch has none";
+    dialog.setFilterText(QStringLiteral("raft elec"));
+    EXPECT_EQ(dialog.selectedTarget().path, QStringLiteral("/a/an_election.scenario"));
+    dialog.setFilterText(QStringLiteral("nothing of the kind"));
+    EXPECT_FALSE(dialog.selectedTarget().branch);
+    EXPECT_TRUE(dialog.selectedTarget().path.isEmpty());
 }
 
 } // namespace

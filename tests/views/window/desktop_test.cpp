@@ -48,15 +48,15 @@ TEST_F(RealWindow, UndoShowsTheShorterRunWithItsOwnState)
 {
     window().open(write("raft.scenario", "cluster raft nodes=5\n"));
     runFor(300ms);
-    const auto before = run().events();
+    const auto before = run().eventCount();
     run().act("request put x 1");
     runFor(30s);
-    ASSERT_GT(run().events(), 10'000U);
+    ASSERT_GT(run().eventCount(), 10'000U);
     ASSERT_TRUE(waitUntil([&] { return run().state() && run().state()->event.value > 10'000; }));
     run().trace()->annotations().put({EventId(9'000), {}, "late"});
     window().actions()["undo"]->trigger();
-    ASSERT_TRUE(waitUntil([&] { return run().events() == before; }));
-    const auto* notice = window().findChild<Notice*>();
+    ASSERT_TRUE(waitUntil([&] { return run().eventCount() == before; }));
+    const auto* notice = window().findChild<NoticeBar*>();
     ASSERT_TRUE(waitUntil([&] { return notice->isVisible(); }));
     const auto reported = notice->findChild<QLabel*>()->text();
     EXPECT_TRUE(reported.contains("and 1 of your notes")) << reported.toStdString();
@@ -64,7 +64,7 @@ TEST_F(RealWindow, UndoShowsTheShorterRunWithItsOwnState)
     ASSERT_TRUE(waitUntil([&] { return run().state() != nullptr; }));
     EXPECT_EQ(run().state()->event.value, before);
     window().actions()["redo"]->trigger();
-    ASSERT_TRUE(waitUntil([&] { return run().events() > before; }));
+    ASSERT_TRUE(waitUntil([&] { return run().eventCount() > before; }));
     EXPECT_FALSE(notice->isVisible());
 }
 
@@ -106,7 +106,7 @@ TEST_F(RealWindow, SaveAsksOnceKeepsAllBranchesAndOpensWhereItWasLeft)
     EXPECT_EQ(window().windowTitle(), "kept.scenario — Lightcone");
 
     runFor(1s);
-    const auto events = run().events();
+    const auto events = run().eventCount();
     run().cursor().setEvent(EventId(150), (*run().trace())[EventId(150)].at);
     const auto asks = onDialog<QDialog>([](QDialog& dialog) {
         ADD_FAILURE() << "asks: " << dialog.windowTitle().toStdString();
@@ -115,7 +115,7 @@ TEST_F(RealWindow, SaveAsksOnceKeepsAllBranchesAndOpensWhereItWasLeft)
     window().actions()["saveScenario"]->trigger();
     window().open(own);
     window().open(path);
-    EXPECT_EQ(run().events(), events);
+    EXPECT_EQ(run().eventCount(), events);
     EXPECT_EQ(run().cursor().event(), EventId(150));
     ASSERT_EQ(run().snapshot().branches.size(), 2U);
     const auto side = run().snapshot().branches[1];
@@ -184,7 +184,7 @@ TEST_F(RealWindow, PeoplesTextIsNeverTakenForHtml)
     }
     EXPECT_GE(seen, 3);
     seen = 0;
-    for (auto* part : window().findChild<pages::lesson::Heading*>()->findChildren<QWidget*>()) {
+    for (auto* part : window().findChild<pages::lesson::LessonHeading*>()->findChildren<QWidget*>()) {
         for (QPoint at(0, part->height() / 2); at.x() < part->width(); at.rx() += 3) {
             QHelpEvent help(QEvent::ToolTip, at, part->mapToGlobal(at));
             QApplication::sendEvent(part, &help);
@@ -218,7 +218,7 @@ TEST_F(RealWindow, ChecksShowRemarksAndWhyALineFailed)
                         "cluster raft nodes=3\nrule drop Vote from n2 to n2\nrun 1s\n"
                         "expect n1.term == 77\n"));
     runFor(2s);
-    const auto& model = window().findChild<panels::inspector::Checks*>()->model();
+    const auto& model = window().findChild<panels::inspector::ChecksView*>()->model();
     QString all;
     for (int row = 0; row < model.rowCount(); ++row) {
         all += model.index(row, 0).data(panels::inspector::CheckModel::TextRole).toString() + u'\n';
@@ -233,9 +233,9 @@ TEST_F(RealWindow, TheTimelineGoesBackToTheLastEventOfAQuietRun)
     auto& canvas = *window().findChild<panels::timeline::Canvas*>();
     canvas.chooseSteps(false);
     runFor(5s);
-    const auto at = (*run().trace())[EventId(run().events())].at;
+    const auto at = (*run().trace())[EventId(run().eventCount())].at;
     ASSERT_GT(canvas.scale().first, at);
-    run().cursor().setEvent(EventId(run().events()), at);
+    run().cursor().setEvent(EventId(run().eventCount()), at);
     EXPECT_LE(canvas.scale().first, at);
 }
 

@@ -31,10 +31,10 @@ protected:
     void perform(const std::string& scenario) const
     {
         window().resize(1280, 800);
-        ASSERT_TRUE(window().startPage().run(QString::fromStdString(scenario)));
+        ASSERT_TRUE(window().startPage().startScenario(QString::fromStdString(scenario)));
         run().session().pause();
         runFor(std::chrono::seconds(6));
-        ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
+        ASSERT_TRUE(waitUntil([&] { return window().isUpToDate(); }));
     }
 
     [[nodiscard]] panels::episodes::EpisodeList& list() const
@@ -44,8 +44,8 @@ protected:
 
     [[nodiscard]] testing::AssertionResult nowHas(const char* part) const
     {
-        const bool found = waitUntil([&] { return list().present().contains(part); });
-        return testing::AssertionResult(found) << list().present().toStdString();
+        const bool found = waitUntil([&] { return list().currentStatusText().contains(part); });
+        return testing::AssertionResult(found) << list().currentStatusText().toStdString();
     }
 
     [[nodiscard]] QToolButton* buttonOfTheNode(const char* text) const
@@ -53,7 +53,7 @@ protected:
         QToolButton* found = nullptr;
         waitUntil([&] {
             for (auto* each :
-                 window().findChild<panels::topology::NodeBar*>()->findChildren<QToolButton*>()) {
+                 window().findChild<panels::topology::NodeActionBar*>()->findChildren<QToolButton*>()) {
                 found = each->isVisible() && each->text() == text ? each : found;
             }
             return found != nullptr;
@@ -86,7 +86,7 @@ TEST_F(WhatHappened, MeasuresWhatEachOfTwoFaultsCost)
                 "load loop=open rate=40/s arrivals=even keys=64\n"
                 + faults + "run 10s\n");
         int count = 0;
-        trace::forEach(*run().trace(), EventId(1), EventId(run().events()),
+        trace::forEach(*run().trace(), EventId(1), EventId(run().eventCount()),
                        [&](EventId, const trace::Event& event) {
                            count += event.kind == trace::Kind::Reply
                                    && event.detail != static_cast<int>(node::Answer::Done)
@@ -154,12 +154,12 @@ TEST_F(WhatHappened, TheBarOfANodeCoversNoNodeAndNoneOfItsLinks)
         for (const auto& member : run().trace()->about().members) {
             run().cursor().setNode(member.id);
             ASSERT_NE(buttonOfTheNode("•••"), nullptr);
-            EXPECT_EQ(nodes.findChild<panels::topology::NodeBar*>()
+            EXPECT_EQ(nodes.findChild<panels::topology::NodeActionBar*>()
                           ->findChild<QLabel*>()
                           ->text()
                           .toStdString(),
                       member.name);
-            const QRectF pixels = nodes.findChild<panels::topology::NodeBar*>()->geometry();
+            const QRectF pixels = nodes.findChild<panels::topology::NodeActionBar*>()->geometry();
             const render::Rect bar{pixels.x(), pixels.y(), pixels.width(), pixels.height()};
             EXPECT_LT(bar.height, 30) << "one row";
             EXPECT_EQ(bar.y + bar.height, nodes.height()) << "in one place";
@@ -198,7 +198,7 @@ TEST_F(WhatHappened, HealEndsCutsAndThenSlowLinks)
     perform("cluster raft\nregions threeZones\nlink n1 n2 latency=50ms\ncut n3 n4\nrun 1m\n");
     for (const auto left : {4U, 2U, 0U}) {
         ASSERT_TRUE(waitUntil(
-            [&] { return run().state() && run().state()->event.value == run().events(); }));
+            [&] { return run().state() && run().state()->event.value == run().eventCount(); }));
         ASSERT_EQ(run().state()->links.size(), left);
         window().actions()["heal"]->trigger();
         runFor(std::chrono::milliseconds(100));
@@ -241,7 +241,7 @@ TEST_F(WhatHappened, TheMenuOfANodeSavesAndRestoresItsDisk)
         (*action)->trigger();
         menu->close();
         runFor(std::chrono::seconds(1));
-        ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
+        ASSERT_TRUE(waitUntil([&] { return window().isUpToDate(); }));
     };
     choose("Save a copy");
     choose("Restore the saved copy");
@@ -258,7 +258,7 @@ TEST_F(WhatHappened, TrafficComesBackAsItBegan)
     for (const bool isOn : {false, true}) {
         traffic->trigger();
         runFor(std::chrono::milliseconds(100));
-        ASSERT_TRUE(waitUntil([&] { return window().settled() && traffic->isChecked() == isOn; }));
+        ASSERT_TRUE(waitUntil([&] { return window().isUpToDate() && traffic->isChecked() == isOn; }));
     }
     EXPECT_THAT(run().session().toScenarioText().value(),
                 testing::ContainsRegex("load stop.*rate=7/s keys=64"));
@@ -277,7 +277,7 @@ TEST_F(WhatHappened, TabReachesAllOfTheColumnAndShowsWhereItIs)
     run().cursor().setNode(NodeId(2));
     for (int tab = 0; tab < tabs->count(); ++tab) {
         tabs->setCurrentIndex(tab);
-        ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
+        ASSERT_TRUE(waitUntil([&] { return window().isUpToDate(); }));
         QCoreApplication::processEvents();
         for (auto* each : column->findChildren<QWidget*>()) {
             if (each->visibleRegion().isEmpty() || !each->isEnabled()
@@ -315,7 +315,7 @@ TEST_F(WhatHappened, ASecondClickGoesToTheMessagesOfTheElection)
     EXPECT_GT(at, Instant(std::chrono::seconds(2)));
     EXPECT_LT(at, Instant(std::chrono::seconds(3)));
     ASSERT_TRUE(run().selection().episode());
-    ASSERT_TRUE(waitUntil([&] { return timeline.canvas().settled(); }));
+    ASSERT_TRUE(waitUntil([&] { return timeline.canvas().isUpToDate(); }));
     const auto& scale = timeline.canvas().scale();
     EXPECT_TRUE(scale.first <= at && at <= scale.last()
                 && scale.last() - scale.first < std::chrono::seconds(1))
@@ -334,9 +334,9 @@ TEST_F(WhatHappened, AFaultOffersItsWhatIf)
 
     // Its charts use the window's one dialog.
     auto& page = *window().findChild<pages::compare::ComparePage*>();
-    page.setView(pages::compare::CompareView::Charts);
-    ASSERT_TRUE(waitUntil([&] { return page.findChild<panels::charts::Panel*>() != nullptr; }));
-    emit page.findChild<panels::charts::Panel*>()->exportRequested();
+    page.setView(pages::compare::CompareMode::Charts);
+    ASSERT_TRUE(waitUntil([&] { return page.findChild<panels::charts::ChartFrame*>() != nullptr; }));
+    emit page.findChild<panels::charts::ChartFrame*>()->exportRequested();
     EXPECT_NE(window().findChild<dialogs::exports::ExportDialog*>(), nullptr);
 }
 
@@ -356,7 +356,7 @@ TEST_F(WhatHappened, FollowsTheButtonsOfANodeAndAnUndo)
     EXPECT_TRUE(nowHas("n2 leads."));
     EXPECT_TRUE(nowHas("n1 is down."));
     window().actions()["undo"]->trigger();
-    EXPECT_TRUE(waitUntil([&] { return !list().present().contains("down"); }));
+    EXPECT_TRUE(waitUntil([&] { return !list().currentStatusText().contains("down"); }));
 }
 
 TEST_F(WhatHappened, TrafficIsOneSwitch)

@@ -37,7 +37,7 @@ protected:
         if (!page()->results()->outcome.hasVerdict) {
             press("more");
         }
-        ASSERT_TRUE(waitUntil([&] { return page()->settled(); }));
+        ASSERT_TRUE(waitUntil([&] { return page()->isUpToDate(); }));
     }
 
     EventId crashTheLeader() const
@@ -45,9 +45,9 @@ protected:
         window().open(
             write("a.scenario", "cluster raft seed=1 clients=9\nload loop=open rate=10/s\n"));
         runFor(2s);
-        const EventId act(run().events() + 1);
+        const EventId act(run().eventCount() + 1);
         for (const auto* line : {"crash n3", "restart n3"}) {
-            run().act(line, EventId(run().events()));
+            run().act(line, EventId(run().eventCount()));
             runFor(1s);
         }
         return act;
@@ -66,7 +66,7 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
     EXPECT_THAT(text("run"), HasSubstr("The worst run"));
     EXPECT_THAT(text("story"), HasSubstr("Outage of "));
     auto* chart = page()->findChild<pages::experiment::ResultsChart*>();
-    const auto dot = chart->shown().dots.front();
+    const auto dot = chart->chartData().dots.front();
     const auto sample = page()->results()->samples[dot.run];
     QMouseEvent click(QEvent::MouseButtonPress, chart->positionOf(dot), QPointF(), Qt::LeftButton,
                       Qt::LeftButton, {});
@@ -75,7 +75,7 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
     press("open");
     ASSERT_TRUE(
         waitUntil([&] { return page() == nullptr && run().snapshot().branches.size() == 2; }));
-    EXPECT_EQ(run().events(), sample.events);
+    EXPECT_EQ(run().eventCount(), sample.events);
     EXPECT_EQ(analysis::metrics::totalsBetween(run().trace(), {}, {}, run().now())
                   .outageTime.count(),
               std::llround(sample.value));
@@ -85,7 +85,7 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
     EXPECT_EQ(text("result"), result) << "it stays stopped";
     press("adopt");
     ASSERT_TRUE(
-        waitUntil([&] { return run().snapshot().branches.size() == 3 && run().events() > 0; }));
+        waitUntil([&] { return run().snapshot().branches.size() == 3 && run().eventCount() > 0; }));
     EXPECT_THAT(run().trace()->about().scenario,
                 testing::AllOf(HasSubstr("electionTimeoutLow"), testing::Not(HasSubstr("crash"))));
 }
@@ -115,7 +115,7 @@ TEST_F(Experiments, AreChangedSavedAndOpened)
     auto* values = page()->findChild<QLineEdit*>("values");
     QTest::keyClicks(values, ",");
     QTest::keyClick(values, Qt::Key_Return);
-    ASSERT_TRUE(waitUntil([&] { return page()->settled(); }));
+    ASSERT_TRUE(waitUntil([&] { return page()->isUpToDate(); }));
     EXPECT_THAT(text("alarm"), HasSubstr("expected comma-separated values"));
 
     window().open(folder.filePath("b.scenario"));
@@ -124,15 +124,15 @@ TEST_F(Experiments, AreChangedSavedAndOpened)
     EXPECT_THAT(text("lines"), HasSubstr("flights"));
     const auto study = page()->results();
     press("open");
-    ASSERT_TRUE(waitUntil([&] { return page() == nullptr && run().events() > 0; }));
-    EXPECT_EQ(run().events(), study->samples[study->outcome.worst.value()].events);
+    ASSERT_TRUE(waitUntil([&] { return page() == nullptr && run().eventCount() > 0; }));
+    EXPECT_EQ(run().eventCount(), study->samples[study->outcome.worst.value()].events);
 }
 
 TEST_F(Experiments, AWhatIfNotGoesOnWithManySeeds)
 {
     window()
         .findChild<CompareCommands*>()
-        ->whatIfNot(crashTheLeader())
+        ->compareWithoutAct(crashTheLeader())
         ->findChild<QPushButton*>("seeds")
         ->click();
     stopAfter(20);
@@ -147,12 +147,12 @@ TEST_F(Experiments, AWhatIfNotGoesOnWithManySeeds)
 TEST_F(Experiments, TheStoryOfARunBeginsAtItsFork)
 {
     crashTheLeader();
-    const EventId act(run().events() + 1);
-    run().act("pause leader", EventId(run().events()));
+    const EventId act(run().eventCount() + 1);
+    run().act("pause leader", EventId(run().eventCount()));
     runFor(1s);
     window()
         .findChild<CompareCommands*>()
-        ->whatIfNot(act)
+        ->compareWithoutAct(act)
         ->findChild<QPushButton*>("seeds")
         ->click();
     stopAfter(20);
@@ -163,7 +163,7 @@ TEST_F(Experiments, StandOnTheStartPage)
 {
     Services services;
     services.resources = LIGHTCONE_SOURCE_DIR "/resources";
-    const auto path = ExperimentCommands::shipped(services);
+    const auto path = ExperimentCommands::shippedExperiments(services);
     ASSERT_GE(path.lessons.size(), 10U);
     window().startPage().open(path.lessons.back().file);
     stopAfter(2);

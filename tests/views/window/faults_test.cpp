@@ -20,7 +20,7 @@ TEST_F(Opened, CommandsSayWhatTheyDoNow)
 {
     testing_support::perform(run, "cluster raft nodes=3 seed=1\nrun 150ms");
     MainWindow window({theme, cursor, run, transport, settings, services});
-    transport.toEnd();
+    transport.goToEnd();
     cursor.setNode(NodeId(2));
     const auto becomes = [&](const char* id, const char* text) {
         auto* action = window.actions()[QString::fromLatin1(id)];
@@ -47,7 +47,7 @@ TEST_F(Opened, CommandsSayWhatTheyDoNow)
 TEST_F(Opened, PaletteAndMenusOfferWhatANodeCanDo)
 {
     MainWindow window({theme, cursor, run, transport, settings, services});
-    transport.toEnd();
+    transport.goToEnd();
     settle(); // n3 has crashed
     const auto texts = [&] {
         QStringList all;
@@ -74,7 +74,7 @@ TEST_F(Opened, PaletteAndMenusOfferWhatANodeCanDo)
 TEST_F(Opened, PaletteDoesNotDoTheOpposite)
 {
     MainWindow window({theme, cursor, run, transport, settings, services});
-    transport.toEnd();
+    transport.goToEnd();
     cursor.setNode(NodeId(3));
     settle();
     std::function<void()> restart;

@@ -102,7 +102,7 @@ TEST_F(FreePlay, ALaptopShowsStageTimelineAndEventsTogether)
     EXPECT_EQ(window().size(), QSize(1280, 800));
     EXPECT_GE(stage->width(), 900);
     EXPECT_GE(stage->height(), 330);
-    EXPECT_FALSE(window().findChild<panels::library::Library*>()->isVisible());
+    EXPECT_FALSE(window().findChild<panels::library::LibraryView*>()->isVisible());
     for (const QWidget* each :
          std::initializer_list<QWidget*>{window().findChild<panels::timeline::Canvas*>(),
                                          window().findChild<panels::events::EventList*>()}) {
@@ -112,7 +112,7 @@ TEST_F(FreePlay, ALaptopShowsStageTimelineAndEventsTogether)
         EXPECT_GE(place.height(), 190);
     }
     window().actions()["library"]->trigger();
-    EXPECT_TRUE(window().findChild<panels::library::Library*>()->isVisible());
+    EXPECT_TRUE(window().findChild<panels::library::LibraryView*>()->isVisible());
 }
 
 TEST_F(FreePlay, AWindowAtRestDrawsNothingAndHardlyWakes)
@@ -131,7 +131,7 @@ TEST_F(FreePlay, OneClickSaysWhyANodeDidNotWin)
 {
     loseAnElection();
     run().cursor().setNode(NodeId(2));
-    window().reveal(PanelId::Details);
+    window().revealPanel(PanelId::Details);
     ASSERT_TRUE(waitUntil([&] { return labelText("reasons").contains("n2 → n3"); }));
     const auto text = labelText("reasons");
     EXPECT_TRUE(text.contains("refused: its log")) << text.toStdString();
@@ -140,7 +140,7 @@ TEST_F(FreePlay, OneClickSaysWhyANodeDidNotWin)
     const auto step = run().cursor().event();
     ASSERT_TRUE(run().trace()->reasons().find(step));
 
-    const auto& model = window().findChild<panels::events::Events*>()->model();
+    const auto& model = window().findChild<panels::events::EventsView*>()->model();
     const auto cell = model.index(model.rowOf(step), panels::events::EventModel::Content);
     EXPECT_TRUE(cell.data().toString().contains("refused: its log"));
     EXPECT_TRUE(cell.data().toString().contains("RequestVote")) << "queries name its type";
@@ -155,15 +155,15 @@ TEST_F(FreePlay, AHealthyLeadersDetailsHaveNoRedLine)
             "cluster raft nodes=5\nrequest put x 1 to n1\nrun 10ms\nfire n1 election\n"
             "until all(leader == n1)\nrun 300ms");
     run().cursor().setNode(NodeId(1));
-    window().reveal(PanelId::Details);
+    window().revealPanel(PanelId::Details);
     ASSERT_TRUE(waitUntil([&] { return !labelText("reasons").isEmpty(); }));
     const auto* details = window().findChild<panels::inspector::Inspector*>();
     QCoreApplication::processEvents();
     EXPECT_GT(details->findChild<QLabel*>("reasons")->y(), details->findChild<QTreeView*>()->y());
     common::theme::Theme theme;
-    theme.setMode(common::theme::Mode::Light);
+    theme.setMode(common::theme::ThemeMode::Light);
     window().actions()["lookLight"]->trigger();
-    const auto red = theme.colour(render::ColorRole::Bad).name();
+    const auto red = theme.colorOf(render::ColorRole::Bad).name();
     for (const auto* label : details->findChildren<QLabel*>()) {
         EXPECT_FALSE(label->isVisible() && label->text().contains(red))
             << label->text().toStdString();
@@ -182,10 +182,10 @@ TEST_F(FreePlay, AScreenReaderHearsTheSelectedEvent)
 
 TEST_F(FreePlay, TheAnswerAppearsBesideTheRequest)
 {
-    ASSERT_TRUE(window().startPage().run("cluster raft nodes=3 clients=3\n"));
+    ASSERT_TRUE(window().startPage().startScenario("cluster raft nodes=3 clients=3\n"));
     runFor(1s);
     run().act("load clients=2 rate=100/s"); // its answers are not meant
-    auto* field = window().findChild<Controls*>()->findChild<QLineEdit*>();
+    auto* field = window().findChild<RunControls*>()->findChild<QLineEdit*>();
     window().actions()["request"]->trigger();
     for (const auto* request : {"put y 42", "get y"}) {
         field->setText(request);

@@ -88,7 +88,7 @@ TEST_F(Opened, TabVisitsAllVisibleWidgets)
     };
     cursor.setNode(NodeId(2)); // its state stays in the inspector
     settle();
-    window.reveal(PanelId::Details);
+    window.revealPanel(PanelId::Details);
     window.actions()["beside"]->trigger();
     window.actions()["request"]->trigger();
     window.actions()["filter"]->trigger();
@@ -116,7 +116,7 @@ TEST_F(Opened, SpacePlaysWhereverTheFocusIs)
     MainWindow window({theme, cursor, run, transport, settings, services});
     window.show();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window));
-    transport.toEnd();
+    transport.goToEnd();
     settle();
     const auto plays = [&](QWidget* focus, Qt::FocusReason reason) {
         session->pause();
@@ -129,7 +129,7 @@ TEST_F(Opened, SpacePlaysWhereverTheFocusIs)
         return last() == "play";
     };
     window.actions()["beside"]->trigger();
-    window.reveal(PanelId::Checks);
+    window.revealPanel(PanelId::Checks);
     QList<QWidget*> everywhere;
     for (auto* widget : window.findChildren<QWidget*>()) {
         const bool types = qobject_cast<QLineEdit*>(widget) != nullptr;
@@ -148,7 +148,7 @@ TEST_F(Opened, SpacePlaysWhereverTheFocusIs)
     EXPECT_TRUE(plays(send, Qt::MouseFocusReason)) << "the user clicked it and goes on";
     EXPECT_FALSE(plays(send, Qt::TabFocusReason));
     EXPECT_EQ(last(), "act request put x 1 @18");
-    auto* request = window.findChild<Controls*>()->findChild<QLineEdit*>();
+    auto* request = window.findChild<RunControls*>()->findChild<QLineEdit*>();
     EXPECT_FALSE(plays(request, Qt::MouseFocusReason));
     EXPECT_EQ(request->text(), " ");
 }

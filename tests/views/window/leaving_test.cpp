@@ -16,10 +16,10 @@ protected:
             session = made.get();
             return Result<std::unique_ptr<session::Session>>(std::move(made));
         };
-        services.shelves = [this](const QString&) {
-            panels::library::ProtocolGroup raft{"Consensus", "Raft", {}, {}};
+        services.lessonGroups = [this](const QString&) {
+            panels::library::LessonGroup raft{"Consensus", "Raft", {}, {}};
             raft.items.push_back({"The leader crashes", {}, lesson});
-            return std::vector<panels::library::ProtocolGroup>{raft};
+            return std::vector<panels::library::LessonGroup>{raft};
         };
         for (const auto& path : {lesson, own}) {
             QFile(path).open(QIODevice::WriteOnly);
@@ -57,7 +57,7 @@ TEST_F(Leaving, WhatAUserWantsToKeepIsAskedFor)
 {
     window->open(lesson);
     crashANode();
-    files->keep(); // a branch with a name, or a run that was saved before
+    files->markWorthKeeping(); // a branch with a name, or a run that was saved before
     EXPECT_TRUE(files->hasUnsavedWork());
     session->undoable = false;
     EXPECT_FALSE(files->hasUnsavedWork()) << "nothing was done on this branch";

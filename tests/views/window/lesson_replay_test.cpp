@@ -13,7 +13,7 @@ using testing_support::waitUntil;
 class LessonReplay : public RealWindow
 {
 protected:
-    [[nodiscard]] pages::lesson::Player& player() const
+    [[nodiscard]] pages::lesson::LessonPlayer& player() const
     {
         return window().findChild<LessonStage*>()->player();
     }
@@ -29,7 +29,7 @@ protected:
                 return true;
             }
             player().isAwaitingAnswer() ? player().answer(player().currentLine()->choices.front())
-                               : player().goOn();
+                               : player().goForward();
             return false;
         }));
         player().setRepeats(true);

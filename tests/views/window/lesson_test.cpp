@@ -13,7 +13,7 @@
 namespace lightcone::window {
 namespace {
 
-using pages::lesson::Player;
+using pages::lesson::LessonPlayer;
 using testing_support::waitUntil;
 
 const QString scenarios = QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios/");
@@ -27,8 +27,8 @@ protected:
         services.open = [](const std::string& path, const Progress&) {
             return session::openFile(path);
         };
-        services.shelves = [](const QString&) {
-            panels::library::ProtocolGroup raft{"Consensus", "Raft", {}, {}};
+        services.lessonGroups = [](const QString&) {
+            panels::library::LessonGroup raft{"Consensus", "Raft", {}, {}};
             for (const auto* name : {"an_election", "the_leader_crashes", "a_split_vote"}) {
                 const auto path = scenarios + "raft/" + name + ".scenario";
                 raft.items.push_back({QString::fromLatin1(name), {}, path});
@@ -46,10 +46,10 @@ protected:
     void open(const char* lesson)
     {
         window->open(scenarios + lesson + ".scenario");
-        ASSERT_TRUE(waitUntil([&] { return player().phase() == Player::Phase::Reading; }));
+        ASSERT_TRUE(waitUntil([&] { return player().phase() == LessonPlayer::Phase::Reading; }));
     }
 
-    [[nodiscard]] Player& player() const { return window->findChild<LessonStage*>()->player(); }
+    [[nodiscard]] LessonPlayer& player() const { return window->findChild<LessonStage*>()->player(); }
 
     [[nodiscard]] bool shows(PanelId id) const
     {
@@ -77,12 +77,12 @@ TEST_F(LessonWindow, TakesThePlaceOfTheColumn)
 {
     window->actions()["beside"]->trigger();
     open("raft/figure_8");
-    const auto* column = window->findChild<pages::lesson::Panel*>();
+    const auto* column = window->findChild<pages::lesson::LessonColumn*>();
     EXPECT_TRUE(column->isVisible() && shows(PanelId::Cluster) && shows(PanelId::Timeline));
-    EXPECT_FALSE(shows(PanelId::Happened) || shows(PanelId::Events));
+    EXPECT_FALSE(shows(PanelId::Episodes) || shows(PanelId::Events));
     window->actions()["lesson"]->trigger();
     EXPECT_FALSE(player().isNarrating() || column->isVisible());
-    EXPECT_TRUE(shows(PanelId::Happened) && shows(PanelId::Events));
+    EXPECT_TRUE(shows(PanelId::Episodes) && shows(PanelId::Events));
     window->actions()["lesson"]->trigger();
     EXPECT_TRUE(player().isNarrating());
 
@@ -118,19 +118,19 @@ TEST_F(LessonWindow, TellsALessonToItsEndWithoutChangingTheRun)
     std::size_t texts = 0;
     const auto ended = waitUntil([&] {
         auto& lesson = player();
-        if (lesson.phase() == Player::Phase::Asking) {
+        if (lesson.phase() == LessonPlayer::Phase::Asking) {
             lesson.answer(lesson.currentLine()->choices.front());
-        } else if (lesson.phase() == Player::Phase::Reading) {
+        } else if (lesson.phase() == LessonPlayer::Phase::Reading) {
             texts = std::max(texts, lesson.stopIndex() + 1);
-            lesson.goOn();
+            lesson.goForward();
         }
-        return lesson.phase() == Player::Phase::Over;
+        return lesson.phase() == LessonPlayer::Phase::Over;
     });
     ASSERT_TRUE(ended);
     EXPECT_GT(texts, 8U);
     EXPECT_FALSE(player().outline().hasMore());
     const auto reported = run.trace();
-    const auto events = run.events();
+    const auto events = run.eventCount();
     common::run::RunView again;
     auto opened = session::openFile((scenarios + "raft/the_leader_crashes.scenario").toStdString());
     ASSERT_TRUE(opened);
@@ -140,7 +140,7 @@ TEST_F(LessonWindow, TellsALessonToItsEndWithoutChangingTheRun)
         if (again.snapshot().question) {
             again.session().answer(again.snapshot().question->choices.front());
         }
-        return again.events() >= events;
+        return again.eventCount() >= events;
     }));
     for (std::uint64_t id = 1; id <= events; ++id) {
         ASSERT_EQ((*reported)[EventId(id)].at, (*again.trace())[EventId(id)].at) << id;
@@ -150,7 +150,7 @@ TEST_F(LessonWindow, TellsALessonToItsEndWithoutChangingTheRun)
 
 TEST_F(Opened, EveryLessonOpensOnItsFirstText)
 {
-    Player player(theme, cursor, run);
+    LessonPlayer player(theme, cursor, run);
     int lessons = 0;
     for (QDirIterator each(scenarios, {"*.scenario"}, QDir::Files, QDirIterator::Subdirectories);
          each.hasNext();) {
@@ -162,14 +162,14 @@ TEST_F(Opened, EveryLessonOpensOnItsFirstText)
             continue;
         }
         ++lessons;
-        player.tell();
-        ASSERT_TRUE(waitUntil([&] { return player.phase() != Player::Phase::Moving; })) << path;
+        player.startOrResume();
+        ASSERT_TRUE(waitUntil([&] { return player.phase() != LessonPlayer::Phase::Moving; })) << path;
         // Until the engine has answered, and the player has asked for nothing more.
-        for (auto events = run.events() + 1; std::exchange(events, run.events()) != run.events();) {
+        for (auto events = run.eventCount() + 1; std::exchange(events, run.eventCount()) != run.eventCount();) {
             const auto name = std::to_string(events);
             run.session().rename(run.snapshot().current, name);
             ASSERT_TRUE(waitUntil([&] {
-                run.soon();
+                run.pollSoon();
                 return run.snapshot().branch().name == name && !run.snapshot().running;
             }));
         }
@@ -182,7 +182,7 @@ TEST_F(Opened, EveryLessonOpensOnItsFirstText)
 TEST(LessonShelf, KnowsThePlaceOfALessonAndTheNextOne)
 {
     const auto path = [](const char* name) { return scenarios + "raft/" + name + ".scenario"; };
-    const std::vector<panels::library::ProtocolGroup> shelves{
+    const std::vector<panels::library::LessonGroup> shelves{
         {"Consensus",
          "Raft",
          {},
@@ -199,7 +199,7 @@ TEST(LessonShelf, KnowsThePlaceOfALessonAndTheNextOne)
     EXPECT_EQ(card.number, 2);
     EXPECT_EQ(card.count, 3);
     EXPECT_EQ(card.nextTitle, "A split vote");
-    EXPECT_EQ(card.learned, QStringList{"A majority elects."});
+    EXPECT_EQ(card.takeaways, QStringList{"A majority elects."});
     const auto own =
         lessonCard(shelves, "/somewhere/mine.scenario", "cluster raft\n", {}, followed);
     EXPECT_EQ(own.title, "mine");

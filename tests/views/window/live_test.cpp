@@ -73,9 +73,9 @@ TEST_F(RealNodes, TheirHealthIsShownAndTheirRunIsWorthSaving)
     EXPECT_TRUE(healthSays("problems", "n1 is not reached"));
     const QLocale before;
     QLocale::setDefault(QLocale(QStringLiteral("zh_CN")));
-    common::run::Glossary::setFolder(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
+    common::run::ProtocolTranslations::setFolder(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
     EXPECT_TRUE(healthSays("problems", "无法连上 n1"));
-    common::run::Glossary::setFolder({});
+    common::run::ProtocolTranslations::setFolder({});
     QLocale::setDefault(before);
 }
 
@@ -120,7 +120,7 @@ TEST_F(RealNodes, AClusterFileConnectsAndLeavingOffersToHeal)
                               + "'\n"));
     window.open(file);
     ASSERT_TRUE(testing_support::waitUntil([&] {
-        return !window.findChild<InjectedFaults*>()->isHidden()
+        return !window.findChild<InjectedFaultsButton*>()->isHidden()
             && run.snapshot().nodes[0].whyNoFaults.empty();
     }));
     QStringList asked;
@@ -147,7 +147,7 @@ TEST_F(RealNodes, TheWindowSaysWhenItOnlyPollsOrIsBehind)
     }));
     auto late = run.snapshot();
     late.following = {.lag = std::chrono::seconds(23)};
-    EXPECT_TRUE(common::run::EventFormatter::status(late).startsWith("23 s behind"));
+    EXPECT_TRUE(common::run::EventFormatter::statusText(late).startsWith("23 s behind"));
 }
 
 TEST_F(RealNodes, TheFooterPromisesFaultsOnlyWhileANodeTakesThem)
@@ -176,7 +176,7 @@ TEST_F(RealNodes, TrafficIsOneSwitch)
     ASSERT_TRUE(testing_support::waitUntil(
         [&] { return run.linearizability() && run.linearizability()->operations > 10; }));
     EXPECT_TRUE(traffic->isChecked());
-    forEach(*run.trace(), EventId(1), EventId(run.events()),
+    forEach(*run.trace(), EventId(1), EventId(run.eventCount()),
             [](EventId, const trace::Event& event) {
                 if (event.kind == trace::Kind::Request) {
                     EXPECT_THAT(event.payload->describe().find("key")->asText(),
@@ -196,7 +196,7 @@ TEST_F(RealNodes, AnEpisodeOutlivesItsEvents)
     connectWindow({.watch = {.maxEvents = 400}});
     ASSERT_TRUE(testing_support::waitUntil([&] {
         return run.episodeLog() && !run.episodeLog()->status.leaders.empty()
-            && !run.whyNot("cut n1 n2", EventId(run.events()));
+            && !run.whyCannotAct("cut n1 n2", EventId(run.eventCount()));
     }));
     run.act("cut n1 n2");
     EXPECT_TRUE(testing_support::waitUntil([&] {
@@ -211,7 +211,7 @@ TEST_F(RealNodes, TheWindowFollowsARunThatIsShortened)
     connectWindow({.watch = {.maxEvents = 120}});
     EXPECT_TRUE(testing_support::waitUntil([&] {
         return dialogs::connect::watchOf(run)->recorderStatus().truncations >= 3 && run.state()
-            && run.state()->event.value == run.events();
+            && run.state()->event.value == run.eventCount();
     }));
     EXPECT_TRUE(cursor.followsEnd());
 }
@@ -219,7 +219,7 @@ TEST_F(RealNodes, TheWindowFollowsARunThatIsShortened)
 TEST_F(RealNodes, TheWindowShowsANewMemberAndKeepsItsPlace)
 {
     connectWindow();
-    ASSERT_TRUE(testing_support::waitUntil([&] { return run.events() > 20; }));
+    ASSERT_TRUE(testing_support::waitUntil([&] { return run.eventCount() > 20; }));
     cursor.setEvent(EventId(10), (*run.trace())[EventId(10)].at);
     const QSignalSpy startsOver(&run, &common::run::RunView::opened);
     const auto reported = std::async(std::launch::async, [control = cluster.members.front().control] {
@@ -228,7 +228,7 @@ TEST_F(RealNodes, TheWindowShowsANewMemberAndKeepsItsPlace)
             .sendToAll({control}, real::cluster::ChangeRoster{1, roster}, std::chrono::seconds(30));
     });
     ASSERT_TRUE(testing_support::waitUntil([&] {
-        return common::run::EventFormatter::status(run.snapshot()).contains("3 of 4 nodes connected");
+        return common::run::EventFormatter::statusText(run.snapshot()).contains("3 of 4 nodes connected");
     }));
     EXPECT_EQ(run.trace()->about().members.size(), 4U);
     EXPECT_EQ(startsOver.size(), 1);
@@ -238,13 +238,13 @@ TEST_F(RealNodes, TheWindowShowsANewMemberAndKeepsItsPlace)
 TEST_F(RealNodes, TheCursorStaysOnItsEventWhenLateInputsRebuildTheRun)
 {
     connectWindow();
-    ASSERT_TRUE(testing_support::waitUntil([&] { return run.events() > 20; }));
+    ASSERT_TRUE(testing_support::waitUntil([&] { return run.eventCount() > 20; }));
     pump.stop();
     const auto textAt = [&](EventId id) { return trace::textOf((*run.trace())[id]); };
     ASSERT_TRUE(
-        QTest::qWaitFor([&] { return textAt(EventId(run.events())).ends_with(']'); }, 60'000));
+        QTest::qWaitFor([&] { return textAt(EventId(run.eventCount())).ends_with(']'); }, 60'000));
     const auto before = run.trace();
-    const EventId alarm(run.events());
+    const EventId alarm(run.eventCount());
     const auto text = textAt(alarm);
     cursor.setEvent(alarm, (*before)[alarm].at);
     pump.start(1);
@@ -266,7 +266,7 @@ TEST_F(RealNodes, ALessonAfterThemHasItsOwnScale)
 TEST_F(RealNodes, TheWindowRestsUntilAKeyIsPressed)
 {
     connectWindow();
-    LongWatch watch(run, cursor, nullptr, std::chrono::milliseconds(1));
+    LiveRunMonitor watch(run, cursor, nullptr, std::chrono::milliseconds(1));
     EXPECT_TRUE(
         testing_support::waitUntil([&] { return watch.attention() == session::UserActivity::Away; }));
     QKeyEvent key(QEvent::KeyPress, Qt::Key_Shift, {});
@@ -276,7 +276,7 @@ TEST_F(RealNodes, TheWindowRestsUntilAKeyIsPressed)
 
 TEST_F(RealNodes, ATriggerKeepsAFileAndACrashIsOfferedAgain)
 {
-    services.flights = folder.filePath("flights");
+    services.recorderFolder = folder.filePath("flights");
     services.open = [](const std::string& path, const Progress&) {
         return session::openFile(path);
     };
@@ -301,9 +301,9 @@ TEST_F(RealNodes, ATriggerKeepsAFileAndACrashIsOfferedAgain)
     run.open(nullptr);
     QTimer::singleShot(
         0, &window, [&] { window.findChild<QMessageBox*>()->button(QMessageBox::Yes)->click(); });
-    window.findChild<LiveCommands*>()->offerInterrupted();
+    window.findChild<LiveCommands*>()->offerInterruptedRecording();
     EXPECT_TRUE(run.isRecorded());
-    EXPECT_GT(run.events(), 0U);
+    EXPECT_GT(run.eventCount(), 0U);
 }
 
 } // namespace

@@ -85,7 +85,7 @@ protected:
 
     void settle() const
     {
-        ASSERT_TRUE(waitUntil([&] { return run().trace() && window().settled(); }));
+        ASSERT_TRUE(waitUntil([&] { return run().trace() && window().isUpToDate(); }));
     }
 
     void open(const QString& set) const
@@ -96,13 +96,13 @@ protected:
 
     void trigger(const char* action) const { window().actions()[action]->trigger(); }
 
-    [[nodiscard]] panels::logs::Findings& findings() const
+    [[nodiscard]] panels::logs::LogFindingsView& findings() const
     {
-        return *window().findChild<panels::logs::Findings*>();
+        return *window().findChild<panels::logs::LogFindingsView*>();
     }
-    [[nodiscard]] panels::logs::LogLines& lines() const
+    [[nodiscard]] panels::logs::LogLinesView& lines() const
     {
-        return *window().findChild<panels::logs::LogLines*>();
+        return *window().findChild<panels::logs::LogLinesView*>();
     }
     [[nodiscard]] std::string found() const { return findings().toPlainText().toStdString(); }
     [[nodiscard]] std::size_t nodes() const { return run().trace()->about().members.size(); }
@@ -157,8 +157,8 @@ TEST_F(LogsInTheWindow, OpenLogsReadsOnceOrFollows)
     const auto choose = [&](const QStringList& paths, const char* button) {
         answering<dialogs::general::LogsDialog>([&] { trigger("openLogs"); },
                                                 [&](dialogs::general::LogsDialog& dialog) {
-                                                    dialog.add(paths);
-                                                    EXPECT_EQ(dialog.list(), path);
+                                                    dialog.addPaths(paths);
+                                                    EXPECT_EQ(dialog.sourceList(), path);
                                                     dialog.findChild<QPushButton*>(button)->click();
                                                 });
     };
@@ -221,7 +221,7 @@ TEST_F(LogsInTheWindow, CallAFallingTermAcrossARestartSuspect)
     EXPECT_THAT(found(), Not(HasSubstr("violated")));
     EXPECT_THAT(found(), Not(HasSubstr("suspect: ")));
     QStringList outcomes;
-    const auto& checks = window().findChild<panels::inspector::Checks*>()->model();
+    const auto& checks = window().findChild<panels::inspector::ChecksView*>()->model();
     for (int row = 0; row < checks.rowCount(); ++row) {
         outcomes << checks.index(row, panels::inspector::CheckModel::Outcome).data().toString();
     }
@@ -285,8 +285,8 @@ TEST_F(LogsInTheWindow, TopicsAreFilters)
     const auto& canvas = *window().findChild<panels::timeline::Canvas*>();
     const auto matches = [&](std::uint64_t count) {
         return waitUntil([&] {
-            const auto& shown = canvas.prepared();
-            return canvas.settled() && shown->found && shown->found->size() == count;
+            const auto& shown = canvas.renderedTimeline();
+            return canvas.isUpToDate() && shown->found && shown->found->size() == count;
         });
     };
     follow("TIMR");
@@ -414,11 +414,11 @@ TEST_F(LogsInTheWindow, ARememberedLayoutGivesEachPanelOneTab)
     ASSERT_TRUE(window().close());
     desktop.reset();
     Services services;
-    services.shelves = [](const QString&) { return std::vector<panels::library::ProtocolGroup>(); };
+    services.lessonGroups = [](const QString&) { return std::vector<panels::library::LessonGroup>(); };
     CommandLine line;
     line.settings = folder.filePath(QStringLiteral("settings.ini"));
     line.language = QStringLiteral("en");
-    desktop = std::make_unique<Desktop>(std::move(services), line);
+    desktop = std::make_unique<DesktopApp>(std::move(services), line);
     window().show();
     open(path);
     QStringList tabs;
@@ -465,7 +465,7 @@ TEST_F(LogsInTheWindow, SayHowClocksWereCorrected)
                "line ^(?<time>\\S+ \\S+) (?<text>.*)\nmatch sends (?<id>\\d+) to (?<to>\\w+)\n"
                "match got (?<id>\\d+) from (?<from>\\w+)\n")}));
     EXPECT_THAT(found(), HasSubstr("CLOCKS\nb: all timestamps are shifted 1.999 s later"));
-    run().cursor().setEvent(EventId(run().events()), run().now());
+    run().cursor().setEvent(EventId(run().eventCount()), run().now());
     EXPECT_THAT(lines().findChild<QLabel*>("place")->text().toStdString(),
                 HasSubstr("later than its timestamp"));
 }
@@ -505,7 +505,7 @@ TEST_F(LogsInTheWindow, ALaterLessonDoesNotWidenTheWindow)
     QCoreApplication::processEvents();
     open(LIGHTCONE_SOURCE_DIR "/resources/scenarios/saga/asked_twice.scenario");
     ASSERT_TRUE(
-        waitUntil([&] { return window().findChild<pages::lesson::Panel*>()->isVisible(); }));
+        waitUntil([&] { return window().findChild<pages::lesson::LessonColumn*>()->isVisible(); }));
     EXPECT_EQ(window().width(), 1100);
 }
 

@@ -30,7 +30,7 @@ protected:
     [[nodiscard]] EventId tenthReply() const
     {
         int replies = 0;
-        for (EventId id(1); run.has(id); ++id.value) {
+        for (EventId id(1); run.hasEvent(id); ++id.value) {
             if ((*run.trace())[id].kind == trace::Kind::Reply && ++replies == 10) {
                 return id;
             }
@@ -44,7 +44,7 @@ protected:
         transport.setPace(pace);
         window.actions()["newRun"]->trigger();
         auto* dialog = window.findChildren<pages::start::NewRunDialog*>().back();
-        dialog->choose(protocol);
+        dialog->selectProtocol(protocol);
         dialog->seed().setValue(7);
         dialog->findChild<QCheckBox*>()->setChecked(true);
         emit dialog->runRequested(dialog->scenario());
@@ -64,9 +64,9 @@ TEST_F(NewRunWithTraffic, EveryProtocolAnswersAndTheSeedDecidesTheRun)
     ASSERT_GE(services.protocols.size(), 7U);
     for (const auto& protocol : services.protocols) {
         SCOPED_TRACE(protocol.id.toStdString());
-        const auto first = play(protocol.id, common::run::Transport::paceCount - 2);
+        const auto first = play(protocol.id, common::run::PlaybackController::paceCount - 2);
         ASSERT_FALSE(HasFailure());
-        EXPECT_EQ(play(protocol.id, common::run::Transport::paceCount - 3), first);
+        EXPECT_EQ(play(protocol.id, common::run::PlaybackController::paceCount - 3), first);
     }
 }
 
@@ -74,19 +74,19 @@ TEST_F(NewRunWithTraffic, ItPlaysInRealTimeUnlessTheUserChoseASpeed)
 {
     auto& canvas = *window.findChild<panels::timeline::Canvas*>();
     window.startPage().show();
-    play("load_balancer", common::run::Transport::defaultPace);
+    play("load_balancer", common::run::PlaybackController::defaultPace);
     EXPECT_EQ(run.snapshot().pace.factor, 1);
     EXPECT_TRUE(canvas.showsOverview());
     EXPECT_EQ(window.focusWidget(), &canvas) << "Space must not press a button of the start page";
-    ASSERT_TRUE(window.startPage().run("cluster raft\n"));
-    EXPECT_EQ(transport.pace(), common::run::Transport::defaultPace);
-    play("load_balancer", common::run::Transport::realPace + 1);
+    ASSERT_TRUE(window.startPage().startScenario("cluster raft\n"));
+    EXPECT_EQ(transport.pace(), common::run::PlaybackController::defaultPace);
+    play("load_balancer", common::run::PlaybackController::realPace + 1);
     EXPECT_EQ(run.snapshot().pace.factor, 2);
 }
 
 TEST_F(NewRunWithTraffic, OneDragOfTheSliderChangesOnlyTheRate)
 {
-    play("raft", common::run::Transport::defaultPace);
+    play("raft", common::run::PlaybackController::defaultPace);
     auto& slider = *window.findChild<QSlider*>("trafficRate");
     EXPECT_FALSE(slider.parentWidget()->isHidden());
     const auto before = slider.value();
@@ -100,7 +100,7 @@ TEST_F(NewRunWithTraffic, OneDragOfTheSliderChangesOnlyTheRate)
     EXPECT_THAT(text(), testing::HasSubstr("load loop=open rate=100/s arrivals=even keys=8"));
     EXPECT_THAT(text(), testing::Not(testing::HasSubstr("rate=50/s")));
     run.session().undo();
-    run.soon();
+    run.pollSoon();
     EXPECT_TRUE(testing_support::waitUntil([&] { return slider.value() == before; }));
     run.act("load stop");
     EXPECT_TRUE(testing_support::waitUntil([&] { return slider.parentWidget()->isHidden(); }));
@@ -108,8 +108,8 @@ TEST_F(NewRunWithTraffic, OneDragOfTheSliderChangesOnlyTheRate)
 
 TEST_F(NewRunWithTraffic, AScenarioWithOtherLinesStillPausesAtItsEnd)
 {
-    transport.setPace(common::run::Transport::paceCount - 2);
-    ASSERT_TRUE(window.startPage().run("cluster raft nodes=3\nrun 10ms\nload rate=20/s\n"));
+    transport.setPace(common::run::PlaybackController::paceCount - 2);
+    ASSERT_TRUE(window.startPage().startScenario("cluster raft nodes=3\nrun 10ms\nload rate=20/s\n"));
     EXPECT_TRUE(testing_support::waitUntil(
         [&] { return run.snapshot().status.kind == session::Status::Kind::Over; }));
 }

@@ -31,7 +31,7 @@ protected:
     void settle()
     {
         for (int i = 0; i < 6; ++i) {
-            run.soon();
+            run.pollSoon();
             QCoreApplication::processEvents();
         }
     }
@@ -45,10 +45,10 @@ protected:
     common::theme::Theme theme;
     common::run::RunView run;
     common::theme::Cursor& cursor = run.cursor();
-    common::run::Transport transport{cursor, run};
+    common::run::PlaybackController transport{cursor, run};
     Settings settings{folder.filePath(QStringLiteral("settings.ini"))};
     Services services{
-        {}, [](const QString&) { return std::vector<panels::library::ProtocolGroup>(); }, {}, {}};
+        {}, [](const QString&) { return std::vector<panels::library::LessonGroup>(); }, {}, {}};
     FakeSession* session = nullptr;
 };
 

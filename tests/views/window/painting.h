@@ -28,7 +28,7 @@ inline void paintEverything()
         }
         (void)window->grab();
         if (const auto* stage = window->findChild<Stage*>()) {
-            for (int id = 0; id <= static_cast<int>(PanelId::Flights); ++id) {
+            for (int id = 0; id <= static_cast<int>(PanelId::InFlight); ++id) {
                 auto* content = stage->panel(static_cast<PanelId>(id)).content;
                 if (content != nullptr && content->visibleRegion().isEmpty()) {
                     (void)content->grab();
@@ -44,7 +44,7 @@ inline void paintEverything()
 class BetweenNotifications
 {
 public:
-    BetweenNotifications(Desktop& desktop, std::function<void()> call)
+    BetweenNotifications(DesktopApp& desktop, std::function<void()> call)
         : m_call(std::move(call))
     {
         QObject::connect(&m_gap, &QAction::triggered, &m_gap, [this] {

@@ -39,15 +39,15 @@ TEST_F(Panels, TheTableOfOperationsMeasuresFewOfItsRows)
     const auto window = shownWindow();
     testing_support::perform(run,
                              "cluster raft clients=8\nrun 1s\nload loop=open rate=400/s\nrun 3s");
-    auto& operations = *window->findChild<panels::operations::Operations*>();
+    auto& operations = *window->findChild<panels::operations::OperationsView*>();
     operations.findChild<QTableView*>()->setItemDelegate(&counter);
     const auto& model = operations.model();
     // The rows may arrive while the panel is open, or after it was closed.
     for (const bool open : {true, false}) {
-        window->reveal(open ? PanelId::Requests : PanelId::Timeline);
+        window->revealPanel(open ? PanelId::Requests : PanelId::Timeline);
         counter.measured = 0;
         operations.findChild<QComboBox*>()->setCurrentIndex(open ? 1 : 0);
-        ASSERT_TRUE(testing_support::waitUntil([&] { return model.settled(); }));
+        ASSERT_TRUE(testing_support::waitUntil([&] { return model.isUpToDate(); }));
         ASSERT_GT(model.rowCount(), 500);
         EXPECT_GT(counter.measured, 0);
         EXPECT_LT(counter.measured, 200 * model.columnCount());

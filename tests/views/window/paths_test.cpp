@@ -27,7 +27,7 @@ namespace lightcone::window {
 namespace {
 
 using testing_support::waitUntil;
-using WalkPhase = pages::lesson::Player::Phase;
+using WalkPhase = pages::lesson::LessonPlayer::Phase;
 
 /// A path's folder, and a language.
 using Walk = std::tuple<std::string, std::string>;
@@ -53,25 +53,25 @@ public:
 protected:
     PathWalk()
     {
-        common::run::Glossary::setFolder(QString::fromStdString(shipped));
+        common::run::ProtocolTranslations::setFolder(QString::fromStdString(shipped));
         std::ranges::copy_if(session::loadLibrary(shipped), std::back_inserter(entries),
                              [&](const auto& entry) { return entry.folder == protocol; });
         Services services;
         services.open = [](const std::string& path, const Progress& progress) {
             return session::openFile(path, {}, progress);
         };
-        services.shelves = [this](const QString& language) {
+        services.lessonGroups = [this](const QString& language) {
             for (const auto& path : session::learningPaths(shipped)) {
                 if (path.id == protocol && !path.title.empty()) {
-                    return std::vector{shelfOf(path, QString::fromStdString(shipped), language)};
+                    return std::vector{lessonGroupOf(path, QString::fromStdString(shipped), language)};
                 }
             }
             if (node::findProtocol(protocol) == nullptr) {
-                return std::vector{realSystemsShelf(entries, language)};
+                return std::vector{realSystemsGroup(entries, language)};
             }
             const auto title = node::findProtocol(protocol)->card().title;
-            panels::library::ProtocolGroup shelf{
-                {}, common::run::Glossary::text(protocol, title), {}, {}};
+            panels::library::LessonGroup shelf{
+                {}, common::run::ProtocolTranslations::text(protocol, title), {}, {}};
             for (const auto& entry : entries) {
                 shelf.items.push_back(itemOf(entry, language));
             }
@@ -79,9 +79,9 @@ protected:
         };
         CommandLine line;
         line.language = QString::fromStdString(std::get<1>(GetParam()));
-        line.mode = line.language == u"en" ? common::theme::Mode::Light : common::theme::Mode::Dark;
+        line.mode = line.language == u"en" ? common::theme::ThemeMode::Light : common::theme::ThemeMode::Dark;
         line.settings = folder.filePath(QStringLiteral("settings.ini"));
-        desktop = std::make_unique<Desktop>(std::move(services), line);
+        desktop = std::make_unique<DesktopApp>(std::move(services), line);
         window().setWindowState(Qt::WindowNoState);
         window().resize(1280, 800);
         window().show();
@@ -90,15 +90,15 @@ protected:
     ~PathWalk() override
     {
         desktop.reset();
-        common::run::Glossary::setFolder({});
+        common::run::ProtocolTranslations::setFolder({});
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
     }
 
     [[nodiscard]] MainWindow& window() const { return desktop->window(); }
-    [[nodiscard]] const pages::lesson::Player& player() const { return window().lesson(); }
-    [[nodiscard]] pages::lesson::Panel& panel() const
+    [[nodiscard]] const pages::lesson::LessonPlayer& player() const { return window().lesson(); }
+    [[nodiscard]] pages::lesson::LessonColumn& panel() const
     {
-        return *window().findChild<pages::lesson::Panel*>();
+        return *window().findChild<pages::lesson::LessonColumn*>();
     }
 
     /// The visible buttons of the column that have this name, or this property.
@@ -247,14 +247,14 @@ protected:
     const std::string protocol = std::get<0>(GetParam());
     std::vector<session::LibraryEntry> entries;
     QTemporaryDir folder;
-    std::unique_ptr<Desktop> desktop;
+    std::unique_ptr<DesktopApp> desktop;
 };
 
 TEST_P(PathWalk, LeadsThroughItsCoreLessonsAndWhatTheyOffer)
 {
     window().startPage().show();
     auto& page = window().startPage().page();
-    QTest::mouseClick(page.findChild<pages::start::PathCard*>(), Qt::LeftButton);
+    QTest::mouseClick(page.findChild<pages::start::LessonPathCard*>(), Qt::LeftButton);
     const auto row = page.lessons().visualItemRect(page.lessons().topLevelItem(0));
     QTest::mouseClick(page.lessons().viewport(), Qt::LeftButton, {}, row.center());
     for (const auto& entry : entries) {

@@ -63,7 +63,7 @@ TEST(PeoplesText, HidesNothingAndStaysText)
     const auto shown =
         dialogs::general::ConsentDialog::describe({"/bin/x", {"a\nb\u200B"}, "/", 1, {}});
     EXPECT_THAT(shown.toStdString(), testing::EndsWith(R"("a\nb\u{200b}")"));
-    EXPECT_TRUE(plainTip("n1 wrote <b>x</b>").contains("&lt;b&gt;"));
+    EXPECT_TRUE(plainTooltip("n1 wrote <b>x</b>").contains("&lt;b&gt;"));
 }
 
 TEST_F(Opened, OwnNodesLeadFromTheMenuToWhereAValueStopped)
@@ -88,12 +88,12 @@ TEST_F(Opened, OwnNodesLeadFromTheMenuToWhereAValueStopped)
     run.act("request broadcast 1");
     ASSERT_TRUE(waitUntil([&] { return run.trace()->about().card.message != nullptr; }));
 
-    onNextDialog<dialogs::general::RuleDialog>(window, [](dialogs::general::RuleDialog& rules) {
+    onNextDialog<dialogs::general::MessageRuleDialog>(window, [](dialogs::general::MessageRuleDialog& rules) {
         QStringList lines;
         auto* outcome = rules.findChild<QComboBox*>("fate");
         for (int i = outcome->count() - 1; i >= 0; --i) {
             outcome->setCurrentIndex(i);
-            lines << rules.line();
+            lines << rules.scenarioLine();
         }
         EXPECT_EQ(lines.join("; ").toStdString(),
                   "rule hold tell; rule hold tell times 1; rule delay 500ms tell chance 0.5; rule "
@@ -105,7 +105,7 @@ TEST_F(Opened, OwnNodesLeadFromTheMenuToWhereAValueStopped)
     run.act("request broadcast 2");
     ASSERT_TRUE(waitUntil(
         [&] { return !run.snapshot().running && run.state() && !run.state()->rules.empty(); }));
-    onNextDialog<dialogs::general::RuleDialog>(window, [](dialogs::general::RuleDialog& rules) {
+    onNextDialog<dialogs::general::MessageRuleDialog>(window, [](dialogs::general::MessageRuleDialog& rules) {
         rules.findChild<QPushButton*>("endRule")->click();
     });
     window.actions()["rules"]->trigger();
@@ -114,7 +114,7 @@ TEST_F(Opened, OwnNodesLeadFromTheMenuToWhereAValueStopped)
     window.actions()["judge"]->trigger();
     const auto checked = [&] { return run.snapshot().finished; };
     ASSERT_TRUE(waitUntil(checked) || waitUntil(checked)); // the nodes get ten seconds to agree
-    auto* list = window.findChild<panels::inspector::Checks*>()->findChild<QTreeView*>();
+    auto* list = window.findChild<panels::inspector::ChecksView*>()->findChild<QTreeView*>();
     const auto finding = list->model()->index(1, 0);
     EXPECT_THAT(finding.data().toString().toStdString(),
                 testing::StartsWith("2 is missing in the last read of n2"));

@@ -48,7 +48,7 @@ run 3s)");
     QString listed()
     {
         auto& model = table->model();
-        EXPECT_TRUE(waitUntil([&] { return model.settled() && model.total() == 3; }));
+        EXPECT_TRUE(waitUntil([&] { return model.isUpToDate() && model.totalCount() == 3; }));
         QStringList names;
         for (int row = 0; row < model.rowCount(); ++row) {
             names << model.index(row, OperationModel::Name).data().toString();
@@ -57,7 +57,7 @@ run 3s)");
     }
 
     MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
-    panels::operations::Operations* table = window.findChild<panels::operations::Operations*>();
+    panels::operations::OperationsView* table = window.findChild<panels::operations::OperationsView*>();
 };
 
 TEST_F(Questions, OperationsAreSortedAndFiltered)
@@ -72,7 +72,7 @@ TEST_F(Questions, OperationsAreSortedAndFiltered)
     filter->setText("kind == reply and latency < 50ms");
     QTest::keyClick(filter, Qt::Key_Return);
     EXPECT_EQ(listed(), "c1#1");
-    emit window.findChild<panels::charts::Charts*>()->percentileChosen(99);
+    emit window.findChild<panels::charts::ChartsView*>()->percentileChosen(99);
     EXPECT_EQ(listed(), "c1#3 c1#2");
     table->findChild<QComboBox*>()->setCurrentText("No response");
     EXPECT_EQ(listed(), "c1#3");
@@ -88,7 +88,7 @@ TEST_F(Questions, AChosenOperationOffersItsEvents)
     EXPECT_EQ(listed(), "c1#3 c1#2 c1#1") << "the other rows stay";
     emit window.findChild<QWidget*>("requestStory")->findChild<QLabel*>()->linkActivated("events");
     ASSERT_TRUE(waitUntil([&] { return window.stage().isShown(PanelId::Events); }));
-    auto* list = window.findChild<panels::events::Events*>();
+    auto* list = window.findChild<panels::events::EventsView*>();
     const auto* field = window.findChild<FilterBar*>()->findChild<QLineEdit*>();
     EXPECT_EQ(list->model().filter(), "operation == c1#2");
     emit list->filterRequested("kind == crash");
@@ -97,10 +97,10 @@ TEST_F(Questions, AChosenOperationOffersItsEvents)
 
 TEST_F(Questions, MomentsAreFoundInThePast)
 {
-    const auto events = run.events();
+    const auto events = run.eventCount();
     transport.goTo(EventId(2));
     window.actions()["until"]->trigger();
-    auto* dialog = window.findChild<dialogs::general::UntilDialog*>();
+    auto* dialog = window.findChild<dialogs::general::RunUntilDialog*>();
     dialog->findChild<QComboBox*>()->setEditText("any(role == leader and up)");
     const auto answerTo = [&](const char* button) {
         dialog->findChild<QPushButton*>(button)->click();
@@ -114,7 +114,7 @@ TEST_F(Questions, MomentsAreFoundInThePast)
     EXPECT_EQ(cursor.event(), EventId(2));
     QTest::keyClick(dialog, Qt::Key_Return);
     EXPECT_TRUE(first.contains(QString("Event %1,").arg(cursor.event().value)));
-    EXPECT_EQ(run.events(), events);
+    EXPECT_EQ(run.eventCount(), events);
 }
 
 TEST_F(Questions, EveryWordIsCompleted)
@@ -131,12 +131,12 @@ TEST_F(Questions, ASelectedNodeAmongManyGetsALaneInView)
     testing_support::perform(run, "cluster raft nodes=99\nrun 110ms");
     auto& canvas = window.findChild<panels::timeline::Timeline*>()->canvas();
     ASSERT_TRUE(
-        waitUntil([&] { return canvas.settled() && canvas.prepared()->lanes.size() < 99; }));
+        waitUntil([&] { return canvas.isUpToDate() && canvas.renderedTimeline()->lanes.size() < 99; }));
     cursor.setNode(NodeId(70));
     ASSERT_TRUE(waitUntil([&] {
-        return canvas.settled() && std::ranges::count(canvas.prepared()->lanes, NodeId(70)) == 1;
+        return canvas.isUpToDate() && std::ranges::count(canvas.renderedTimeline()->lanes, NodeId(70)) == 1;
     }));
-    const auto& lanes = canvas.prepared()->lanes;
+    const auto& lanes = canvas.renderedTimeline()->lanes;
     const auto place =
         static_cast<std::size_t>(std::ranges::find(lanes, NodeId(70)) - lanes.begin());
     const auto y = render::layOutLanes(lanes.size(), canvas.height()).y(place, canvas.laneScroll());

@@ -99,8 +99,8 @@ private:
     {
         const auto& trace = run().trace();
         const auto& cursor = run().cursor();
-        ASSERT_LE(cursor.event().value, run().events()) << "the cursor is beyond the trace";
-        for (const auto& state : {run().state(), run().before()}) {
+        ASSERT_LE(cursor.event().value, run().eventCount()) << "the cursor is beyond the trace";
+        for (const auto& state : {run().state(), run().beforeState()}) {
             if (state && state->event) {
                 ASSERT_LE(state->event.value, trace->size()) << "the state of another trace";
                 ASSERT_EQ(state->now, (*trace)[state->event].at) << "the state of another trace";
@@ -110,9 +110,9 @@ private:
 
     void count()
     {
-        m_done["shortened"] += m_events > longRun && run().events() < m_events ? 1 : 0;
+        m_done["shortened"] += m_events > longRun && run().eventCount() < m_events ? 1 : 0;
         m_done["branch"] += run().snapshot().branches.size() > m_branches ? 1 : 0;
-        m_events = run().events();
+        m_events = run().eventCount();
         m_branches = run().snapshot().branches.size();
         m_maxEvents = std::max(m_maxEvents, m_events);
         if (m_events > (m_minutes > 0 ? hugeRun : 5 * longRun) && run().snapshot().running) {
@@ -189,7 +189,7 @@ private:
         } else if (!waits // otherwise the window takes no input
                    && (m_waitsUntil.hasExpired() || !run().snapshot().running)) {
             ++m_done["step"];
-            m_done["at a million"] += run().events() >= hugeRun ? 1 : 0;
+            m_done["at a million"] += run().eventCount() >= hugeRun ? 1 : 0;
             m_answers = 0;
             dragOn();
             act();
@@ -210,7 +210,7 @@ private:
         m_doing = QStringLiteral("open, answer or run");
         if (!dialogs.isEmpty() && choice < 40) {
             use(*anyOf(dialogs));
-        } else if (wantsHugeRun() && run().events() < hugeRun) {
+        } else if (wantsHugeRun() && run().eventCount() < hugeRun) {
             returnToHugeRun();
         } else if (!run().isOpen()) {
             window().open(write(QStringLiteral("busy.scenario"), busyCluster));
@@ -219,7 +219,7 @@ private:
             learn();
         } else if (run().snapshot().question) {
             run().session().answer(anyOf(run().snapshot().question->choices));
-        } else if (run().events() < longRun && choice < 50) {
+        } else if (run().eventCount() < longRun && choice < 50) {
             run().session().runFor(std::chrono::seconds(10));
         } else if (m_minutes > 0 && m_dice.chance(0.03)) {
             runLong();
@@ -382,10 +382,10 @@ private:
     void askWhy()
     {
         auto* board = window().findChild<panels::topology::BoardView*>();
-        auto* details = window().findChild<panels::inspector::AccountView*>();
-        window().reveal(PanelId::Details);
+        auto* details = window().findChild<panels::inspector::ExplanationView*>();
+        window().revealPanel(PanelId::Details);
         m_doing = QStringLiteral("ask why");
-        if (const auto lines = details->account().lines.size(); lines > 0 && m_dice.chance(0.5)) {
+        if (const auto lines = details->explanation().lines.size(); lines > 0 && m_dice.chance(0.5)) {
             ++m_done["link"];
             emit details->linkActivated(QString::number(m_dice.below(lines)));
         } else if (trigger("algorithm"); !board->algorithm().controls.empty()) {
@@ -415,7 +415,7 @@ private:
         if (auto* row = anyShown<panels::timeline::WatchRow>();
             row != nullptr && m_dice.chance(0.4)) {
             QTest::keyClick(row, anyOf(std::array{Qt::Key_Left, Qt::Key_Right, Qt::Key_Delete}));
-        } else if (window().findChild<panels::timeline::Timeline*>()->watch(anyOf(
+        } else if (window().findChild<panels::timeline::Timeline*>()->addWatch(anyOf(
                        std::array{"kind == send", "kind == reply", "count(up) < 3", "all(up)"}))) {
             ++m_done["watch"];
         }
@@ -432,8 +432,8 @@ private:
             QTest::keyClick(window().findChild<panels::episodes::EpisodeList*>(),
                             anyOf(std::array{Qt::Key_Up, Qt::Key_Return}));
         } else if (choice == 0) {
-            const auto at = run().timeOf(EventId(m_dice.below(run().events() + 1)));
-            run().selection().pick({.from = at, .to = at + std::chrono::seconds(1)});
+            const auto at = run().timeOf(EventId(m_dice.below(run().eventCount() + 1)));
+            run().selection().selectRequest({.from = at, .to = at + std::chrono::seconds(1)});
         } else if (choice == 1) {
             auto* figure = window().findChild<panels::timeline::SequenceDiagramView*>()->viewport();
             QTest::mouseClick(figure, Qt::LeftButton, {}, anyPlaceIn(*figure));
@@ -456,13 +456,13 @@ private:
         // Acts and undos can leave a run whose lesson never comes to its end.
         const bool beginsAgain = m_inLesson == 0 && m_done["step"] > 500 && !hasLearnedEnough();
         m_inLesson = m_inLesson > 0 ? m_inLesson - 1 : beginsAgain ? 120 : 40;
-        const auto* panel = window().findChild<pages::lesson::Panel*>();
+        const auto* panel = window().findChild<pages::lesson::LessonColumn*>();
         if (beginsAgain || !window().lesson().hasTexts()) {
             window().open(write(QStringLiteral("busy.scenario"), busyCluster));
             return;
         }
         if (!panel->isVisible()) {
-            window().tellLesson();
+            window().startLesson();
             return;
         }
         auto buttons = panel->findChildren<QPushButton*>();
@@ -530,7 +530,7 @@ private:
         auto* action = window().actions()[id];
         if (action->isEnabled()) {
             m_doing = id;
-            m_done["undo"] += id == QStringLiteral("undo") && run().events() > longRun ? 1 : 0;
+            m_done["undo"] += id == QStringLiteral("undo") && run().eventCount() > longRun ? 1 : 0;
             action->trigger();
         }
     }
@@ -567,8 +567,8 @@ private:
                                 window().findChild<panels::topology::Topology*>()};
         auto* target = anyOf(targets);
         if (m_dice.chance(0.4)) {
-            const auto id = anyOf(window().stage().offered());
-            window().reveal(id);
+            const auto id = anyOf(window().stage().offeredPanels());
+            window().revealPanel(id);
             const auto* list = window().stage().panel(id).content->findChild<QAbstractItemView*>();
             target = list != nullptr ? list->viewport() : target;
         }
@@ -604,7 +604,7 @@ private:
             dialog.reject();
         } else if (auto* input = qobject_cast<QInputDialog*>(&dialog)) {
             if (input->inputMode() == QInputDialog::IntInput) {
-                input->setIntValue(static_cast<int>(m_dice.below(run().events() + 1)));
+                input->setIntValue(static_cast<int>(m_dice.below(run().eventCount() + 1)));
             } else if (m_dice.chance(0.5)) {
                 input->setTextValue(anyOf(std::array{"3s", "300ms", "<h1>a & b</h1>", "heal"}));
             }
@@ -632,19 +632,19 @@ private:
         };
         if (m_dice.chance(0.3)) {
             other.close();
-        } else if (qobject_cast<dialogs::general::UntilDialog*>(&other) != nullptr) {
+        } else if (qobject_cast<dialogs::general::RunUntilDialog*>(&other) != nullptr) {
             other.findChild<QComboBox*>()->setEditText(
                 anyOf(std::array{"kind == crash", "count(up) < 3", "kind == reply"}));
             ++m_done["search"];
             click(anyOf(std::array{"first", "next", "previous", "watch"}));
         } else if (qobject_cast<dialogs::exports::ExportDialog*>(&other) != nullptr) {
             useExport(other);
-        } else if (qobject_cast<dialogs::general::FindDialog*>(&other) != nullptr) {
+        } else if (qobject_cast<dialogs::general::FindRunDialog*>(&other) != nullptr) {
             other.findChild<QLineEdit*>("question")->setText("kind == drop");
             ++m_done["search"];
             click(anyOf(std::array{"search", "watch"}));
         } else if (auto* start = qobject_cast<pages::start::NewRunDialog*>(&other)) {
-            start->choose(anyOf(std::array{"raft", "paxos", "load_balancer", "saga"}));
+            start->selectProtocol(anyOf(std::array{"raft", "paxos", "load_balancer", "saga"}));
             start->findChild<QComboBox*>("regions")->setCurrentIndex(
                 static_cast<int>(m_dice.below(4)));
             emit start->runRequested(start->scenario());

@@ -40,8 +40,8 @@ protected:
             return session::openFile(path, {}, progress);
         };
         services.openText = [](const std::string& text) { return session::openScenario(text); };
-        services.shelves = [](const QString&) {
-            return std::vector<panels::library::ProtocolGroup>();
+        services.lessonGroups = [](const QString&) {
+            return std::vector<panels::library::LessonGroup>();
         };
         for (const auto* id : {"raft", "paxos", "load_balancer", "two_phase_commit", "saga"}) {
             services.protocols.push_back({id, id, {}, {}});
@@ -50,7 +50,7 @@ protected:
         CommandLine line;
         line.language = QStringLiteral("en");
         line.settings = folder.filePath(QStringLiteral("settings.ini"));
-        desktop = std::make_unique<Desktop>(std::move(services), line);
+        desktop = std::make_unique<DesktopApp>(std::move(services), line);
         window().show();
     }
 
@@ -88,7 +88,7 @@ protected:
     }
 
     QTemporaryDir folder;
-    std::unique_ptr<Desktop> desktop;
+    std::unique_ptr<DesktopApp> desktop;
 };
 
 } // namespace lightcone::window

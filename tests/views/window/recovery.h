@@ -33,11 +33,11 @@ protected:
         services.open = [](const std::string& path, const Progress& progress) {
             return session::openFile(path, {}, progress);
         };
-        services.shelves = [this](const QString&) {
-            return std::vector{panels::library::ProtocolGroup{
+        services.lessonGroups = [this](const QString&) {
+            return std::vector{panels::library::LessonGroup{
                 "Consensus", "Raft", {}, {{"A lesson", {}, at("lesson.scenario")}}}};
         };
-        services.unsaved = at("data/unsaved");
+        services.unsavedFolder = at("data/unsaved");
         QObject::connect(&m_user, &QTimer::timeout, &m_user, [this] { answerDialog(); });
         m_user.start(5);
     }
@@ -106,7 +106,7 @@ protected:
     void start(const QString& file = {})
     {
         desktop.reset();
-        desktop = std::make_unique<Desktop>(
+        desktop = std::make_unique<DesktopApp>(
             services,
             CommandLine{
                 .file = file, .picture = {}, .language = "en", .settings = at("settings.ini")});
@@ -127,23 +127,23 @@ protected:
     void act(const std::string& line) const
     {
         runFor(300ms);
-        const auto before = run().events();
+        const auto before = run().eventCount();
         run().act(line);
-        ASSERT_TRUE(waitUntil([&] { return run().events() > before; }));
+        ASSERT_TRUE(waitUntil([&] { return run().eventCount() > before; }));
     }
 
     void runFor(Duration time) const
     {
         const auto until = run().now() + time;
         run().session().runFor(time);
-        run().soon();
+        run().pollSoon();
         ASSERT_TRUE(waitUntil([&] { return run().now() >= until && !run().snapshot().running; }));
     }
 
     void fork(EventId event, const std::string& name) const
     {
         run().session().fork(event, name);
-        run().soon();
+        run().pollSoon();
         ASSERT_TRUE(waitUntil([&] { return run().snapshot().branch().name == name; }));
     }
 
@@ -166,7 +166,7 @@ protected:
     [[nodiscard]] QStringList copies() const
     {
         QStringList found;
-        for (QDirIterator each(services.unsaved, {"*.scenario"}, QDir::Files,
+        for (QDirIterator each(services.unsavedFolder, {"*.scenario"}, QDir::Files,
                                QDirIterator::Subdirectories);
              each.hasNext();) {
             found << each.next();
@@ -181,12 +181,12 @@ protected:
 
     [[nodiscard]] bool copiesGo() const
     {
-        return waitUntil([&] { return QDir(services.unsaved).isEmpty(); });
+        return waitUntil([&] { return QDir(services.unsavedFolder).isEmpty(); });
     }
 
     void leaveCopy(const UnsavedCopy::Content& content) const
     {
-        ASSERT_TRUE(UnsavedCopy::create(services.unsaved).value()->write(content));
+        ASSERT_TRUE(UnsavedCopy::create(services.unsavedFolder).value()->write(content));
     }
 
     [[nodiscard]] MainWindow& window() const { return desktop->window(); }
@@ -194,7 +194,7 @@ protected:
     [[nodiscard]] FileCommands& files() const { return *window().findChild<FileCommands*>(); }
 
     Services services;
-    std::unique_ptr<Desktop> desktop;
+    std::unique_ptr<DesktopApp> desktop;
 
 private:
     void answerDialog()

@@ -115,7 +115,7 @@ TEST_F(Recovery, TheCopyGoesWithASaveAnUndoADiscardOrACleanQuit)
     start(own);
     runFor(1s);
     desktop->autosave().flush();
-    EXPECT_FALSE(QFile::exists(services.unsaved)) << "a run that has only advanced is no work";
+    EXPECT_FALSE(QFile::exists(services.unsavedFolder)) << "a run that has only advanced is no work";
     const auto works = [&](const std::string& line) {
         act(line);
         desktop->autosave().flush();
@@ -147,7 +147,7 @@ TEST_F(Recovery, TheCopyGoesWithASaveAnUndoADiscardOrACleanQuit)
     EXPECT_TRUE(window().close());
     desktop->autosave().flush();
     desktop.reset();
-    EXPECT_TRUE(QDir(services.unsaved).isEmpty());
+    EXPECT_TRUE(QDir(services.unsavedFolder).isEmpty());
 }
 
 TEST_F(Recovery, NotesAndExperimentsInALessonAreKeptAcrossAChangeOfLanguage)
@@ -176,7 +176,7 @@ TEST_F(Recovery, NotesAndForksOfARecordedSimulationComeBack)
     desktop->autosave().flush();
     expectOfferAndPress("recover");
     start();
-    EXPECT_EQ(run().events(), recording->trace->size());
+    EXPECT_EQ(run().eventCount(), recording->trace->size());
     EXPECT_EQ(run().snapshot().problem, "");
     EXPECT_EQ(UnsavedWork::notesOf(run().snapshot().branch()).at(0).text, "here");
 
@@ -264,16 +264,16 @@ TEST_F(Recovery, NotesOnALogComeBackWithoutTheLog)
                                                {EventId(1), EventId(2), "because"}};
     start(log);
     ASSERT_TRUE(waitUntil([&] { return run().trace() != nullptr; }));
-    const auto events = run().events();
+    const auto events = run().eventCount();
     desktop->autosave().flush();
-    EXPECT_FALSE(QFile::exists(services.unsaved)) << "reading a log is no work";
+    EXPECT_FALSE(QFile::exists(services.unsavedFolder)) << "reading a log is no work";
     run().trace()->annotations().put(notes[0]);
     ASSERT_TRUE(waitUntil([&] { return copies().size() == 1; }));
     ASSERT_TRUE(QFile::remove(log));
 
     expectOfferAndPress("recover");
     start();
-    EXPECT_EQ(run().events(), events);
+    EXPECT_EQ(run().eventCount(), events);
     EXPECT_EQ(UnsavedWork::notesOf(run().snapshot().branch()), std::vector{notes[0]});
     EXPECT_TRUE(files().hasUnsavedWork());
     run().trace()->annotations().put(notes[1]);
@@ -305,14 +305,14 @@ TEST_F(Recovery, EachWindowHasAPrivateCopyThatOneOfferOwns)
     ASSERT_EQ(copies().size(), 2);
     constexpr auto others = QFile::ReadGroup | QFile::WriteGroup | QFile::ExeGroup
         | QFile::ReadOther | QFile::WriteOther | QFile::ExeOther;
-    for (const auto& path : {services.unsaved, QFileInfo(copies()[0]).path(), copies()[0]}) {
+    for (const auto& path : {services.unsavedFolder, QFileInfo(copies()[0]).path(), copies()[0]}) {
         EXPECT_FALSE(QFile::permissions(path) & others) << path.toStdString();
     }
     first.reset();
-    const auto taken = UnsavedCopy::takeAbandoned(services.unsaved);
+    const auto taken = UnsavedCopy::takeAbandoned(services.unsavedFolder);
     ASSERT_EQ(taken.size(), 1U);
     EXPECT_THAT(taken[0]->read().session, HasSubstr("crash n1"));
-    EXPECT_TRUE(UnsavedCopy::takeAbandoned(services.unsaved).empty());
+    EXPECT_TRUE(UnsavedCopy::takeAbandoned(services.unsavedFolder).empty());
 }
 
 TEST_F(Recovery, OfAProgramOnlyTheScenarioIsKeptAndNothingStarts)
@@ -361,7 +361,7 @@ TEST_F(Recovery, NothingOfNodesThatWereConnectedToIsWritten)
         fake.undoable = true;
         fake.scenario += "at #18 crash n1\n";
         desktop->autosave().flush();
-        EXPECT_FALSE(QFile::exists(services.unsaved));
+        EXPECT_FALSE(QFile::exists(services.unsavedFolder));
     }
 }
 
@@ -426,7 +426,7 @@ TEST_F(Recovery, ADamagedCopyIsNeverOpenedAndCanBeDiscarded)
          {std::string(), std::string(4096, '\0'), changed, whole.substr(0, whole.find("at #")),
           whole.substr(0, whole.size() - 9)}) {
         ASSERT_TRUE(writeFile(file.toStdString(), text));
-        EXPECT_TRUE(UnsavedCopy::takeAbandoned(services.unsaved).at(0)->read().damaged) << text;
+        EXPECT_TRUE(UnsavedCopy::takeAbandoned(services.unsavedFolder).at(0)->read().damaged) << text;
     }
     expectDialog<RecoveryDialog>([](QDialog& dialog) {
         EXPECT_THAT(detailOf(dialog), HasSubstr("incomplete"));
@@ -443,20 +443,20 @@ TEST_F(Recovery, ACopyThatDoesNotOpenAsItWasSavedStays)
     expectOfferAndPress("recover");
     expectQuestion(QMessageBox::Ok);
     start();
-    const auto copy = UnsavedCopy::takeAbandoned(services.unsaved).at(0);
+    const auto copy = UnsavedCopy::takeAbandoned(services.unsavedFolder).at(0);
     EXPECT_FALSE(copy->isMarkedOpening());
     ASSERT_TRUE(copy->remove());
 
     // As in a build that behaves otherwise.
     crashWithWork();
-    auto content = UnsavedCopy::takeAbandoned(services.unsaved).at(0)->read();
+    auto content = UnsavedCopy::takeAbandoned(services.unsavedFolder).at(0)->read();
     content.session.replace(content.session.find("nodes=3"), 7, "nodes=5");
-    ASSERT_TRUE(UnsavedCopy::takeAbandoned(services.unsaved).at(0)->write(content));
+    ASSERT_TRUE(UnsavedCopy::takeAbandoned(services.unsavedFolder).at(0)->write(content));
     expectOfferAndPress("recover");
     start();
     EXPECT_NE(run().snapshot().problem, "");
     desktop->autosave().flush();
-    EXPECT_EQ(UnsavedCopy::takeAbandoned(services.unsaved).at(0)->read(), content);
+    EXPECT_EQ(UnsavedCopy::takeAbandoned(services.unsavedFolder).at(0)->read(), content);
 }
 
 TEST_F(Recovery, ACrashWhileOpeningMakesLaterTheDefault)
@@ -474,7 +474,7 @@ TEST_F(Recovery, ACrashWhileOpeningMakesLaterTheDefault)
     EXPECT_TRUE(waitUntil([&] { return !QFile::exists(mark); })) << "the window has survived";
 
     desktop.reset();
-    UnsavedCopy::takeAbandoned(services.unsaved).at(0)->markOpening(true);
+    UnsavedCopy::takeAbandoned(services.unsavedFolder).at(0)->markOpening(true);
     expectDialog<RecoveryDialog>([](QDialog& dialog) {
         EXPECT_THAT(detailOf(dialog), HasSubstr("quit while opening this copy"));
         QTest::keyClick(&dialog, Qt::Key_Return);
@@ -486,7 +486,7 @@ TEST_F(Recovery, ACrashWhileOpeningMakesLaterTheDefault)
 
 TEST_F(Recovery, OnlyTheNewestAbandonedCopiesAreKept)
 {
-    const auto living = UnsavedCopy::create(services.unsaved).value();
+    const auto living = UnsavedCopy::create(services.unsavedFolder).value();
     const auto age = [](const UnsavedCopy& copy, qint64 days) {
         QFile file(copy.file());
         ASSERT_TRUE(file.open(QIODevice::ReadWrite));
@@ -495,7 +495,7 @@ TEST_F(Recovery, OnlyTheNewestAbandonedCopiesAreKept)
     ASSERT_TRUE(living->write({.session = "cluster raft\n"}));
     age(*living, 100);
     for (int days = 0; days < 25; ++days) {
-        const auto copy = UnsavedCopy::create(services.unsaved).value();
+        const auto copy = UnsavedCopy::create(services.unsavedFolder).value();
         ASSERT_TRUE(copy->write({.session = "cluster raft\n", .name = QString::number(days)}));
         age(*copy, days);
     }
@@ -526,8 +526,8 @@ TEST_F(Recovery, ADiskThatRefusesIsSaidOnceAndTriedAgain)
         desktop->autosave().flush();
     }
     EXPECT_EQ(text, 1);
-    EXPECT_THAT(window().findChild<Notice*>()->findChild<QLabel*>()->text().toStdString(),
-                HasSubstr(services.unsaved.toStdString() + ": cannot be written"));
+    EXPECT_THAT(window().findChild<NoticeBar*>()->findChild<QLabel*>()->text().toStdString(),
+                HasSubstr(services.unsavedFolder.toStdString() + ": cannot be written"));
     QFile::remove(rootCause);
     ASSERT_TRUE(copyComesWith("crash n2")) << "without a further change";
 
@@ -547,9 +547,9 @@ TEST_F(Recovery, ADiskThatRefusesIsSaidOnceAndTriedAgain)
     EXPECT_EQ(text, 2);
     EXPECT_EQ(textOf(copies()[0]), old);
 
-    QDir(services.unsaved).removeRecursively();
+    QDir(services.unsavedFolder).removeRecursively();
     EXPECT_TRUE(copyComesWith("too much"));
-    EXPECT_TRUE(UnsavedCopy::takeAbandoned(services.unsaved).empty()) << "it is locked again";
+    EXPECT_TRUE(UnsavedCopy::takeAbandoned(services.unsavedFolder).empty()) << "it is locked again";
 }
 
 } // namespace

@@ -29,9 +29,9 @@ protected:
                   "cluster raft nodes=3 clients=9 clientTimeout=50ms electionTimeoutLow=300ms "
                   "electionTimeoutHigh=400ms\nat 800ms load loop=open arrivals=even rate=20/s\n"));
         runFor(1220ms);
-        run().act("crash leader", EventId(run().events()));
+        run().act("crash leader", EventId(run().eventCount()));
         runFor(1s);
-        ASSERT_TRUE(waitUntil([&] { return window().settled() && button("remedies") != nullptr; }));
+        ASSERT_TRUE(waitUntil([&] { return window().isUpToDate() && button("remedies") != nullptr; }));
     }
 
     [[nodiscard]] auto* page() const
@@ -46,7 +46,7 @@ protected:
     }
     [[nodiscard]] std::string answer() const
     {
-        EXPECT_TRUE(waitUntil([&] { return page() != nullptr && page()->settled(); }));
+        EXPECT_TRUE(waitUntil([&] { return page() != nullptr && page()->isUpToDate(); }));
         return page()->findChild<QLabel*>("result")->text().toStdString();
     }
 };
@@ -69,7 +69,7 @@ TEST_F(WhatWouldHaveHelped, OneClickOpensTheWinnersRunBesideTheOwnOne)
 
     ASSERT_TRUE(waitUntil([&] { return window().actions()["experiment"]->isEnabled(); }));
     window().actions()["experiment"]->trigger();
-    EXPECT_TRUE(page()->settled()) << "it does not search again";
+    EXPECT_TRUE(page()->isUpToDate()) << "it does not search again";
     EXPECT_EQ(answer(), text);
 }
 
@@ -109,7 +109,7 @@ TEST_F(WhatWouldHaveHelped, StopsAtTheMemoryLimitAsExperimentsDo)
 
     window().actions()["whatIf"]->trigger();
     const auto* study = window().findChild<pages::experiment::ExperimentPage*>();
-    ASSERT_TRUE(study != nullptr && waitUntil([&] { return study->settled(); }));
+    ASSERT_TRUE(study != nullptr && waitUntil([&] { return study->isUpToDate(); }));
     EXPECT_THAT(study->findChild<QLabel*>("alarm")->text().toStdString(), namesTheLimit);
 }
 

@@ -38,7 +38,7 @@ TEST_P(Repainting, LeavesNoStalePixels)
     window().resize(1280, 800);
     window().actions()["lookDark"]->trigger();
     common::theme::Theme dark;
-    dark.setMode(common::theme::Mode::Dark);
+    dark.setMode(common::theme::ThemeMode::Dark);
     common::theme::Painter painter(dark);
     run().open(
         session::openScenario("cluster " + GetParam() + " clients=3 loss=5%\nload rate=50/s\n")
@@ -47,18 +47,18 @@ TEST_P(Repainting, LeavesNoStalePixels)
     auto& nodes = *window().findChild<panels::topology::Topology*>();
     const auto& canvas = window().findChild<panels::timeline::Timeline*>()->canvas();
     for (std::uint64_t back = 40; back > 0; --back) {
-        const EventId event(run().events() - back);
+        const EventId event(run().eventCount() - back);
         run().cursor().setEvent(event, run().timeOf(event));
         ASSERT_TRUE(waitUntil([&] {
-            return run().state() && run().state()->event == event && canvas.settled()
-                && !nodes.board().isMoving();
+            return run().state() && run().state()->event == event && canvas.isUpToDate()
+                && !nodes.board().isAnimating();
         }));
         QCoreApplication::processEvents();
         const QRect place(nodes.mapTo(&window(), QPoint()), nodes.size());
         const auto screen = window().screen()->grabWindow(window().winId()).toImage().copy(place);
         ASSERT_EQ(stalePixels(screen, window().grab(place).toImage()), 0) << event.value;
-        const auto& lanes = *canvas.prepared();
-        ASSERT_EQ(stalePixels(lanes.image, painter.image(lanes.drawing, 1)), 0) << event.value;
+        const auto& lanes = *canvas.renderedTimeline();
+        ASSERT_EQ(stalePixels(lanes.image, painter.renderImage(lanes.drawing, 1)), 0) << event.value;
     }
 }
 

@@ -60,8 +60,8 @@ protected:
 
     std::string clickTheSlowest()
     {
-        window().reveal(PanelId::Requests);
-        auto& table = *the<panels::operations::Operations>().findChild<QTableView*>();
+        window().revealPanel(PanelId::Requests);
+        auto& table = *the<panels::operations::OperationsView>().findChild<QTableView*>();
         EXPECT_TRUE(waitUntil([&] { return table.model()->rowCount() > 0; }));
         const auto cause =
             table.visualRect(table.model()->index(0, panels::operations::OperationModel::Cause));
@@ -134,11 +134,11 @@ TEST_F(OneRequest, AnEpisodeAChartAndTheTimelineLeadToOne)
     auto& canvas = the<panels::timeline::Canvas>();
     const auto clickTheCanvas = [&] {
         QCoreApplication::processEvents();
-        EXPECT_TRUE(waitUntil([&] { return canvas.settled(); }));
-        return click(canvas, placeOf(canvas.prepared()->drawing, render::HitTarget::Kind::Operation));
+        EXPECT_TRUE(waitUntil([&] { return canvas.isUpToDate(); }));
+        return click(canvas, placeOf(canvas.renderedTimeline()->drawing, render::HitTarget::Kind::Operation));
     };
     auto& answers = the<panels::strip::FaultStrip>();
-    ASSERT_TRUE(waitUntil([&] { return answers.settled(); }));
+    ASSERT_TRUE(waitUntil([&] { return answers.isUpToDate(); }));
     EXPECT_THAT(click(answers, placeOf(answers.drawing(), render::HitTarget::Kind::Operation)),
                 HasSubstr("Undone after"));
     the<panels::timeline::Timeline>().showOverview();
@@ -148,9 +148,9 @@ TEST_F(OneRequest, AnEpisodeAChartAndTheTimelineLeadToOne)
     the<panels::timeline::Timeline>().showMessages(Instant(1s), Instant(1500ms));
     EXPECT_THAT(clickTheCanvas(), HasSubstr("Succeeded after"));
 
-    window().reveal(PanelId::Charts);
+    window().revealPanel(PanelId::Charts);
     auto& latency = the<panels::charts::PlotView>();
-    ASSERT_TRUE(waitUntil([&] { return latency.requestAt({}) && latency.whyNothing().isEmpty(); }));
+    ASSERT_TRUE(waitUntil([&] { return latency.requestAt({}) && latency.emptyReason().isEmpty(); }));
     EXPECT_THAT(click(*latency.viewport(), QPoint(qRound(latency.xOf(Instant(6s))), 60)),
                 HasSubstr("c1#16"));
 }
@@ -176,7 +176,7 @@ TEST_F(OneRequest, ItsStoryGoesOnWhileItWaitsAndEndsWithItsTrace)
 {
     run().act("pause orchestrator");
     runFor(400ms);
-    run().selection().pick({.from = run().now(), .to = run().now()});
+    run().selection().selectRequest({.from = run().now(), .to = run().now()});
     const auto& story = run().selection().request();
     ASSERT_TRUE(waitUntil([&] { return story != nullptr; }));
     EXPECT_TRUE(story->request.isOpen());
@@ -192,7 +192,7 @@ TEST_F(OneRequest, ItsStoryLearnsWhatHappenedAfterItsClientGaveUp)
     testing_support::perform(
         run(),
         "cluster raft nodes=1 clientPatience=500ms\nrun 1s\npause n1\nrequest put x 1\nrun 2s");
-    run().selection().pick({.name = "c1#1"});
+    run().selection().selectRequest({.name = "c1#1"});
     const auto& story = run().selection().request();
     ASSERT_TRUE(waitUntil([&] { return story != nullptr; }));
     const auto isUnsure = [&] {

@@ -17,7 +17,7 @@ using testing_support::waitUntil;
 class ScenarioText : public RealWindow
 {
 protected:
-    using State = panels::editor::Document::State;
+    using State = panels::editor::ScenarioDocument::State;
 
     void SetUp() override
     {
@@ -70,13 +70,13 @@ TEST_F(ScenarioText, AWrongTextShowsAllErrorsAndKeepsTheRun)
 {
     const auto before = run().trace();
     const auto& errors = *pane().findChild<QListWidget*>();
-    EXPECT_EQ(enter(m_start + "crash n9\nrun 1s\ncrahs n1\n"), State::Wrong);
+    EXPECT_EQ(enter(m_start + "crash n9\nrun 1s\ncrahs n1\n"), State::Invalid);
     ASSERT_EQ(errors.count(), 2);
     EXPECT_TRUE(errors.item(1)->text().startsWith("Line 4: 'crahs'"));
     EXPECT_EQ(field().extraSelections().at(1).cursor.selectedText(), "n9");
     const auto mark = folder.filePath("started");
     EXPECT_EQ(enter("cluster program command=\"touch " + mark.toStdString() + "\"\n"),
-              State::Wrong);
+              State::Invalid);
     EXPECT_FALSE(QFileInfo::exists(mark));
     EXPECT_EQ(run().trace(), before);
     EXPECT_EQ(enter(m_start + "at 1ms restart n1\n"), State::Current);
@@ -87,7 +87,7 @@ TEST_F(ScenarioText, AWrongTextShowsAllErrorsAndKeepsTheRun)
 TEST_F(ScenarioText, ARemarkStandsAtItsLineAndGoesWithIt)
 {
     const auto& errors = *pane().findChild<QListWidget*>();
-    const auto& banner = *window().findChild<Notice*>();
+    const auto& banner = *window().findChild<NoticeBar*>();
     enter(m_start + std::string(40, '\n') + "at 200ms crash n1\nat 100ms crash n2");
     ASSERT_EQ(errors.count(), 1);
     EXPECT_TRUE(errors.item(0)->text().startsWith("Line 43: 'crash n2' ran late"));

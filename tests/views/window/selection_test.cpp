@@ -52,7 +52,7 @@ protected:
     {
         ASSERT_TRUE(waitUntil([&] {
             QCoreApplication::processEvents();
-            return window().settled() && run().state()
+            return window().isUpToDate() && run().state()
                 && run().state()->event == run().cursor().event();
         }));
     }
@@ -77,14 +77,14 @@ protected:
 
     void pick(const explain::episodes::RequestSelector& request) const
     {
-        run().selection().pick(request);
+        run().selection().selectRequest(request);
         ASSERT_TRUE(waitUntil([&] { return run().selection().request() != nullptr; }));
         settle();
     }
 
     void clickLine(explain::episodes::EpisodeType type) const
     {
-        window().reveal(PanelId::Happened);
+        window().revealPanel(PanelId::Episodes);
         settle();
         const auto lines =
             std::get<explain::incidents::Incident>(run().outline()->entries.back()).lines;
@@ -153,7 +153,7 @@ TEST_F(OneSelection, APathShowsItAndEscAndBackLeaveItLevelByLevel)
     EXPECT_TRUE(lastRow().isVisible());
     QTest::keyClick(&the<panels::timeline::Canvas>(), Qt::Key_Escape);
     EXPECT_EQ(path(), "Whole run");
-    EXPECT_EQ(run().cursor().event().value, run().events());
+    EXPECT_EQ(run().cursor().event().value, run().eventCount());
 }
 
 TEST_F(OneSelection, ARangeRulesNodesTimelineChartsAndExport)
@@ -166,16 +166,16 @@ TEST_F(OneSelection, ARangeRulesNodesTimelineChartsAndExport)
     const auto& scale = the<panels::timeline::Canvas>().scale();
     EXPECT_LT(std::chrono::abs(scale.first - Instant(800ms)), 100ms);
     EXPECT_LT(std::chrono::abs(scale.last() - Instant(1600ms)), 100ms);
-    window().reveal(PanelId::Charts);
+    window().revealPanel(PanelId::Charts);
     settle();
-    EXPECT_EQ(the<panels::charts::Charts>().survey()->window,
+    EXPECT_EQ(the<panels::charts::ChartsView>().measurements()->window,
               (analysis::metrics::TimeWindow{Instant(800ms), Instant(1600ms)}));
 
     window().actions()["export"]->trigger();
     auto& dialog = the<dialogs::exports::ExportDialog>();
-    dialog.choose("Events");
+    dialog.selectOffer("Events");
     dialog.findChild<QComboBox*>()->setCurrentText("csv");
-    dialog.suggest(folder.filePath("range"));
+    dialog.suggestFileName(folder.filePath("range"));
     dialog.findChild<QDialogButtonBox*>()->buttons().front()->click();
     QFile file(folder.filePath("range.csv"));
     ASSERT_TRUE(waitUntil([&] { return file.open(QIODevice::ReadOnly); }));
@@ -219,7 +219,7 @@ TEST_F(OneSelection, EachStepOfARequestLightsItsRuleAndOnlyItsMessagesFly)
 TEST_F(OneSelection, ASavedSessionKeepsEachLevel)
 {
     open(commits);
-    run().act("load stop", EventId(run().events() - 20));
+    run().act("load stop", EventId(run().eventCount() - 20));
     ASSERT_TRUE(waitUntil([&] { return run().snapshot().branches.size() == 2; }));
     settle();
     run().selection().selectRange(Instant(1s), Instant(1500ms));
@@ -275,7 +275,7 @@ TEST_F(OneSelection, ADrainShowsOneMoveAndTheExportIsWhatTheWindowDraws)
     ASSERT_TRUE(the<panels::timeline::SequenceDiagramView>().isVisible());
     QGuiApplication::clipboard()->clear();
     window().actions()["export"]->trigger();
-    the<dialogs::exports::ExportDialog>().choose("Timeline");
+    the<dialogs::exports::ExportDialog>().selectOffer("Timeline");
     the<dialogs::exports::ExportDialog>().findChild<QPushButton*>("copy")->click();
     ASSERT_TRUE(waitUntil([] { return !QGuiApplication::clipboard()->image().isNull(); }));
     EXPECT_NEAR(QGuiApplication::clipboard()->image().width(),
@@ -344,7 +344,7 @@ TEST_F(CalmWindow, ALessonHasTheToolsThatItUses)
                         "cluster raft\nsay \"One.\"\nrequest put x 1\ndrop Vote from n2 to n1\n"));
     window().actions()["lesson"]->trigger();
     EXPECT_TRUE(the<QPushButton>("sendRequest").isVisible());
-    EXPECT_TRUE(window().stage().panel(PanelId::Flights).offered);
+    EXPECT_TRUE(window().stage().panel(PanelId::InFlight).offered);
     open("cluster raft\nrequest put x 1\nrun 1m\n");
     EXPECT_FALSE(showsControl("Send") || showsControl("In flight"));
 }
@@ -360,11 +360,11 @@ TEST_F(CalmWindow, BannersMoveNoPicture)
         return QRect(nodes.mapTo(&window(), QPoint()), nodes.size());
     };
     const auto before = place();
-    EXPECT_FALSE(the<pages::lesson::Strip>().visibleRegion().isEmpty());
-    the<pages::lesson::Strip>().findChildren<QToolButton*>().back()->click();
+    EXPECT_FALSE(the<pages::lesson::NarrationBar>().visibleRegion().isEmpty());
+    the<pages::lesson::NarrationBar>().findChildren<QToolButton*>().back()->click();
     EXPECT_EQ(place(), before);
-    auto& notice = the<Notice>();
-    notice.warn(QStringLiteral("A long sentence. ").repeated(30));
+    auto& notice = the<NoticeBar>();
+    notice.showWarning(QStringLiteral("A long sentence. ").repeated(30));
     EXPECT_EQ(place(), before);
     EXPECT_GE(notice.visibleRegion().boundingRect().height(),
               notice.heightForWidth(notice.width()));
@@ -390,9 +390,9 @@ TEST_F(CalmWindow, OneButtonRepairsEverythingAndOneUndoTakesItBack)
                }));
     };
     const auto use = [&](const char* action) {
-        const auto before = run().events();
+        const auto before = run().eventCount();
         window().actions()[action]->trigger();
-        ASSERT_TRUE(waitUntil([&] { return run().events() != before; })) << action;
+        ASSERT_TRUE(waitUntil([&] { return run().eventCount() != before; })) << action;
         window().actions()["toEnd"]->trigger();
     };
     const auto broken = faults();
@@ -425,7 +425,7 @@ TEST_F(CalmWindow, ACellCountsTheKeysThatItCannotShow)
 
 TEST_F(CalmWindow, NewRunShowsAFewSettingsInWordsAndNoneOfEarlierReleases)
 {
-    std::vector<pages::start::Protocol> protocols;
+    std::vector<pages::start::ProtocolInfo> protocols;
     for (const auto* each : node::catalog()) {
         protocols.push_back(pages::start::protocolOfCard(each->card(), node::valuesText));
     }
@@ -435,7 +435,7 @@ TEST_F(CalmWindow, NewRunShowsAFewSettingsInWordsAndNoneOfEarlierReleases)
     dialog.show();
     for (const auto& protocol : protocols) {
         SCOPED_TRACE(protocol.id.toStdString());
-        dialog.choose(protocol.id);
+        dialog.selectProtocol(protocol.id);
         QCoreApplication::processEvents();
         const auto fields = std::ranges::count_if(dialog.findChildren<QWidget*>(), [](auto* each) {
             return each->isVisible()
@@ -443,10 +443,10 @@ TEST_F(CalmWindow, NewRunShowsAFewSettingsInWordsAndNoneOfEarlierReleases)
         });
         EXPECT_THAT(fields, testing::AnyOf(5, 6));
         for (const auto* old : {"dropsDeaf", "countsOnce", "release"}) {
-            EXPECT_TRUE(dialog.settings().findItems(old, Qt::MatchExactly).isEmpty()) << old;
+            EXPECT_TRUE(dialog.settingsTable().findItems(old, Qt::MatchExactly).isEmpty()) << old;
         }
     }
-    dialog.choose("two_phase_commit");
+    dialog.selectProtocol("two_phase_commit");
     auto& variant = *dialog.findChild<QComboBox*>("main.variant");
     QTest::keyClick(&variant, Qt::Key_Down);
     EXPECT_EQ(variant.currentText(), "presumed commit");
@@ -454,11 +454,11 @@ TEST_F(CalmWindow, NewRunShowsAFewSettingsInWordsAndNoneOfEarlierReleases)
     EXPECT_TRUE(dialog.scenario().contains("variant=presumedCommit participants=4"));
 
     auto& more = *dialog.findChild<QToolButton*>("moreSettings");
-    dialog.recall({{"cluster raft seed=1 nodes=3 preVote=false"}, 0});
+    dialog.restoreSettings({{"cluster raft seed=1 nodes=3 preVote=false"}, 0});
     EXPECT_EQ(dialog.findChild<QLineEdit*>("main.nodes")->text(), "3");
-    EXPECT_TRUE(more.text().contains("1 changed") && !dialog.settings().isVisible());
+    EXPECT_TRUE(more.text().contains("1 changed") && !dialog.settingsTable().isVisible());
     more.click();
-    EXPECT_TRUE(dialog.settings().isVisible() && dialog.seed().isVisible());
+    EXPECT_TRUE(dialog.settingsTable().isVisible() && dialog.seed().isVisible());
 }
 
 } // namespace

@@ -34,8 +34,8 @@ protected:
 
     std::vector<render::DrawingItem> drawn(HitTarget::Kind kind)
     {
-        EXPECT_TRUE(waitUntil([&] { return canvas->settled(); }));
-        auto items = canvas->prepared()->drawing.items;
+        EXPECT_TRUE(waitUntil([&] { return canvas->isUpToDate(); }));
+        auto items = canvas->renderedTimeline()->drawing.items;
         std::erase_if(items, [&](const auto& item) { return item.hitTarget.kind != kind; });
         return items;
     }
@@ -95,7 +95,7 @@ TEST_F(Showing, FoldedNodesKeepTheirMessagesToOthers)
     window.actions()["foldNodes"]->trigger();
     EXPECT_FALSE(between(2, 3));
     EXPECT_TRUE(between(1, 3));
-    ASSERT_EQ(canvas->prepared()->lanes.size(), 4U);
+    ASSERT_EQ(canvas->renderedTimeline()->lanes.size(), 4U);
     QTest::mouseClick(canvas, Qt::LeftButton, {},
                       QPointF(10, render::layOutLanes(4, canvas->height()).y(1, 0)).toPoint());
     EXPECT_TRUE(between(2, 3));
@@ -117,7 +117,7 @@ TEST_F(Showing, QuietStretchesBecomeMarksThatAClickUnfolds)
 TEST_F(Showing, TheConeOfARequestLeavesOutItsNeighbour)
 {
     transport.goTo(drawn(HitTarget::Kind::Operation).at(0).hitTarget.event);
-    cursor.setCone(true);
+    cursor.setShowsCone(true);
     int betweenNodes = 0;
     for (const auto& item : drawn(HitTarget::Kind::Message)) {
         const auto& message = item.hitTarget;
@@ -133,12 +133,12 @@ TEST_F(Showing, TheConeOfARequestLeavesOutItsNeighbour)
 TEST_F(Showing, AWatchedConditionShowsItsPeriods)
 {
     window.actions()["until"]->trigger();
-    auto* dialog = window.findChild<dialogs::general::UntilDialog*>();
+    auto* dialog = window.findChild<dialogs::general::RunUntilDialog*>();
     dialog->findChild<QComboBox*>()->setEditText("any(role == leader and up)");
     dialog->findChild<QPushButton*>("watch")->click();
     auto* row = window.findChild<panels::timeline::WatchRow*>();
     ASSERT_NE(row, nullptr);
-    ASSERT_TRUE(waitUntil([&] { return row->settled(); }));
+    ASSERT_TRUE(waitUntil([&] { return row->isUpToDate(); }));
     ASSERT_EQ(row->periods().size(), 2U);
     EXPECT_EQ((*run.trace())[row->periods()[0].end].kind, trace::Kind::Crash);
     EXPECT_FALSE(row->periods()[1].end);
@@ -162,13 +162,13 @@ TEST_F(Showing, ACopiedTextOpensAtItsEventWithNotesAndArrows)
     EXPECT_EQ(drawn(HitTarget::Kind::Annotation).size(), 5U); // two cards with a text, and a line
     EXPECT_TRUE(window.findChild<FileCommands*>()->hasUnsavedWork());
     window.actions()["copyText"]->trigger();
-    const auto events = run.events();
+    const auto events = run.eventCount();
     run.open(nullptr);
     auto* clipboard = QApplication::clipboard();
     clipboard->setText("See this:\n```\n" + clipboard->text() + "```\n");
     window.actions()["pasteText"]->trigger();
     settle();
-    ASSERT_EQ(run.events(), events);
+    ASSERT_EQ(run.eventCount(), events);
     EXPECT_EQ(cursor.event(), EventId(90));
     EXPECT_EQ(run.trace()->annotations().upTo(EventId(events)), written);
     EXPECT_FALSE(window.findChild<FileCommands*>()->hasUnsavedWork());
@@ -181,16 +181,16 @@ TEST_F(Showing, AComparisonLeadsToTheFirstDifferentLeader)
     const auto other =
         session::recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value())
             .value();
-    pages::compare::Compared compared;
-    ASSERT_TRUE(compared.read(session::RunPrefix::from(run.snapshot().branch()),
+    pages::compare::ComparedRuns compared;
+    ASSERT_TRUE(compared.analyse(session::RunPrefix::from(run.snapshot().branch()),
                               session::RunPrefix::from(other)));
     pages::compare::ComparePage both(theme, std::move(compared));
     EXPECT_EQ(both.findChild<QPushButton*>("divergence")->focusPolicy(), Qt::TabFocus);
     for (int round = 0; round < 2; ++round) {
         both.findChild<QPushButton*>("divergence")->click();
-        EXPECT_EQ((*run.trace())[both.side(0).at()].node, NodeId(1));
-        EXPECT_EQ((*other.trace)[both.side(1).at()].node, NodeId(2));
-        EXPECT_LT(both.side(1).at(), EventId(60));
+        EXPECT_EQ((*run.trace())[both.side(0).currentEvent()].node, NodeId(1));
+        EXPECT_EQ((*other.trace)[both.side(1).currentEvent()].node, NodeId(2));
+        EXPECT_LT(both.side(1).currentEvent(), EventId(60));
         both.goTo(EventId(200));
     }
 }

@@ -42,7 +42,7 @@ protected:
         ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
         window().open(write("free.scenario", "cluster raft nodes=5 clients=2\nload rate=20/s\n"));
         runFor(std::chrono::seconds(1));
-        ASSERT_TRUE(waitUntil([&] { return nodes().board().isVisible() && window().settled(); }));
+        ASSERT_TRUE(waitUntil([&] { return nodes().board().isVisible() && window().isUpToDate(); }));
     }
 
     /// Layouts follow a change over several events.
@@ -118,7 +118,7 @@ protected:
 
     [[nodiscard]] QAbstractButton& button(const QString& text) const
     {
-        const auto all = window().findChild<Controls*>()->findChildren<QAbstractButton*>();
+        const auto all = window().findChild<RunControls*>()->findChildren<QAbstractButton*>();
         const auto found = std::ranges::find_if(
             all, [&](const QAbstractButton* each) { return each->text().trimmed() == text; });
         check(found != all.end(), "a button of the column");
@@ -136,7 +136,7 @@ TEST_F(FreeStage, HasAColumnBesideThePicturesAndTheTimeline)
 {
     EXPECT_EQ(window().size(), QSize(1280, 800));
     EXPECT_EQ(tabs(), "Timeline, Events, Requests, Charts | What happened, Details, Checks");
-    const auto column = placeOf(PanelId::Happened);
+    const auto column = placeOf(PanelId::Episodes);
     const auto pictures = placeOf(PanelId::Cluster);
     const auto timeline = placeOf(*window().findChild<panels::timeline::Canvas*>());
     EXPECT_NEAR(column.width(), 330, 4);
@@ -160,7 +160,7 @@ TEST_F(FreeStage, KeepsItsControlsInASmallWindow)
     for (const auto* text : {"Repair all", "Send", "Play", "Speed"}) {
         EXPECT_TRUE(window().rect().contains(placeOf(button(text)))) << text;
     }
-    EXPECT_GE(window().findChild<Controls*>()->findChild<QLineEdit*>()->width(), 150);
+    EXPECT_GE(window().findChild<RunControls*>()->findChild<QLineEdit*>()->width(), 150);
 }
 
 TEST_F(FreeStage, ItsButtonsActOnTheRun)
@@ -200,7 +200,7 @@ TEST_F(FreeStage, EveryPictureFillsTheWindowWithOneClick)
         const auto place = placeOf(picture);
         EXPECT_TRUE(place.width() > 1220 && place.height() > 650)
             << place.width() << " " << place.height();
-        EXPECT_FALSE(shows(PanelId::Happened));
+        EXPECT_FALSE(shows(PanelId::Episodes));
     };
     expectFills(window().findChild<QToolButton*>("fillWithNodes"), nodes());
     EXPECT_FALSE(nodes().board().isVisible());
@@ -213,9 +213,9 @@ TEST_F(FreeStage, EveryPictureFillsTheWindowWithOneClick)
     EXPECT_EQ(placeOf(PanelId::Timeline), before);
 
     for (const auto id : {PanelId::Charts, PanelId::Timeline}) {
-        window().reveal(id);
+        window().revealPanel(id);
         const auto& content = *window().stage().panel(id).content;
-        expectFills(&qobject_cast<Pane*>(content.parentWidget())->fillButton(), content);
+        expectFills(&qobject_cast<Pane*>(content.parentWidget())->maximizeButton(), content);
         pressKey(Qt::Key_F9);
     }
     EXPECT_EQ(placeOf(PanelId::Timeline), before);
@@ -238,23 +238,23 @@ TEST_F(FreeStage, ListsStandBesideTheTimeline)
     EXPECT_TRUE(shows(PanelId::Timeline) && !shows(PanelId::Events));
 
     window().actions()["byHand"]->trigger();
-    EXPECT_TRUE(shows(PanelId::Timeline) && shows(PanelId::Flights));
+    EXPECT_TRUE(shows(PanelId::Timeline) && shows(PanelId::InFlight));
 }
 
 TEST_F(FreeStage, ASelectionShowsItsDetailsUntilItIsClearedOrActedOn)
 {
     clickNode(NodeId(2));
-    EXPECT_TRUE(shows(PanelId::Details) && !shows(PanelId::Happened));
+    EXPECT_TRUE(shows(PanelId::Details) && !shows(PanelId::Episodes));
     pressKey(Qt::Key_Escape);
-    EXPECT_TRUE(shows(PanelId::Happened));
+    EXPECT_TRUE(shows(PanelId::Episodes));
 
     clickNode(NodeId(3));
     ASSERT_TRUE(shows(PanelId::Details));
     window().actions()["crash"]->trigger();
-    EXPECT_TRUE(waitUntil([&] { return shows(PanelId::Happened); }));
+    EXPECT_TRUE(waitUntil([&] { return shows(PanelId::Episodes); }));
 
     run().cursor().setNode(NodeId(1));
-    EXPECT_TRUE(shows(PanelId::Happened)) << "a list that selects stays";
+    EXPECT_TRUE(shows(PanelId::Episodes)) << "a list that selects stays";
 
     auto& canvas = *window().findChild<panels::timeline::Canvas*>();
     QTest::keyClick(&canvas, Qt::Key_Down);
@@ -269,11 +269,11 @@ TEST_F(FreeStage, ASelectionShowsItsDetailsUntilItIsClearedOrActedOn)
 TEST_F(FreeStage, AWideWindowShowsTheDetailsBesideTheRest)
 {
     resizeTo(1920, 1080);
-    EXPECT_TRUE(shows(PanelId::Happened));
+    EXPECT_TRUE(shows(PanelId::Episodes));
     EXPECT_GT(placeOf(PanelId::Details).left(), placeOf(PanelId::Timeline).right());
     EXPECT_GT(placeOf(PanelId::Timeline).width(), 1000);
     resizeTo(1280, 800);
-    EXPECT_TRUE(shows(PanelId::Happened) && !shows(PanelId::Details));
+    EXPECT_TRUE(shows(PanelId::Episodes) && !shows(PanelId::Details));
 }
 
 TEST_F(FreeStage, RemembersItsSplittersUntilTheLayoutIsReset)
@@ -296,14 +296,14 @@ TEST_F(FreeStage, RemembersItsSplittersUntilTheLayoutIsReset)
     const auto saved = Settings(folder.filePath("settings.ini")).layout();
     window().actions()["resetLayout"]->trigger();
     EXPECT_EQ(placeOf(PanelId::Timeline), usual);
-    window().stage().restore(saved);
+    window().stage().restoreState(saved);
     const auto restored = placeOf(PanelId::Timeline);
     EXPECT_EQ(restored.left(), dragged.left());
     EXPECT_NEAR(restored.top(), dragged.top(), 5);
     EXPECT_NEAR(restored.width(), dragged.width(), 8);
 
     for (const auto* damaged : {"", "x y", "-5 99999999 100 0 7"}) {
-        window().stage().restore(damaged);
+        window().stage().restoreState(damaged);
         EXPECT_EQ(placeOf(PanelId::Timeline), usual) << damaged;
     }
 }
@@ -314,8 +314,8 @@ TEST_F(FreeStage, APanelThatMovesKeepsTheTheme)
     window().actions()["beside"]->trigger();
     window().actions()["lookLight"]->trigger();
     window().actions()["beside"]->trigger();
-    for (const auto id : {PanelId::Events, PanelId::Requests, PanelId::Charts, PanelId::Flights}) {
-        window().reveal(id);
+    for (const auto id : {PanelId::Events, PanelId::Requests, PanelId::Charts, PanelId::InFlight}) {
+        window().revealPanel(id);
         const auto image = window()
                                .grab(placeOf(id))
                                .toImage()
@@ -329,7 +329,7 @@ TEST_F(FreeStage, GrowingCountsMoveNoPicture)
     const auto before = placeOf(PanelId::Cluster);
     for (int i = 0; i < 10; ++i) {
         window().stage().setTitle(PanelId::Checks, QString("Checks %1/%1").arg(1 << (3 * i)));
-        window().stage().setTitle(PanelId::Flights, QString("In flight %1").arg(1 << (3 * i)));
+        window().stage().setTitle(PanelId::InFlight, QString("In flight %1").arg(1 << (3 * i)));
         EXPECT_EQ(placeOf(PanelId::Cluster), before);
     }
 }
@@ -357,11 +357,11 @@ TEST_F(FreeStage, HasOneFilterThatSaysWhereItIsWrong)
         bar.findChild<QLineEdit*>()->setText(query);
         QTest::keyClick(bar.findChild<QLineEdit*>(), Qt::Key_Return);
     };
-    const auto& events = window().findChild<panels::events::Events*>()->model();
+    const auto& events = window().findChild<panels::events::EventsView*>()->model();
     const auto& canvas = *window().findChild<panels::timeline::Canvas*>();
     enter("kind == reply");
     EXPECT_EQ(events.filter(), "kind == reply");
-    EXPECT_TRUE(waitUntil([&] { return canvas.settled() && canvas.prepared()->found; }));
+    EXPECT_TRUE(waitUntil([&] { return canvas.isUpToDate() && canvas.renderedTimeline()->found; }));
 
     enter("kind == (");
     EXPECT_EQ(events.filter(), "kind == reply");
@@ -375,7 +375,7 @@ TEST_F(FreeStage, HasOneFilterThatSaysWhereItIsWrong)
     window().actions()["cone"]->trigger();
     EXPECT_TRUE(bar.isVisible()) << "it says why events are dimmed";
     bar.button().click();
-    EXPECT_FALSE(run().cursor().cone());
+    EXPECT_FALSE(run().cursor().showsCone());
 }
 
 TEST_F(FreeStage, MenusAreShortAndThePaletteHasEveryCommand)
@@ -401,7 +401,7 @@ TEST_F(FreeStage, MenusAreShortAndThePaletteHasEveryCommand)
     }
     for (const auto& group : window().actions().groups()) {
         for (const auto* action : group.actions) {
-            EXPECT_TRUE(listed.contains(Actions::plainText(*action)) || !action->isEnabled()
+            EXPECT_TRUE(listed.contains(ActionRegistry::plainText(*action)) || !action->isEnabled()
                         || action->objectName() == "palette")
                 << action->objectName().toStdString();
         }
@@ -411,7 +411,7 @@ TEST_F(FreeStage, MenusAreShortAndThePaletteHasEveryCommand)
 TEST_F(FreeStage, KeysWorkWithoutAMenuEntry)
 {
     pressKey(Qt::CTRL | Qt::Key_J);
-    EXPECT_TRUE(run().cursor().cone());
+    EXPECT_TRUE(run().cursor().showsCone());
     pressKey(Qt::CTRL | Qt::SHIFT | Qt::Key_G);
     EXPECT_TRUE(shows(PanelId::Charts));
     pressKey(Qt::CTRL | Qt::SHIFT | Qt::Key_O);
@@ -421,9 +421,9 @@ TEST_F(FreeStage, KeysWorkWithoutAMenuEntry)
 TEST_F(FreeStage, AComparisonTakesItsPlaceAndItsKeys)
 {
     auto* page = new QLineEdit;
-    window().showComparison(page);
+    window().showPage(page);
     EXPECT_EQ(placeOf(*page).width(), 1280);
-    EXPECT_FALSE(shows(PanelId::Happened) || shows(PanelId::Timeline));
+    EXPECT_FALSE(shows(PanelId::Episodes) || shows(PanelId::Timeline));
     const auto event = run().cursor().event();
     pressKey(Qt::SHIFT | Qt::Key_F8);
     pressKey(Qt::Key_F5);
@@ -435,22 +435,22 @@ TEST_F(FreeStage, AComparisonTakesItsPlaceAndItsKeys)
     }
 
     delete page;
-    EXPECT_TRUE(shows(PanelId::Happened) && shows(PanelId::Timeline));
+    EXPECT_TRUE(shows(PanelId::Episodes) && shows(PanelId::Timeline));
     EXPECT_FALSE(window().actions()["redo"]->isEnabled());
     pressKey(Qt::SHIFT | Qt::Key_F8);
     EXPECT_LT(run().cursor().event(), event);
 
     const QPointer another = new QWidget;
-    window().showComparison(another);
+    window().showPage(another);
     window().open(write("other.scenario", "cluster paxos\n"));
     EXPECT_TRUE(another.isNull() && shows(PanelId::Timeline));
 }
 
 TEST_F(FreeStage, ChartsAreWrittenByTheExportDialog)
 {
-    window().reveal(PanelId::Charts);
-    auto& charts = *window().findChild<panels::charts::Charts*>();
-    ASSERT_TRUE(waitUntil([&] { return charts.settled(); }));
+    window().revealPanel(PanelId::Charts);
+    auto& charts = *window().findChild<panels::charts::ChartsView*>();
+    ASSERT_TRUE(waitUntil([&] { return charts.isUpToDate(); }));
     emit charts.panels().front()->exportRequested();
     auto* dialog = window().findChild<dialogs::exports::ExportDialog*>();
     ASSERT_NE(dialog, nullptr);

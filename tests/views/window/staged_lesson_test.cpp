@@ -49,7 +49,7 @@ protected:
         file.close();
         window->open(file.fileName());
         ASSERT_TRUE(waitUntil([&] {
-            return lesson().player().phase() == pages::lesson::Player::Phase::Reading
+            return lesson().player().phase() == pages::lesson::LessonPlayer::Phase::Reading
                 && run.state() && run.state()->event == cursor.event()
                 && !nodes().drawing().items.empty();
         }));
@@ -84,7 +84,7 @@ TEST_F(StagedWindow, OnePictureHasTheStageUntilEverythingIsWanted)
     EXPECT_EQ(pictures(), "nodes ");
     EXPECT_TRUE(waitUntil([&] { return nodes().layout().scale >= 1.8; }));
     EXPECT_THAT(drawn(), testing::AllOf(Contains("Anna"), Not(Contains("leader"))));
-    EXPECT_EQ(nodes().describe({render::HitTarget::Kind::Node, {}, NodeId(1)}), u"Anna, term 1");
+    EXPECT_EQ(nodes().tooltipOf({render::HitTarget::Kind::Node, {}, NodeId(1)}), u"Anna, term 1");
     const std::unique_ptr<QMenu> menu(nodes().nodeMenu(NodeId(2)));
     for (const auto* action : menu->actions()) {
         EXPECT_FALSE(action->text().contains(u"leader"));
@@ -97,7 +97,7 @@ TEST_F(StagedWindow, OnePictureHasTheStageUntilEverythingIsWanted)
     QTest::mouseClick(&everything(), Qt::LeftButton);
     EXPECT_EQ(pictures(), "nodes ");
 
-    lesson().tell(false);
+    lesson().setNarrating(false);
     EXPECT_TRUE(waitUntil([&] { return pictures() == "nodes board timeline "; }));
     EXPECT_FALSE(everything().isVisible());
 }
@@ -113,11 +113,11 @@ TEST_F(StagedWindow, TheTimelinesTooltipsHaveTheLessonsNames)
     const auto& canvas = *window->findChild<panels::timeline::Canvas*>();
     using Kind = render::HitTarget::Kind;
     for (const auto kind : {Kind::Message, Kind::Event}) {
-        EXPECT_THAT(canvas.describe({kind, send}).toStdString(),
+        EXPECT_THAT(canvas.tooltipOf({kind, send}).toStdString(),
                     testing::AllOf(testing::StartsWith("Anna sends “choose me” to n2"),
                                    Not(testing::HasSubstr("RequestVote"))));
     }
-    EXPECT_EQ(canvas.describe({Kind::Lane, {}, NodeId(1)}), u"<b>Anna</b>");
+    EXPECT_EQ(canvas.tooltipOf({Kind::Lane, {}, NodeId(1)}), u"<b>Anna</b>");
 }
 
 TEST_F(StagedWindow, TheTimelineHasTheButtonClocksOnceTheLessonShowsThem)
@@ -125,11 +125,11 @@ TEST_F(StagedWindow, TheTimelineHasTheButtonClocksOnceTheLessonShowsThem)
     ASSERT_NO_FATAL_FAILURE(open("stage nodes timeline", "show lamport"));
     const auto& clocks = *window->findChild<QToolButton*>(QStringLiteral("clocks"));
     const auto& canvas = *window->findChild<panels::timeline::Canvas*>();
-    ASSERT_TRUE(waitUntil([&] { return canvas.prepared() && !canvas.prepared()->types.empty(); }));
+    ASSERT_TRUE(waitUntil([&] { return canvas.renderedTimeline() && !canvas.renderedTimeline()->types.empty(); }));
     const auto& filter = *window->findChild<QToolButton*>(QStringLiteral("openFilter"));
     EXPECT_FALSE(clocks.isVisible() || filter.isVisible());
     const auto place = canvas.geometry();
-    lesson().space();
+    lesson().handleSpaceKey();
     EXPECT_TRUE(waitUntil([&] { return clocks.isVisible(); }));
     settle();
     EXPECT_EQ(canvas.geometry(), place);
@@ -165,7 +165,7 @@ TEST_F(StagedWindow, TheStageFadesToTheNextStep)
     };
     QObject::connect(&run, &common::run::RunView::stagingChanged, window.get(),
                      [&] { faded = fades(); });
-    lesson().space();
+    lesson().handleSpaceKey();
     ASSERT_TRUE(waitUntil([&] { return pictures() == "timeline "; }));
     EXPECT_TRUE(faded);
     EXPECT_TRUE(waitUntil([&] { return !fades(); }));

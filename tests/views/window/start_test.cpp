@@ -30,8 +30,8 @@ protected:
             return session::openFile(path);
         };
         services.openText = [](const std::string& text) { return session::openScenario(text); };
-        services.shelves = [](const QString&) {
-            return std::vector{panels::library::ProtocolGroup{
+        services.lessonGroups = [](const QString&) {
+            return std::vector{panels::library::LessonGroup{
                 "Consensus",
                 "Raft",
                 "A log.",
@@ -77,33 +77,33 @@ TEST_F(StartWindow, CoversThePanelsUntilALessonOpens)
 TEST_F(StartWindow, RemembersTheLessonThatFollowed)
 {
     window->open(raftLessons + "an_election.scenario");
-    emit window->findChild<pages::lesson::Panel*>()->nextLessonRequested();
+    emit window->findChild<pages::lesson::LessonColumn*>()->nextLessonRequested();
     EXPECT_EQ(window->path(), raftLessons + "a_vote_is_kept.scenario");
     EXPECT_EQ(settings.recent().value(0), raftLessons + "a_vote_is_kept.scenario");
 }
 
 TEST_F(StartWindow, EscapeReturnsToTheOpenRun)
 {
-    const auto events = run.events();
+    const auto events = run.eventCount();
     window->actions()["startPage"]->trigger();
     ASSERT_TRUE(start().isShown());
     QTest::keyClick(&start().page().lessons(), Qt::Key_Escape);
     EXPECT_FALSE(start().isShown());
-    EXPECT_EQ(run.events(), events);
+    EXPECT_EQ(run.eventCount(), events);
 }
 
 TEST_F(StartWindow, RemembersFinishedLessons)
 {
-    EXPECT_EQ(start().page().next(), nullptr) << "nothing is read before the page is shown";
-    settings.finished("/elsewhere/raft/an_election.scenario");
+    EXPECT_EQ(start().page().nextLesson(), nullptr) << "nothing is read before the page is shown";
+    settings.markFinished("/elsewhere/raft/an_election.scenario");
     start().refresh();
-    ASSERT_NE(start().page().next(), nullptr);
-    EXPECT_EQ(start().page().next()->title, "A vote is kept");
+    ASSERT_NE(start().page().nextLesson(), nullptr);
+    EXPECT_EQ(start().page().nextLesson()->title, "A vote is kept");
 }
 
 TEST_F(StartWindow, StartsARunFromItsSettings)
 {
-    ASSERT_TRUE(start().run("cluster paxos seed=7\n"));
+    ASSERT_TRUE(start().startScenario("cluster paxos seed=7\n"));
     ASSERT_TRUE(run.trace());
     EXPECT_EQ(run.trace()->about().card.id, "paxos");
     EXPECT_EQ(run.trace()->about().seed, 7);
@@ -117,17 +117,17 @@ TEST_F(StartWindow, BreaksALessonWithItsMistake)
     window->actions()["breakIt"]->trigger();
     auto* both = window->findChild<pages::compare::ComparePage*>();
     ASSERT_NE(both, nullptr);
-    ASSERT_TRUE(waitUntil([&] { return both->settled(); }));
-    EXPECT_TRUE(both->compared().broken(0).empty());
+    ASSERT_TRUE(waitUntil([&] { return both->isUpToDate(); }));
+    EXPECT_TRUE(both->compared().violatedChecks(0).empty());
     EXPECT_FALSE(both->compared().runs.aligned.fork) << "it is measured from the start";
     const auto* broken = both->findChild<QLabel*>("verdict");
     ASSERT_NE(broken, nullptr);
     EXPECT_TRUE(broken->text().contains("election safety")) << broken->text().toStdString();
     EXPECT_TRUE(broken->text().contains("n2 leads term 1, and so did n1"));
     const auto& trace = *both->side(1).trace();
-    const auto shown = both->side(1).at();
+    const auto shown = both->side(1).currentEvent();
     ASSERT_LT(shown.value, trace.size()) << "stops where the promise breaks";
-    EXPECT_EQ(trace[shown].at, trace[both->compared().broken(1).at(0).recorded].at);
+    EXPECT_EQ(trace[shown].at, trace[both->compared().violatedChecks(1).at(0).recorded].at);
     EXPECT_TRUE(both->findChild<QLabel*>("mistake")->text().contains("does not persist its vote"));
     both->findChild<QPushButton*>("back")->click();
     EXPECT_FALSE(both->isVisible());
@@ -140,12 +140,12 @@ TEST_F(StartWindow, BreakItPlaysUpToTheBrokenPromise)
     window->actions()["breakIt"]->trigger();
     auto* both = window->findChild<pages::compare::ComparePage*>();
     const auto* verdict = both->findChild<QLabel*>("verdict");
-    const auto broken = both->compared().broken(1).at(0).recorded;
+    const auto broken = both->compared().violatedChecks(1).at(0).recorded;
     ASSERT_TRUE(both->isPlaying());
     int frames = 0;
     for (; frames < 1000 && both->isPlaying(); ++frames) {
         EXPECT_FALSE(verdict->isVisibleTo(both)) << "nothing is told before it happens";
-        both->pass(std::chrono::milliseconds(100));
+        both->advancePlayback(std::chrono::milliseconds(100));
     }
     EXPECT_GT(frames, 20);
     EXPECT_LT(frames, 130);
@@ -160,23 +160,23 @@ TEST_F(StartWindow, PresentsOnlyThePicture)
     const auto shown = [&](PanelId id) {
         return window->stage().panel(id).content->isVisibleTo(window.get());
     };
-    window->present(true);
+    window->setPresenting(true);
     EXPECT_TRUE(shown(PanelId::Cluster));
-    EXPECT_FALSE(shown(PanelId::Happened));
+    EXPECT_FALSE(shown(PanelId::Episodes));
     EXPECT_FALSE(shown(PanelId::Timeline));
     EXPECT_TRUE(window->menuBar()->isHidden());
-    window->present(false);
-    EXPECT_TRUE(shown(PanelId::Happened));
+    window->setPresenting(false);
+    EXPECT_TRUE(shown(PanelId::Episodes));
     EXPECT_TRUE(shown(PanelId::Timeline));
     EXPECT_FALSE(window->menuBar()->isHidden());
 }
 
 TEST_F(StartWindow, FollowsALessonWhileItIsWritten)
 {
-    auto* writer = window->findChild<LessonWriter*>();
+    auto* writer = window->findChild<LessonAuthoring*>();
     ASSERT_NE(writer, nullptr);
     const auto path = folder.filePath("mine.scenario");
-    ASSERT_TRUE(writer->follow(path));
+    ASSERT_TRUE(writer->watchFile(path));
     ASSERT_TRUE(QFile::exists(path)) << "a new file begins with a template";
     EXPECT_EQ(run.trace()->about().members.size(), 3);
     const auto write = [&](const QByteArray& text) {
@@ -187,7 +187,7 @@ TEST_F(StartWindow, FollowsALessonWhileItIsWritten)
     write("cluster raft nodes=5\nsay \"Five.\"\n");
     EXPECT_TRUE(waitUntil([&] { return run.trace() && run.trace()->about().members.size() == 5; }));
     write("cluster raft nodes=\n");
-    auto* notice = window->findChild<Notice*>();
+    auto* notice = window->findChild<NoticeBar*>();
     EXPECT_TRUE(waitUntil([&] { return notice->isVisible(); }));
     EXPECT_EQ(run.trace()->about().members.size(), 5) << "an error leaves the run that worked";
 }
@@ -196,7 +196,7 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
 {
     testing_support::perform(run, "cluster raft nodes=3 mistake=noConsistencyCheck\nrun 500ms");
     window->actions()["find"]->trigger();
-    auto* dialog = window->findChild<dialogs::general::FindDialog*>();
+    auto* dialog = window->findChild<dialogs::general::FindRunDialog*>();
     auto* search = dialog->findChild<QPushButton*>("search");
     auto* watch = dialog->findChild<QPushButton*>("watch");
     auto* question = dialog->findChild<QLineEdit*>("question");
@@ -230,7 +230,7 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
     }));
     const auto first = run.snapshot().branches.front();
     run.session().switchTo(first.id);
-    EXPECT_TRUE(waitUntil([&] { return run.trace() == first.trace && window->settled(); }));
+    EXPECT_TRUE(waitUntil([&] { return run.trace() == first.trace && window->isUpToDate(); }));
     EXPECT_EQ(run.session().toScenarioText().value().find("say \""), std::string::npos);
 }
 
@@ -238,7 +238,7 @@ TEST_F(StartWindow, FindsARunThatLosesAnAcknowledgedWrite)
 {
     testing_support::perform(run, "cluster replication acknowledge=async\nrun 1s");
     window->actions()["find"]->trigger();
-    auto* dialog = window->findChild<dialogs::general::FindDialog*>();
+    auto* dialog = window->findChild<dialogs::general::FindRunDialog*>();
     dialog->findChild<QComboBox*>("anomaly")->setCurrentIndex(
         static_cast<int>(search::find::Anomaly::LostWrite));
     EXPECT_FALSE(dialog->findChild<QLineEdit*>("question")->isEnabled());
@@ -252,7 +252,7 @@ TEST_F(StartWindow, ASearchSaysThatItStoppedLongRuns)
 {
     testing_support::perform(run, "cluster raft nodes=3 heartbeat=1ms\nrun 120s");
     window->actions()["find"]->trigger();
-    auto* dialog = window->findChild<dialogs::general::FindDialog*>();
+    auto* dialog = window->findChild<dialogs::general::FindRunDialog*>();
     for (auto* box : dialog->findChildren<QSpinBox*>()) {
         box->setValue(box->minimum()); // no faults, and one second
     }

@@ -34,7 +34,7 @@ protected:
         window().open(write("run.scenario",
                             "cluster " + protocol + " clients=8\nload loop=open rate=20/s\n"
                                 + faults + "at 4s stop\n"));
-        window().reveal(PanelId::Happened); // leaves a lesson
+        window().revealPanel(PanelId::Episodes); // leaves a lesson
         runFor(4s);
         window().setWindowState(Qt::WindowNoState);
         window().resize(1280, 800);
@@ -58,9 +58,9 @@ protected:
         const auto& editor = view().editor();
         QCoreApplication::processEvents();
         ASSERT_TRUE(waitUntil([&] {
-            return run().isFullyChecked() && view().settled()
+            return run().isFullyChecked() && view().isUpToDate()
                 && (editor.isEditing() ? editor.result() && editor.result()->draft == editor.draft()
-                                       : !editor.isActive() && canvas().settled());
+                                       : !editor.isActive() && canvas().isUpToDate());
         }));
     }
 
@@ -88,7 +88,7 @@ protected:
     [[nodiscard]] QPointF onLane(std::size_t index, Duration at) const
     {
         const auto node = view().runStrip()->members.at(index);
-        for (const auto& item : canvas().prepared()->drawing.items) {
+        for (const auto& item : canvas().renderedTimeline()->drawing.items) {
             if (item.hitTarget.kind == render::HitTarget::Kind::Lane && item.hitTarget.node == node) {
                 return {canvas().scale().x(Instant(at)),
                         std::get<render::RectItem>(item.shape).rect.centre().y};
@@ -150,14 +150,14 @@ TEST_F(Strip, TheRunFollowsADragAndOneUndoTakesItBack)
 {
     open();
     const auto old = run().trace();
-    const auto lanes = canvas().prepared()->image;
+    const auto lanes = canvas().renderedTimeline()->image;
     EXPECT_TRUE(showsHarmAt(1300ms));
     hold(view(), onBar(1, 1500ms), onBar(1, 3s));
     EXPECT_EQ(run().trace(), old);
     EXPECT_FALSE(showsHarmAt(1300ms));
     EXPECT_EQ(outlinesAt(onAnswers(1300ms)), 1);
     EXPECT_EQ(outlinesAt(onBar(1, 1300ms)), 1);
-    EXPECT_TRUE(waitUntil([&] { return canvas().prepared()->image != lanes; }));
+    EXPECT_TRUE(waitUntil([&] { return canvas().renderedTimeline()->image != lanes; }));
     const auto change = view().editor().result()->costChange;
     EXPECT_THAT(change, testing::ContainsRegex("outage .*s → "));
     EXPECT_THAT(view().editLabel().toStdString(), HasSubstr(change));
@@ -226,9 +226,9 @@ TEST_F(Strip, ReplacesTheMinimapAndADragMovesNoLane)
     canvas().showMessages();
     settle();
     EXPECT_EQ(canvas().height(), room.height());
-    window().stage().fill(PanelId::Timeline);
+    window().stage().maximizePanel(PanelId::Timeline);
     EXPECT_TRUE(window().findChild<panels::timeline::Minimap*>()->isVisible());
-    EXPECT_TRUE(window().findChild<panels::timeline::Branches*>()->isVisible());
+    EXPECT_TRUE(window().findChild<panels::timeline::BranchBar*>()->isVisible());
 }
 
 TEST_F(Strip, FaultsThatAreDrawnAsOneMoveAlone)
@@ -266,10 +266,10 @@ TEST_F(Strip, ADragInANarratedScenarioIsLikeAnyOther)
 TEST_F(Strip, ADragDoesNotDropATextWithErrors)
 {
     open();
-    auto& document = *window().findChild<panels::editor::Document*>();
+    auto& document = *window().findChild<panels::editor::ScenarioDocument*>();
     document.edit("cluster raft\ncrahs n1");
     ASSERT_TRUE(
-        waitUntil([&] { return document.state() == panels::editor::Document::State::Wrong; }));
+        waitUntil([&] { return document.state() == panels::editor::ScenarioDocument::State::Invalid; }));
     drag(view(), onBar(1, 1500ms), onBar(1, 3s));
     EXPECT_EQ(run().snapshot().branches.size(), 1U);
     EXPECT_EQ(document.text(), "cluster raft\ncrahs n1");
@@ -279,7 +279,7 @@ TEST_F(Strip, ADragDoesNotDropATextWithErrors)
 TEST_F(Strip, ALongSessionThatWasSavedAtItsEndOpensOnItsLanes)
 {
     open("", "raft nodes=7");
-    const auto saved = run().session().toSessionText(EventId(run().events())).value();
+    const auto saved = run().session().toSessionText(EventId(run().eventCount())).value();
     canvas().showMessages();
     window().open(write("saved.scenario", saved));
     settle();
@@ -386,7 +386,7 @@ TEST_F(Strip, ARangeOfAForeignHistoryHasFiguresAndRequests)
                         second, second * 1'000'000'000LL, second * 1'000'000'000LL + 1'000'000);
     }
     window().open(write("history.edn", history));
-    ASSERT_TRUE(waitUntil([&] { return run().events() > 0; }));
+    ASSERT_TRUE(waitUntil([&] { return run().eventCount() > 0; }));
     settle();
     EXPECT_FALSE(view().editor().canEdit());
     drag(view(), onAnswers(3500ms), onAnswers(500ms));
@@ -421,7 +421,7 @@ TEST_P(StripOfProtocol, TwoFaultsAreMadeDraggedApartSavedAndReopened)
         made, ElementsAre(testing::EndsWith("down 500-1500"), testing::EndsWith("down 2500-3500")));
     const auto trace = run().trace();
     run().open(session::openScenario(run().session().toSessionText({}).value()).value());
-    ASSERT_TRUE(waitUntil([&] { return run().events() == trace->size(); }));
+    ASSERT_TRUE(waitUntil([&] { return run().eventCount() == trace->size(); }));
     settle();
     EXPECT_EQ(bars(), made);
     EXPECT_EQ(traceHash(*run().trace()), traceHash(*trace));

@@ -103,14 +103,14 @@ protected:
         };
         std::uint64_t seen = 0;
         return testing_support::waitUntil([&] {
-            while (seen < run.events() && !fits((*run.trace())[EventId(seen + 1)])) {
+            while (seen < run.eventCount() && !fits((*run.trace())[EventId(seen + 1)])) {
                 ++seen;
             }
-            return seen < run.events();
+            return seen < run.eventCount();
         });
     }
 
-    void start(dialogs::connect::StartDialog& dialog)
+    void start(dialogs::connect::StartClusterDialog& dialog)
     {
         goOf(dialog).click();
         ASSERT_TRUE(
@@ -146,10 +146,10 @@ protected:
 TEST_F(SystemsInTheWindow, OneThatIsNotInstalledNamesItsPackage)
 {
     const VariableForATest path("PATH", folder.path());
-    auto& dialog = ask<dialogs::connect::StartDialog>("startCluster", "etcd");
+    auto& dialog = ask<dialogs::connect::StartClusterDialog>("startCluster", "etcd");
     EXPECT_THAT(labelsOf(dialog), testing::HasSubstr("apt install etcd-server"));
     EXPECT_FALSE(goOf(dialog).isEnabled());
-    EXPECT_THAT(labelsOf(ask<dialogs::connect::StartDialog>("startCluster", "redis")),
+    EXPECT_THAT(labelsOf(ask<dialogs::connect::StartClusterDialog>("startCluster", "redis")),
                 testing::HasSubstr("apt install redis-server"));
 }
 
@@ -158,7 +158,7 @@ TEST_F(SystemsInTheWindow, EtcdIsBrokenByClicksAndEndsWithItsRun)
     const auto temporary = folder.filePath("temporary");
     QDir().mkpath(temporary);
     const VariableForATest place("TMPDIR", temporary);
-    auto& dialog = ask<dialogs::connect::StartDialog>("startCluster", "etcd");
+    auto& dialog = ask<dialogs::connect::StartClusterDialog>("startCluster", "etcd");
     fieldOf(dialog, "etcd", "more").setText("preVote=maybe");
     EXPECT_FALSE(goOf(dialog).isEnabled());
     fieldOf(dialog, "etcd", "more").setText("preVote=false");
@@ -166,7 +166,7 @@ TEST_F(SystemsInTheWindow, EtcdIsBrokenByClicksAndEndsWithItsRun)
     start(dialog);
     EXPECT_EQ(settings.cluster().system, "cluster etcd nodes=3 preVote=false");
     EXPECT_TRUE(says<panels::episodes::EpisodeList>(" leads."));
-    EXPECT_TRUE(says<dialogs::connect::Nodes>("All traffic on the links was decoded"));
+    EXPECT_TRUE(says<dialogs::connect::LiveNodesView>("All traffic on the links was decoded"));
     EXPECT_EQ(processesIn(temporary).size(), 3);
     EXPECT_FALSE(window.actions()["continueAsSimulation"]->isEnabled());
     EXPECT_FALSE(window.findChild<FileCommands*>()->hasUnsavedWork());
@@ -176,10 +176,10 @@ TEST_F(SystemsInTheWindow, EtcdIsBrokenByClicksAndEndsWithItsRun)
     EXPECT_TRUE(sees(trace::Kind::Request, "Get"));
     choose(nodes.linkMenu(NodeId(1), NodeId(2)), "cut n1 -> n2");
     EXPECT_TRUE(says<panels::episodes::EpisodeList>("You cut"));
-    run.act("rule drop TimeoutNow", EventId(run.events()));
+    run.act("rule drop TimeoutNow", EventId(run.eventCount()));
     EXPECT_TRUE(says<panels::episodes::EpisodeList>("A message rule drops TimeoutNow"));
     choose(nodes.nodeMenu(NodeId(3)), "pause n3");
-    const auto& model = window.findChild<dialogs::connect::Nodes*>()->model();
+    const auto& model = window.findChild<dialogs::connect::LiveNodesView*>()->model();
     EXPECT_TRUE(testing_support::waitUntil([&] {
         return model.index(2, dialogs::connect::NodeModel::Age).data().toString().endsWith("s ago");
     }));
@@ -196,12 +196,12 @@ TEST_F(SystemsInTheWindow, EtcdIsBrokenByClicksAndEndsWithItsRun)
 
 TEST_F(SystemsInTheWindow, RedisHoldsBytesBackAndOffersNoLoss)
 {
-    auto& dialog = ask<dialogs::connect::StartDialog>("startCluster", "redis");
+    auto& dialog = ask<dialogs::connect::StartClusterDialog>("startCluster", "redis");
     fieldOf<QSpinBox>(dialog, "redis", "replicas").setValue(1);
     fieldOf<QSpinBox>(dialog, "redis", "sentinels").setValue(1);
     start(dialog);
     EXPECT_EQ(run.trace()->about().members.size(), 3U);
-    EXPECT_TRUE(says<dialogs::connect::Nodes>("A cut link buffers data"));
+    EXPECT_TRUE(says<dialogs::connect::LiveNodesView>("A cut link buffers data"));
     choose(nodes.linkMenu(NodeId(1), NodeId(2)), "cut n1 n2");
     EXPECT_TRUE(says<panels::episodes::EpisodeList>("You cut"));
     QTimer::singleShot(0, &window, [&] {
@@ -217,7 +217,7 @@ TEST_F(SystemsInTheWindow, RedisHoldsBytesBackAndOffersNoLoss)
 
 TEST_F(SystemsInTheWindow, TheLogOfEachStartedProgramCanBeRead)
 {
-    auto& dialog = ask<dialogs::connect::StartDialog>("startCluster", "haproxy");
+    auto& dialog = ask<dialogs::connect::StartClusterDialog>("startCluster", "haproxy");
     EXPECT_EQ(dialog.findChild<QWidget*>("haproxy")->findChildren<QSpinBox*>().size(), 1);
     fieldOf<QSpinBox>(dialog, "haproxy", "backends").setValue(2);
     start(dialog);
@@ -228,7 +228,7 @@ TEST_F(SystemsInTheWindow, TheLogOfEachStartedProgramCanBeRead)
             return log.findChild<QPlainTextEdit*>()->toPlainText().contains(text) == expected;
         });
     };
-    run.act("request fetch first", EventId(run.events()));
+    run.act("request fetch first", EventId(run.eventCount()));
     EXPECT_TRUE(shows("service/b1") && shows("New worker"));
     log.findChild<QLineEdit*>()->setText("/first");
     EXPECT_TRUE(shows("New worker", false) && shows("GET /first"));
@@ -246,14 +246,14 @@ TEST_F(SystemsInTheWindow, TheEnvironmentFillsTheFormAndNoSecretIsRemembered)
     EXPECT_THAT(labelsOf(dialog), testing::HasSubstr("ETCDCTL_ENDPOINTS, ETCDCTL_USER"));
     EXPECT_EQ(fieldOf(dialog, "etcd", "password").text(), "sesame");
     fieldOf(dialog, "etcd", "user").setText("bob:sesame");
-    settings.connected({.file = "cluster.toml"});
-    settings.connected(dialog.remembered());
+    settings.setConnection({.file = "cluster.toml"});
+    settings.setConnection(dialog.connectionSettings());
     const auto last = settings.connection();
     EXPECT_EQ(last.watches.at("etcd").addresses, "http://127.0.0.1:1");
     EXPECT_EQ(last.watches.at("etcd").user, "bob");
     EXPECT_EQ(last.file, "cluster.toml");
     fieldOf(dialog, "etcd", "watchKey").setText("/nowhere/own.key");
-    EXPECT_TRUE(dialog.wrong().contains("Enter both"));
+    EXPECT_TRUE(dialog.inputError().contains("Enter both"));
 }
 
 TEST_F(SystemsInTheWindow, TheFormKeepsItsPasswordAfterAFailure)
@@ -282,7 +282,7 @@ TEST_F(SystemsInTheWindow, AWatchedRedisOffersNoFaultAndLeavesNoSecret)
     const auto port = foreign.ports(1).front();
     foreign.startRedis(port, "requirepass open-sesame");
     ASSERT_TRUE(foreign.runUntil(fmt::format("redis-cli -h 127.0.0.1 -p {} ping", port), "NOAUTH"));
-    services.flights = folder.filePath("flights");
+    services.recorderFolder = folder.filePath("flights");
     auto& dialog = ask<dialogs::connect::ConnectDialog>("connect", "");
     auto* own = dialog.findChild<QLineEdit*>("addresses");
     own->insert(QStringLiteral("redis://:open-sesame@127.0.0.1:%1").arg(port)); // as if pasted
@@ -290,7 +290,7 @@ TEST_F(SystemsInTheWindow, AWatchedRedisOffersNoFaultAndLeavesNoSecret)
     goOf(dialog).click();
     ASSERT_TRUE(says<panels::episodes::EpisodeList>("n1 leads"));
     EXPECT_TRUE(says<RunHeading>("read-only"));
-    EXPECT_TRUE(says<dialogs::connect::Nodes>("only reads"));
+    EXPECT_TRUE(says<dialogs::connect::LiveNodesView>("only reads"));
     for (const auto* id : {"crash", "pauseNode", "isolate", "partition", "slowLink", "rules",
                            "line", "send", "traffic", "fork", "continueAsSimulation", "find"}) {
         EXPECT_FALSE(window.actions()[id]->isEnabled()) << id;
@@ -298,18 +298,18 @@ TEST_F(SystemsInTheWindow, AWatchedRedisOffersNoFaultAndLeavesNoSecret)
     cursor.setNode(NodeId(1));
     QTest::keyClick(&nodes, Qt::Key_Return);
     EXPECT_EQ(nodes.findChild<QMenu*>(), nullptr);
-    EXPECT_THAT(window.findChild<panels::charts::Charts*>()->chosen(),
+    EXPECT_THAT(window.findChild<panels::charts::ChartsView*>()->selectedCharts(),
                 testing::AllOf(testing::Contains("gauge/lagBytes"),
                                testing::Not(testing::Contains("latency"))));
 
     foreign.servers.clear();
     EXPECT_TRUE(says<panels::episodes::EpisodeList>("n1 does not respond."));
-    EXPECT_TRUE(says<dialogs::connect::Nodes>("cannot be reached"));
+    EXPECT_TRUE(says<dialogs::connect::LiveNodesView>("cannot be reached"));
     EXPECT_TRUE(std::ranges::any_of(nodes.drawing().items, [](const render::DrawingItem& item) {
         const auto* text = std::get_if<render::TextItem>(&item.shape);
         return text != nullptr && text->text == "no response";
     })) << "nobody knows that it has crashed";
-    EXPECT_EQ(session::listFlightRecordings(services.flights.toStdString()).size(), 1U);
+    EXPECT_EQ(session::listFlightRecordings(services.recorderFolder.toStdString()).size(), 1U);
     QSettings(folder.filePath("settings.ini"), QSettings::IniFormat).sync();
     auto all = window.windowTitle().toStdString() + labelsOf(window);
     for (QDirIterator files(folder.path(), QDir::Files, QDirIterator::Subdirectories);

@@ -31,10 +31,10 @@ class TakingAlong : public RealWindow
 protected:
     void SetUp() override
     {
-        ASSERT_TRUE(window().startPage().run(QString::fromStdString(scenario)));
+        ASSERT_TRUE(window().startPage().startScenario(QString::fromStdString(scenario)));
         run().session().pause();
         runFor(std::chrono::seconds(3));
-        ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
+        ASSERT_TRUE(waitUntil([&] { return window().isUpToDate(); }));
         clipboard.clear();
     }
 
@@ -52,7 +52,7 @@ protected:
     /// Returns the path, whose extension the dialog has chosen.
     std::string exported(dialogs::exports::ExportDialog& dialog, const QString& format) const
     {
-        dialog.suggest(folder.filePath("out"));
+        dialog.suggestFileName(folder.filePath("out"));
         dialog.findChild<QComboBox*>()->setCurrentText(format);
         const auto path = dialog.findChildren<QLineEdit*>().last()->text();
         dialog.findChild<QDialogButtonBox*>()->buttons().front()->click();
@@ -73,7 +73,7 @@ TEST_F(TakingAlong, CopyTakesWhatIsSelected)
     ASSERT_TRUE(waitUntil([&] { return clipboard.text().startsWith("```mermaid\n"); }));
     EXPECT_TRUE(clipboard.text().contains(": You crashed hotels"));
 
-    run().selection().pick({.name = "c1#1"});
+    run().selection().selectRequest({.name = "c1#1"});
     ASSERT_TRUE(waitUntil([&] { return run().selection().request() != nullptr; }));
     auto& dialog = ask();
     EXPECT_EQ(dialog.findChild<QListWidget*>()->currentItem()->text(), "The selected request");
@@ -110,10 +110,10 @@ TEST_F(TakingAlong, AnEpisodeIsOnTheScreenAsItIsCopied)
     EXPECT_FALSE(view()->isVisible()) << "the cursor has left it";
     EXPECT_TRUE(waitUntil([&] { return run().selection().stops().back() > before; }));
     window().findChild<QToolButton*>("onlyThisRequest")->click();
-    common::run::Glossary::setFolder(LIGHTCONE_SOURCE_DIR "/resources/scenarios");
+    common::run::ProtocolTranslations::setFolder(LIGHTCONE_SOURCE_DIR "/resources/scenarios");
     window().actions()["chinese"]->trigger();
     EXPECT_TRUE(shows("已崩溃"));
-    common::run::Glossary::setFolder({});
+    common::run::ProtocolTranslations::setFolder({});
     QTest::keyClick(view(), Qt::Key_Home);
     window().actions()["step"]->trigger();
     EXPECT_EQ(run().cursor().event(), run().selection().stops().at(1));
@@ -134,10 +134,10 @@ TEST_F(TakingAlong, AListKeepsTheKeyForItsOwnLines)
     window().actions()["filter"]->trigger();
     copyIn(window().findChild<FilterBar*>()->findChild<QLineEdit*>());
     ASSERT_TRUE(waitUntil([&] { return !clipboard.image().isNull(); }));
-    window().reveal(PanelId::Events);
+    window().revealPanel(PanelId::Events);
     EXPECT_TRUE(waitUntil([&] {
         copyIn(
-            window().findChild<panels::events::Events*>()->findChild<panels::events::EventList*>());
+            window().findChild<panels::events::EventsView*>()->findChild<panels::events::EventList*>());
         return !clipboard.text().isEmpty();
     }));
 }
@@ -156,22 +156,22 @@ TEST_F(TakingAlong, ExportWritesTheSelectionInEachFormat)
 TEST_F(TakingAlong, ExportWritesTheRecordedRun)
 {
     auto& dialog = ask();
-    dialog.choose("Trace (.lightcone)");
+    dialog.selectOffer("Trace (.lightcone)");
     const auto recording = session::openRecording(exported(dialog, {})).value();
-    EXPECT_EQ(recording.trace->size(), run().events());
+    EXPECT_EQ(recording.trace->size(), run().eventCount());
     EXPECT_NE(recording.states, nullptr);
 }
 
 TEST_F(TakingAlong, TheNoticeOfASaveEndsWithTheNextChange)
 {
-    const auto& notice = *window().findChild<Notice*>()->findChild<QLabel*>();
+    const auto& notice = *window().findChild<NoticeBar*>()->findChild<QLabel*>();
     for (const auto* change : {"traffic", "undo"}) {
         ASSERT_TRUE(
-            files().record(session::Branch(run().snapshot().branch()), folder.filePath("saved")));
+            files().writeRecording(session::Branch(run().snapshot().branch()), folder.filePath("saved")));
         EXPECT_TRUE(notice.isVisible());
-        const auto events = run().events();
+        const auto events = run().eventCount();
         window().actions()[change]->trigger();
-        ASSERT_TRUE(waitUntil([&] { return run().events() != events; }));
+        ASSERT_TRUE(waitUntil([&] { return run().eventCount() != events; }));
         EXPECT_FALSE(notice.isVisible() && notice.text().startsWith("Saved")) << change;
     }
 }
@@ -180,7 +180,7 @@ TEST_F(TakingAlong, TheCommandLineDrawsAFigure)
 {
     desktop.reset();
     Services services;
-    services.shelves = [](const QString&) { return std::vector<panels::library::ProtocolGroup>(); };
+    services.lessonGroups = [](const QString&) { return std::vector<panels::library::LessonGroup>(); };
     services.openToEnd = [&](const std::string&) {
         return session::openScenario(scenario + "stop\n");
     };
@@ -189,7 +189,7 @@ TEST_F(TakingAlong, TheCommandLineDrawsAFigure)
                            .language = "en",
                            .settings = folder.filePath("other.ini"),
                            .episode = "2"};
-    EXPECT_EQ(Desktop(services, line).run(), 0);
+    EXPECT_EQ(DesktopApp(services, line).run(), 0);
     EXPECT_EQ(QImage(line.picture).width(), 1800);
 }
 

@@ -24,12 +24,12 @@ class Topics : public Opened
 protected:
     Topics()
     {
-        common::run::Glossary::setFolder(shippedLessons);
-        services.shelves = [](const QString& language) {
-            std::vector<panels::library::ProtocolGroup> shelves;
+        common::run::ProtocolTranslations::setFolder(shippedLessons);
+        services.lessonGroups = [](const QString& language) {
+            std::vector<panels::library::LessonGroup> shelves;
             for (auto path : session::learningPaths(shippedLessons.toStdString())) {
                 path.title = path.title.empty() ? path.id : path.title;
-                shelves.push_back(shelfOf(path, shippedLessons, language));
+                shelves.push_back(lessonGroupOf(path, shippedLessons, language));
             }
             return shelves;
         };
@@ -37,7 +37,7 @@ protected:
 
     ~Topics() override
     {
-        common::run::Glossary::setFolder({});
+        common::run::ProtocolTranslations::setFolder({});
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
     }
 
@@ -88,13 +88,13 @@ TEST_F(Topics, EachTermOfTheTextbooksFindsItsLessonFirst)
                                                      &session::LibraryEntry::file);
                 const auto item = itemOf(*entry, language);
                 EXPECT_TRUE(folders.split(u'|').contains(entry->folder.c_str())) << file;
-                const common::run::Findable named{.topics = item.topics};
-                EXPECT_GE(common::run::rankOf(term, named, {}), 60) << file << " lacks the topic";
-                const common::run::Findable titled{itemOf(*entry, "zh_CN").title,
+                const common::run::SearchableLesson named{.topics = item.topics};
+                EXPECT_GE(common::run::searchRank(term, named, {}), 60) << file << " lacks the topic";
+                const common::run::SearchableLesson titled{itemOf(*entry, "zh_CN").title,
                                                    item.englishTitle};
-                EXPECT_TRUE(item.core || common::run::rankOf(term, titled, {}) > 0)
+                EXPECT_TRUE(item.core || common::run::searchRank(term, titled, {}) > 0)
                     << file << " is no core lesson, and its title lacks the term";
-                palette.narrow(term);
+                palette.setFilterText(term);
                 EXPECT_EQ(palette.at(0).text, item.title) << "Ctrl+K finds the same";
             }
         }
@@ -119,10 +119,10 @@ TEST_F(Topics, SomeOfTheWordsOrTheNarrationFindALessonToo)
 
 TEST_F(Topics, ALessonOfTwoPathsLeadsOnInThePathThatWasChosen)
 {
-    const auto shelves = services.shelves("en");
+    const auto shelves = services.lessonGroups("en");
     const auto file = shippedLessons + "/replication/who_takes_over.scenario";
     const auto cardIn = [&](QString followed) {
-        return lessonCard(shelves, file, {}, Translation(file, "en"), followed);
+        return lessonCard(shelves, file, {}, ScenarioTranslation(file, "en"), followed);
     };
     EXPECT_EQ(cardIn("incidents").protocol, "It really happened");
     EXPECT_TRUE(cardIn("incidents").nextPath.endsWith("load_balancer/a_retry_storm.scenario"));
@@ -136,8 +136,8 @@ TEST_F(Topics, ALessonOfTwoPathsLeadsOnInThePathThatWasChosen)
     page.search().setText("A retry storm");
     EXPECT_EQ(page.lessons().findItems("A retry storm", Qt::MatchExactly, 1).size(), 1);
     page.search().clear();
-    const auto path = std::ranges::find(shelves, "incidents", &panels::library::ProtocolGroup::id);
-    page.choose(static_cast<int>(path - shelves.begin()));
+    const auto path = std::ranges::find(shelves, "incidents", &panels::library::LessonGroup::id);
+    page.selectPath(static_cast<int>(path - shelves.begin()));
     const auto listed = page.lessons().findItems("A retry storm", Qt::MatchExactly, 1);
     ASSERT_EQ(listed.size(), 1);
     emit page.lessons().itemClicked(listed.front(), 1);
@@ -168,10 +168,10 @@ TEST_F(Topics, ANewRunExplainsItsSettingsInChinese)
           text(card.title),
           {{"x", text(card.parameters.front().text), "1", "from 1 to 9"}},
           {{"y", text(card.mistakes.front().text)}}}});
-    const auto meaning = dialog.settings().item(0, 2)->text();
+    const auto meaning = dialog.settingsTable().item(0, 2)->text();
     EXPECT_TRUE(meaning.endsWith("(1 到 9)") && common::run::hasIdeographs(meaning.chopped(7)))
         << meaning.toStdString();
-    EXPECT_TRUE(common::run::hasIdeographs(dialog.mistakes().itemText(1)));
+    EXPECT_TRUE(common::run::hasIdeographs(dialog.bugComboBox().itemText(1)));
 }
 
 TEST_F(Topics, TheRangeOfEverySettingIsChinese)
@@ -181,7 +181,7 @@ TEST_F(Topics, TheRangeOfEverySettingIsChinese)
     for (const auto* id : {"raft", "paxos", "two_phase_commit", "saga", "replication",
                            "partitioning", "load_balancer"}) {
         for (const auto& parameter : node::findProtocol(id)->card().parameters) {
-            const auto range = common::run::Glossary::text(id, node::valuesText(parameter));
+            const auto range = common::run::ProtocolTranslations::text(id, node::valuesText(parameter));
             EXPECT_FALSE(range.contains(english)) << id << ": " << range.toStdString();
         }
     }

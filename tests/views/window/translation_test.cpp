@@ -91,9 +91,9 @@ TEST(Translation, PicturesAndTheEngineSpeakChinese)
     QCoreApplication::installTranslator(&chinese);
     render::Vocabulary vocabulary;
     QLocale::setDefault(QLocale("zh_CN"));
-    common::run::Glossary::setFolder(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
-    common::run::EventFormatter::translate(vocabulary);
-    common::run::Glossary::setFolder({});
+    common::run::ProtocolTranslations::setFolder(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
+    common::run::EventFormatter::translateVocabulary(vocabulary);
+    common::run::ProtocolTranslations::setFolder({});
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
     const render::Vocabulary english;
     EXPECT_NE(vocabulary.crashed, english.crashed);
@@ -106,7 +106,7 @@ TEST(Translation, PicturesAndTheEngineSpeakChinese)
     snapshot.nodes[0].state = snapshot.nodes[1].state = session::LiveNode::State::Connected;
     const auto text = [&](Is kind, const std::string& detail = {}) {
         snapshot.status = {kind, detail};
-        return common::run::EventFormatter::status(snapshot);
+        return common::run::EventFormatter::statusText(snapshot);
     };
     EXPECT_EQ(text(Is::Ready), "就绪");
     EXPECT_TRUE(text(Is::Following).contains("3 个节点中的 2 个"));
@@ -116,10 +116,10 @@ TEST(Translation, PicturesAndTheEngineSpeakChinese)
     EXPECT_EQ(text(Is::Stopped, "n1.term == 3"), "Stopped: n1.term == 3");
 }
 
-void checkText(const Translation& translation, const std::string& file, const std::string& text)
+void checkText(const ScenarioTranslation& translation, const std::string& file, const std::string& text)
 {
     if (!text.empty()) {
-        EXPECT_TRUE(translation.has(QString::fromStdString(text)))
+        EXPECT_TRUE(translation.contains(QString::fromStdString(text)))
             << file << ": not translated: " << text;
     }
 }
@@ -137,7 +137,7 @@ TEST(Translation, EveryScenarioSpeaksChinese)
         ASSERT_TRUE(file.open(QIODevice::ReadOnly));
         const auto scenario = scenario::parser::parseScenario(file.readAll().toStdString());
         ASSERT_TRUE(scenario) << path.toStdString() << ": " << scenario.error().text();
-        const Translation translation(path, "zh_CN");
+        const ScenarioTranslation translation(path, "zh_CN");
         const auto name = path.toStdString();
         checkText(translation, name, scenario->title);
         checkText(translation, name, scenario->summary);

@@ -25,7 +25,7 @@ namespace lightcone::window {
 namespace {
 
 using testing_support::waitUntil;
-using Phase = pages::lesson::Player::Phase;
+using Phase = pages::lesson::LessonPlayer::Phase;
 
 const std::string electionLesson = R"(# An election
 # learned: A majority elects.
@@ -80,10 +80,10 @@ protected:
         ASSERT_TRUE(reaches(Phase::Reading));
     }
 
-    [[nodiscard]] const pages::lesson::Player& player() const { return window().lesson(); }
-    [[nodiscard]] pages::lesson::Panel& panel() const
+    [[nodiscard]] const pages::lesson::LessonPlayer& player() const { return window().lesson(); }
+    [[nodiscard]] pages::lesson::LessonColumn& panel() const
     {
-        return *window().findChild<pages::lesson::Panel*>();
+        return *window().findChild<pages::lesson::LessonColumn*>();
     }
 
     [[nodiscard]] bool reaches(Phase phase) const
@@ -146,7 +146,7 @@ protected:
     [[nodiscard]] int count(trace::Kind kind) const
     {
         int found = 0;
-        for (std::uint64_t id = 1; id <= run().events(); ++id) {
+        for (std::uint64_t id = 1; id <= run().eventCount(); ++id) {
             found += (*run().trace())[EventId(id)].kind == kind ? 1 : 0;
         }
         return found;
@@ -190,7 +190,7 @@ TEST_F(TryingWindow, PicturesHaveTheirRoomOnALaptopAndNeverMove)
     goOnTo(Phase::Asking);
     EXPECT_EQ(places(), first);
     EXPECT_GT(button("It stays up")->height(), button("It crashes")->height());
-    window().warn("Something went wrong.");
+    window().showWarning("Something went wrong.");
     EXPECT_EQ(places(), first);
     EXPECT_NE(label("Something went wrong."), nullptr);
     goOnTo(Phase::Over);
@@ -237,7 +237,7 @@ TEST_F(TryingWindow, ALongTextScrolls)
 TEST_F(TryingWindow, PageKeysTellALessonInThePresentation)
 {
     open(electionLesson);
-    window().present(true);
+    window().setPresenting(true);
     window().activateWindow();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
     EXPECT_TRUE(panel().isVisible());
@@ -245,7 +245,7 @@ TEST_F(TryingWindow, PageKeysTellALessonInThePresentation)
     EXPECT_EQ(player().phase(), Phase::Moving);
     QTest::keyClick(&window(), Qt::Key_PageUp);
     EXPECT_EQ(player().phase(), Phase::Reading);
-    window().present(false);
+    window().setPresenting(false);
     EXPECT_TRUE(panel().isVisible());
 }
 
@@ -291,9 +291,9 @@ TEST_F(TryingWindow, AnActAtAQuestionPlaysOnAndBackReturnsToIt)
 TEST_F(TryingWindow, AnActOnTheWayBeginsABranchThere)
 {
     open(electionLesson);
-    const auto before = run().events();
+    const auto before = run().eventCount();
     click("Continue");
-    ASSERT_TRUE(waitUntil([&] { return run().events() > before; }));
+    ASSERT_TRUE(waitUntil([&] { return run().eventCount() > before; }));
     ASSERT_EQ(player().phase(), Phase::Moving);
     run().act("crash n3", run().cursor().event());
     ASSERT_TRUE(waitUntil([&] { return count(trace::Kind::Crash) == 1; }));
@@ -326,7 +326,7 @@ TEST_F(TryingWindow, PlayAtTheEndPlaysAndOpensNoOtherLesson)
     panel().setLesson({"An election", "Raft", 1, 2, "Another", "another.scenario", {}});
     goOnTo(Phase::Over);
     EXPECT_NE(label("Draw a wall."), nullptr) << "a try without lines is a text";
-    const QSignalSpy next(&panel(), &pages::lesson::Panel::nextLessonRequested);
+    const QSignalSpy next(&panel(), &pages::lesson::LessonColumn::nextLessonRequested);
     window().actions()["play"]->trigger();
     EXPECT_TRUE(timePasses());
     EXPECT_EQ(next.count(), 0);
@@ -341,11 +341,11 @@ TEST_F(TryingWindow, ATryActsPlaysAndSaysWhatHappened)
     open(electionLesson);
     EXPECT_EQ(button("Crash it"), nullptr) << "not before the end";
     goOnTo(Phase::Over);
-    const auto end = run().events();
+    const auto end = run().eventCount();
     click("Crash it");
     ASSERT_TRUE(waitUntil([&] { return run().snapshot().branches.size() == 2; }));
-    EXPECT_GE(run().events(), end) << "it begins at the lesson's end";
-    EXPECT_LT(run().events(), run().snapshot().branch().events) << "and is shown step by step";
+    EXPECT_GE(run().eventCount(), end) << "it begins at the lesson's end";
+    EXPECT_LT(run().eventCount(), run().snapshot().branch().events) << "and is shown step by step";
     EXPECT_EQ(label("Another one leads."), nullptr);
     goOnTo(Phase::Trying, "Another one leads.");
     EXPECT_EQ(count(trace::Kind::Crash), 2);
@@ -355,7 +355,7 @@ TEST_F(TryingWindow, ATryActsPlaysAndSaysWhatHappened)
     click("Crash it");
     click("Back"); // before it is there
     ASSERT_TRUE(reaches(Phase::Over));
-    EXPECT_EQ(run().events(), end);
+    EXPECT_EQ(run().eventCount(), end);
     EXPECT_NE(label("Every answer was right."), nullptr);
 }
 
@@ -426,7 +426,7 @@ TEST_F(TryingWindow, ATypedRequestLeavesTheChosenClientOrGoesToTheChosenNode)
         const int before = count(trace::Kind::Request);
         emit window().findChild<panels::topology::Topology*>()->requestDialogRequested(chosen);
         EXPECT_TRUE(waitUntil([&] { return count(trace::Kind::Request) > before; }));
-        auto id = run().events();
+        auto id = run().eventCount();
         while (id > 1 && (*run().trace())[EventId(id)].kind != trace::Kind::Request) {
             --id;
         }
@@ -548,7 +548,7 @@ say "n1 leads."
     EXPECT_EQ(button("Write y"), nullptr);
     follow("task");
     EXPECT_TRUE(comesToSay("Nobody has y yet."));
-    run().act("request put y 2", EventId(run().events() - 3));
+    run().act("request put y 2", EventId(run().eventCount() - 3));
     EXPECT_TRUE(comesToSay("changes earlier events"));
     follow("task");
     EXPECT_TRUE(comesToSay("Nobody has y yet."));
@@ -629,9 +629,9 @@ TEST_F(TryingWindow, APageWithoutSolutionsIsTheLessonAlsoWhileASolutionIsShown)
     const auto page = [&](const QString& name, bool solutions) {
         window().actions()["export"]->trigger();
         const QPointer dialog = window().findChildren<dialogs::exports::ExportDialog*>().last();
-        dialog->offer(dialogs::exports::Offers(theme, run())
-                          .pages(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
-        dialog->choose(QStringLiteral("Web page"));
+        dialog->addOffers(dialogs::exports::ExportOfferFactory(theme, run())
+                          .webPageOffers(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
+        dialog->selectOffer(QStringLiteral("Web page"));
         dialog->findChild<QCheckBox*>()->setChecked(solutions);
         dialog->findChildren<QLineEdit*>().last()->setText(folder.filePath(name));
         dialog->findChild<QDialogButtonBox*>()->buttons().front()->click();

@@ -38,17 +38,17 @@ TEST(Fuzzy, ListsTheBestFirst)
                         {"Compare branches", "Timeline", {}, {}}});
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
     EXPECT_EQ(model.rowCount({}), 3);
-    model.narrow("crn");
+    model.setFilterText("crn");
     ASSERT_GE(model.rowCount({}), 1);
     EXPECT_EQ(model.index(0).data().toString(), "Crash n3");
-    model.narrow("timeline go");
+    model.setFilterText("timeline go");
     ASSERT_EQ(model.rowCount({}), 1);
     EXPECT_EQ(model.index(0).data(CommandModel::KeysRole).toString(), "Ctrl+G");
 }
 
 TEST_F(Opened, CursorFollowsTheEndUntilTheUserStepsBack)
 {
-    transport.toEnd();
+    transport.goToEnd();
     EXPECT_EQ(cursor.event(), EventId(18));
     session->grow(3);
     settle();
@@ -64,7 +64,7 @@ TEST_F(Opened, CursorFollowsTheEndUntilTheUserStepsBack)
 
 TEST_F(Opened, StepAtTheEndRunsTheEngine)
 {
-    transport.toEnd();
+    transport.goToEnd();
     transport.stepForward();
     EXPECT_EQ(last(), "step 1");
     transport.play();
@@ -80,14 +80,14 @@ TEST_F(Opened, OpenQuestionBlocksTheEngine)
     session->change([](auto& snapshot) { snapshot.question = {3, "Who leads?", {"n1", "n2"}}; });
     settle();
     session->log.clear();
-    transport.toEnd();
-    EXPECT_EQ(transport.whyNotPlay(), QStringLiteral("Answer the question first."));
+    transport.goToEnd();
+    EXPECT_EQ(transport.whyCannotPlay(), QStringLiteral("Answer the question first."));
     transport.play();
     transport.stepForward();
     EXPECT_TRUE(session->log.empty());
     session->change([](auto& snapshot) { snapshot.question.reset(); });
     settle();
-    EXPECT_TRUE(transport.whyNotPlay().isEmpty());
+    EXPECT_TRUE(transport.whyCannotPlay().isEmpty());
     transport.play();
     EXPECT_FALSE(session->log.empty());
 }
@@ -108,26 +108,26 @@ TEST_F(Opened, StepsByTheEventsOfTheSelectedNode)
 {
     cursor.setNode(NodeId(2));
     transport.goTo(EventId(3));
-    transport.nextOfNode();
+    transport.goToNextOfNode();
     EXPECT_EQ(cursor.event(), EventId(8));
-    transport.nextOfNode();
+    transport.goToNextOfNode();
     EXPECT_EQ(cursor.event(), EventId(9));
-    transport.previousOfNode();
+    transport.goToPreviousOfNode();
     EXPECT_EQ(cursor.event(), EventId(8));
 }
 
 TEST_F(Opened, SpeedsCoverTheWholeRange)
 {
-    EXPECT_DOUBLE_EQ(common::run::Transport::paceAt(0).factor, 0.001);
-    EXPECT_EQ(common::run::Transport::paceAt(common::run::Transport::paceCount - 1).kind,
+    EXPECT_DOUBLE_EQ(common::run::PlaybackController::paceAt(0).factor, 0.001);
+    EXPECT_EQ(common::run::PlaybackController::paceAt(common::run::PlaybackController::paceCount - 1).kind,
               session::Pace::Kind::Unbounded);
-    for (int place = 1; place + 1 < common::run::Transport::paceCount; ++place) {
-        if (place != common::run::Transport::defaultPace) {
-            EXPECT_GT(common::run::Transport::paceAt(place).factor,
-                      common::run::Transport::paceAt(place - 1).factor);
+    for (int place = 1; place + 1 < common::run::PlaybackController::paceCount; ++place) {
+        if (place != common::run::PlaybackController::defaultPace) {
+            EXPECT_GT(common::run::PlaybackController::paceAt(place).factor,
+                      common::run::PlaybackController::paceAt(place - 1).factor);
         }
     }
-    EXPECT_EQ(common::run::Transport::paceAt(transport.pace()), session::lessonPace);
+    EXPECT_EQ(common::run::PlaybackController::paceAt(transport.pace()), session::lessonPace);
 }
 
 TEST_F(Opened, ASpeedThatAnEarlierVersionStoredStays)
@@ -135,8 +135,8 @@ TEST_F(Opened, ASpeedThatAnEarlierVersionStoredStays)
     const auto file = folder.filePath(QStringLiteral("old.ini"));
     const auto read = [&](int stored) {
         QSettings(file, QSettings::IniFormat).setValue("run/pace", stored);
-        return common::run::Transport::paceText(
-            Settings(file).pace(common::run::Transport::defaultPace));
+        return common::run::PlaybackController::paceText(
+            Settings(file).pace(common::run::PlaybackController::defaultPace));
     };
     EXPECT_EQ(read(3), "×1/100 speed");
     EXPECT_EQ(read(9), "×1 speed");
@@ -146,7 +146,7 @@ TEST_F(Opened, ASpeedThatAnEarlierVersionStoredStays)
 
 TEST_F(Opened, LiveRunHasNoSpeed)
 {
-    transport.toEnd();
+    transport.goToEnd();
     EXPECT_FALSE(transport.followsRealNodes());
     session->change(
         [](auto& snapshot) { snapshot.branches.back().abilities = session::realNodeAbilities; });
@@ -154,7 +154,7 @@ TEST_F(Opened, LiveRunHasNoSpeed)
     EXPECT_TRUE(transport.followsRealNodes());
     transport.stepBack();
     EXPECT_FALSE(transport.followsRealNodes()) << "what is past can be replayed at any speed";
-    transport.toEnd();
+    transport.goToEnd();
     session->change([](session::Snapshot& snapshot) {
         for (auto& branch : snapshot.branches) {
             branch.abilities = session::whatIfAbilities;
@@ -180,24 +180,24 @@ TEST_F(Opened, EqualNodesAreLeftOut)
 TEST_F(Opened, APartitionIsALineOfTheScenarioLanguage)
 {
     dialogs::general::PartitionDialog dialog(run.trace()->about(), NodeId(3), nullptr);
-    EXPECT_EQ(dialog.line(), "partition {n1 n2} {n3}");
+    EXPECT_EQ(dialog.scenarioLine(), "partition {n1 n2} {n3}");
     dialog.findChildren<QComboBox*>().last()->setCurrentIndex(0);
-    EXPECT_EQ(dialog.line(), "");
+    EXPECT_EQ(dialog.scenarioLine(), "");
 }
 
 TEST_F(Opened, ASlowLinkIsALineOfTheScenarioLanguage)
 {
     dialogs::general::LinkDialog dialog(run.trace()->about(), NodeId(1), NodeId(2), nullptr);
-    EXPECT_EQ(dialog.line(), "link n1 n2 latency=50ms");
+    EXPECT_EQ(dialog.scenarioLine(), "link n1 n2 latency=50ms");
     dialog.findChild<QCheckBox*>()->setChecked(true);
     dialog.findChildren<QDoubleSpinBox*>().first()->setValue(5);
-    EXPECT_EQ(dialog.line(), "link n1 -> n2 latency=50ms loss=5%");
+    EXPECT_EQ(dialog.scenarioLine(), "link n1 -> n2 latency=50ms loss=5%");
 }
 
 TEST_F(Opened, RunUntilShowsWhereTheQuestionIsWrong)
 {
-    auto* dialog = new dialogs::general::UntilDialog(theme, cursor, run, {}, "n1 (", nullptr);
-    const QSignalSpy started(dialog, &dialogs::general::UntilDialog::started);
+    auto* dialog = new dialogs::general::RunUntilDialog(theme, cursor, run, {}, "n1 (", nullptr);
+    const QSignalSpy started(dialog, &dialogs::general::RunUntilDialog::started);
     session->syntaxError = "expected a comparison";
     QPushButton* go = nullptr;
     for (auto* each : dialog->findChildren<QPushButton*>()) {
@@ -222,9 +222,9 @@ TEST_F(Opened, SettingsKeepTheNewestFilesFirst)
     QFile one(folder.filePath("a.scenario"));
     QFile two(folder.filePath("b.scenario"));
     ASSERT_TRUE(one.open(QIODevice::WriteOnly) && two.open(QIODevice::WriteOnly));
-    settings.opened(one.fileName());
-    settings.opened(two.fileName());
-    settings.opened(one.fileName());
+    settings.addRecent(one.fileName());
+    settings.addRecent(two.fileName());
+    settings.addRecent(one.fileName());
     EXPECT_EQ(settings.recent(), QStringList({one.fileName(), two.fileName()}));
     two.remove();
     EXPECT_EQ(settings.recent(), QStringList({one.fileName()}));
@@ -297,15 +297,15 @@ TEST_F(Opened, ActionsContinueARecording)
     session->change(
         [](auto& snapshot) { snapshot.branches.back().abilities = session::recordingAbilities(true); });
     cursor.setNode(NodeId(1));
-    transport.toEnd();
+    transport.goToEnd();
     settle();
-    EXPECT_EQ(transport.whyNotPlay(), QStringLiteral("This is the end of the trace."));
+    EXPECT_EQ(transport.whyCannotPlay(), QStringLiteral("This is the end of the trace."));
     for (const auto* id : {"crash", "partition", "send", "fork", "saveScenario"}) {
         EXPECT_TRUE(window.actions()[id]->isEnabled()) << id;
     }
     session->change([](auto& snapshot) { snapshot.branches.back().abilities = {}; });
     settle();
-    EXPECT_TRUE(transport.whyNotPlay().isEmpty()) << "what it became is no recording any more";
+    EXPECT_TRUE(transport.whyCannotPlay().isEmpty()) << "what it became is no recording any more";
 }
 
 TEST_F(Opened, ScenarioThatHasNotStartedIsComparedAsAWhole)
@@ -321,14 +321,14 @@ TEST_F(Opened, ScenarioThatHasNotStartedIsComparedAsAWhole)
     run.open(std::move(*opened));
     window.setPath(path);
     settle();
-    ASSERT_EQ(run.events(), 0U);
+    ASSERT_EQ(run.eventCount(), 0U);
     EXPECT_TRUE(window.actions()["compare"]->isEnabled());
     window.compareWith({{}, lesson("paxos/one_proposer"), QStringLiteral("One proposer"), {}});
     auto* compared = window.findChild<pages::compare::ComparePage*>();
     ASSERT_NE(compared, nullptr);
     EXPECT_GT(compared->side(0).trace()->size(), 100U);
     EXPECT_GT(compared->side(1).trace()->size(), 50U);
-    EXPECT_TRUE(testing_support::waitUntil([&] { return compared->settled(); }));
+    EXPECT_TRUE(testing_support::waitUntil([&] { return compared->isUpToDate(); }));
 }
 
 TEST_F(Opened, WindowFillsASmallScreen)
@@ -345,13 +345,13 @@ TEST_F(Opened, WindowFillsASmallScreen)
 TEST_F(Opened, SuccessMessagesAreNotShownAsProblems)
 {
     MainWindow window({theme, cursor, run, transport, settings, services});
-    const auto* notice = window.findChild<Notice*>();
+    const auto* notice = window.findChild<NoticeBar*>();
     ASSERT_NE(notice, nullptr);
     EXPECT_TRUE(notice->isHidden());
-    window.tell(QStringLiteral("Saved."));
+    window.showNotice(QStringLiteral("Saved."));
     EXPECT_FALSE(notice->isHidden());
     EXPECT_EQ(notice->property("kind"), QStringLiteral("told"));
-    window.warn(QStringLiteral("The disk is full."));
+    window.showWarning(QStringLiteral("The disk is full."));
     EXPECT_EQ(notice->property("kind"), QStringLiteral("problem"));
     EXPECT_EQ(notice->findChild<QLabel*>()->text(), QStringLiteral("The disk is full."));
 }
@@ -368,7 +368,7 @@ TEST_F(Opened, PanelOfNodesAppearsForRealNodes)
     window.resetLayout();
     EXPECT_TRUE(panel.offered);
 
-    window.reveal(PanelId::Nodes);
+    window.revealPanel(PanelId::Nodes);
     session->change([](session::Snapshot& now) { now.nodes.clear(); });
     settle();
     EXPECT_FALSE(panel.offered);

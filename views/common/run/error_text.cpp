@@ -7,7 +7,7 @@ namespace lightcone::common::run {
 
 QString errorText(const Error& error, const std::string& protocol)
 {
-    const auto phrases = Glossary::withErrors(protocol);
+    const auto phrases = ProtocolTranslations::withErrors(protocol);
     if (!phrases) {
         return q(error.text());
     }
@@ -15,7 +15,7 @@ QString errorText(const Error& error, const std::string& protocol)
     if (const auto message = phrases->find(error.message)) {
         translated.message = *message;
     } else if (!error.file.empty()) {
-        return Glossary::text(protocol, error.text()); // a template may include the file's name
+        return ProtocolTranslations::text(protocol, error.text()); // a template may include the file's name
     }
     if (!error.file.empty() || (error.line == 0 && error.column == 0)) {
         return q(translated.text());

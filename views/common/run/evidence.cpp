@@ -10,7 +10,7 @@
 
 namespace lightcone::common::run {
 
-QString Evidence::guessedCause(const trace::Trace& trace, EventId id)
+QString EventProvenance::guessedCauseText(const trace::Trace& trace, EventId id)
 {
     if (!trace::isCauseGuessed(trace, id)) {
         return {};
@@ -21,7 +21,7 @@ QString Evidence::guessedCause(const trace::Trace& trace, EventId id)
              q(trace.about().nameOf(cause.peer)), q(trace.about().nameOf(cause.node)));
 }
 
-QString Evidence::sourceLocation(const trace::Trace& trace, EventId id)
+QString EventProvenance::sourceLocation(const trace::Trace& trace, EventId id)
 {
     const auto logged = trace::logSourceOf(trace[id]);
     if (!logged || logged->file.empty()) {
@@ -29,7 +29,7 @@ QString Evidence::sourceLocation(const trace::Trace& trace, EventId id)
     }
     auto text = QFileInfo(q(logged->file)).fileName();
     if (logged->line > 0) {
-        text = tr("%1, line %2").arg(text, EventFormatter::count(logged->line));
+        text = tr("%1, line %2").arg(text, EventFormatter::countText(logged->line));
     }
     if (logged->inferred) {
         return tr("inferred from %1").arg(text);
@@ -37,14 +37,14 @@ QString Evidence::sourceLocation(const trace::Trace& trace, EventId id)
     if (logged->moved == Duration{} || !trace::capabilitiesOf(trace.about()).seesTimes) {
         return text;
     }
-    const auto by = EventFormatter::time(std::chrono::abs(logged->moved));
+    const auto by = EventFormatter::durationText(std::chrono::abs(logged->moved));
     return logged->moved > Duration{} ? tr("%1, drawn %2 later than its timestamp").arg(text, by)
                                       : tr("%1, drawn %2 earlier than its timestamp").arg(text, by);
 }
 
-QStringList Evidence::linesOf(const trace::Trace& trace, EventId id, EventId end)
+QStringList EventProvenance::tooltipLines(const trace::Trace& trace, EventId id, EventId end)
 {
-    QStringList lines{guessedCause(trace, id), sourceLocation(trace, id)};
+    QStringList lines{guessedCauseText(trace, id), sourceLocation(trace, id)};
     if (end) {
         lines << sourceLocation(trace, end);
     }
@@ -57,7 +57,7 @@ QStringList Evidence::linesOf(const trace::Trace& trace, EventId id, EventId end
     return lines;
 }
 
-QString Evidence::whyFixed(const trace::TracePtr& trace)
+QString EventProvenance::readOnlyReason(const trace::TracePtr& trace)
 {
     if (trace && !trace::capabilitiesOf(trace->about()).seesRequests) {
         return tr("Lightcone only reads the status of this cluster. It injects no faults and sends "

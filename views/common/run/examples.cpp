@@ -6,7 +6,7 @@
 
 namespace lightcone::common::run {
 
-Examples::Examples(const trace::RunInfo& about)
+ExampleQueries::ExampleQueries(const trace::RunInfo& about)
 {
     if (about.members.empty()) {
         return;

@@ -7,15 +7,15 @@
 namespace lightcone::common::run {
 
 /// Queries that work in a run, with its own names of nodes and roles. Hints show them.
-struct Examples
+struct ExampleQueries
 {
     QString event = QStringLiteral("kind == drop"); ///< "kind == drop and to == n1"
     QString either = QStringLiteral("kind == request"); ///< "node == n1 or peer == n1"
     QString node = QStringLiteral("any(crashed)"); ///< "n1.role == leader"
     QString count = QStringLiteral("count(up) >= 2"); ///< "count(role == leader and up) == 1"
 
-    Examples() = default;
-    explicit Examples(const trace::RunInfo& about);
+    ExampleQueries() = default;
+    explicit ExampleQueries(const trace::RunInfo& about);
 };
 
 } // namespace lightcone::common::run

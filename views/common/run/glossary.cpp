@@ -16,7 +16,7 @@ namespace {
 
 using PhrasesPtr = std::shared_ptr<const language::Phrases>;
 
-struct Read
+struct TranslationCache
 {
     QString folder;
     std::map<std::pair<std::string, QString>, PhrasesPtr> phrases; ///< by protocol and language
@@ -24,9 +24,9 @@ struct Read
     std::mutex mutex;
 };
 
-Read& whatWasRead()
+TranslationCache& translationCache()
 {
-    static Read read;
+    static TranslationCache read;
     return read;
 }
 
@@ -41,18 +41,18 @@ bool isFolderName(const std::string& protocol)
 
 } // namespace
 
-void Glossary::setFolder(const QString& folder)
+void ProtocolTranslations::setFolder(const QString& folder)
 {
-    auto& read = whatWasRead();
+    auto& read = translationCache();
     const std::scoped_lock lock(read.mutex);
     read.folder = folder;
     read.phrases.clear();
     read.withErrors.clear();
 }
 
-std::shared_ptr<const language::Phrases> Glossary::of(const std::string& protocol)
+std::shared_ptr<const language::Phrases> ProtocolTranslations::forProtocol(const std::string& protocol)
 {
-    auto& read = whatWasRead();
+    auto& read = translationCache();
     const std::scoped_lock lock(read.mutex);
     const auto language = QLocale().name();
     if (read.folder.isEmpty() || language.startsWith(QStringLiteral("en"))) {
@@ -74,13 +74,13 @@ std::shared_ptr<const language::Phrases> Glossary::of(const std::string& protoco
     return place->second;
 }
 
-std::shared_ptr<const language::Phrases> Glossary::withErrors(const std::string& protocol)
+std::shared_ptr<const language::Phrases> ProtocolTranslations::withErrors(const std::string& protocol)
 {
-    const auto words = of(protocol);
+    const auto words = forProtocol(protocol);
     if (!words) {
         return nullptr;
     }
-    auto& read = whatWasRead();
+    auto& read = translationCache();
     const std::scoped_lock lock(read.mutex);
     const auto language = QLocale().name();
     auto& cached = read.withErrors[{protocol, language}];
@@ -95,15 +95,15 @@ std::shared_ptr<const language::Phrases> Glossary::withErrors(const std::string&
     return cached;
 }
 
-QString Glossary::text(const std::string& protocol, const std::string& text)
+QString ProtocolTranslations::text(const std::string& protocol, const std::string& text)
 {
-    const auto phrases = of(protocol);
+    const auto phrases = forProtocol(protocol);
     return QString::fromStdString(phrases ? (*phrases)(text) : text);
 }
 
-QString Glossary::field(const std::string& protocol, const std::string& path)
+QString ProtocolTranslations::fieldLabel(const std::string& protocol, const std::string& path)
 {
-    const auto phrases = of(protocol);
+    const auto phrases = forProtocol(protocol);
     QStringList parts;
     for (const auto& part : QString::fromStdString(path).split(QLatin1Char('.'))) {
         const auto word = phrases ? phrases->find(part.toStdString()) : std::nullopt;

@@ -11,7 +11,7 @@ namespace lightcone::common::run {
 
 /// Translates the texts of protocols and scenarios into the window's language. Any thread may
 /// use it.
-class Glossary
+class ProtocolTranslations
 {
 public:
     /// Sets the folder that has a subfolder for each protocol: resources/scenarios. Without it, all
@@ -19,7 +19,7 @@ public:
     static void setFolder(const QString& folder);
 
     /// The translations for a protocol, read once for each language; nullptr if there are none.
-    static std::shared_ptr<const language::Phrases> of(const std::string& protocol);
+    static std::shared_ptr<const language::Phrases> forProtocol(const std::string& protocol);
 
     /// As of(), with the templates of errors.LANGUAGE.txt. Views use them through errorText().
     static std::shared_ptr<const language::Phrases> withErrors(const std::string& protocol);
@@ -29,7 +29,7 @@ public:
 
     /// A field of a state where it is shown as words: "queue.depth" becomes "队列 · 深度".
     /// Unchanged if a part of it has no translation.
-    static QString field(const std::string& protocol, const std::string& path);
+    static QString fieldLabel(const std::string& protocol, const std::string& path);
 };
 
 } // namespace lightcone::common::run

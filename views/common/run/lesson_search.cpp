@@ -12,7 +12,7 @@ bool hasIdeographs(const QString& text)
     return std::ranges::any_of(text, [](QChar each) { return each.script() == QChar::Script_Han; });
 }
 
-int rankOf(const QString& typed, const Findable& lesson, const QString& path)
+int searchRank(const QString& typed, const SearchableLesson& lesson, const QString& path)
 {
     static QHash<QStringList, std::vector<lessons::SearchTerm>> known;
     const auto language = QLocale().name();

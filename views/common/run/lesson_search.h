@@ -8,7 +8,7 @@
 namespace lightcone::common::run {
 
 /// What a search reads of a lesson.
-struct Findable
+struct SearchableLesson
 {
     QString title{};
     QString englishTitle{};
@@ -18,7 +18,7 @@ struct Findable
     QString file{};
 
     /// From any type that has these members.
-    static Findable of(const auto& lesson, const QString& file)
+    static SearchableLesson fromLesson(const auto& lesson, const QString& file)
     {
         return {lesson.title,  lesson.englishTitle, lesson.summary,
                 lesson.topics, lesson.core,         file};
@@ -26,7 +26,7 @@ struct Findable
 };
 
 /// lessons::rankOf() for a lesson of the path with that title. It reads each file once.
-int rankOf(const QString& typed, const Findable& lesson, const QString& path);
+int searchRank(const QString& typed, const SearchableLesson& lesson, const QString& path);
 
 /// Whether the text has Chinese characters.
 bool hasIdeographs(const QString& text);

@@ -20,17 +20,17 @@ QString localTime(const trace::Trace& trace, Instant at)
         .toString(QStringLiteral("HH:mm:ss.zzz"));
 }
 
-QString timeIn(const trace::Trace& trace, Instant at)
+QString runTimeText(const trace::Trace& trace, Instant at)
 {
     return trace::capabilitiesOf(trace.about()).seesTimes
-        ? EventFormatter::at(at)
-        : EventFormatter::tr("step %1").arg(EventFormatter::count(render::stepAt(at)));
+        ? EventFormatter::instantText(at)
+        : EventFormatter::tr("step %1").arg(EventFormatter::countText(render::stepAt(at)));
 }
 
-QString bothTimes(const trace::Trace& trace, Instant at)
+QString runAndLocalTimeText(const trace::Trace& trace, Instant at)
 {
     const auto local = localTime(trace, at);
-    return local.isEmpty() ? timeIn(trace, at) : EventFormatter::at(at) + QStringLiteral(" · ") + local;
+    return local.isEmpty() ? runTimeText(trace, at) : EventFormatter::instantText(at) + QStringLiteral(" · ") + local;
 }
 
 } // namespace lightcone::common::run

@@ -10,9 +10,9 @@ namespace lightcone::common::run {
 QString localTime(const trace::Trace& trace, Instant at);
 
 /// The run's time; "step 17" if it was read from a log without times.
-QString timeIn(const trace::Trace& trace, Instant at);
+QString runTimeText(const trace::Trace& trace, Instant at);
 
 /// The run's time, with the time of day beside it if there is one.
-QString bothTimes(const trace::Trace& trace, Instant at);
+QString runAndLocalTimeText(const trace::Trace& trace, Instant at);
 
 } // namespace lightcone::common::run

@@ -13,10 +13,10 @@ namespace lightcone::common::run {
 /// Views hear of a new trace one by one, and Qt may paint any of them in between. So a view must
 /// not rely on a signal to forget such values.
 template <class Value>
-class OfTrace
+class TraceScoped
 {
 public:
-    explicit OfTrace(const RunView& run)
+    explicit TraceScoped(const RunView& run)
         : m_run(run)
     {
     }
@@ -24,13 +24,13 @@ public:
     [[nodiscard]] const Value& operator*() const
     {
         static const Value empty{};
-        return belongs() ? m_value : empty;
+        return isCurrent() ? m_value : empty;
     }
 
     /// Drops the value of another trace first.
     [[nodiscard]] Value& operator*()
     {
-        if (!belongs()) {
+        if (!isCurrent()) {
             m_trace = m_run.trace();
             m_value = Value{};
         }
@@ -42,7 +42,7 @@ public:
 
     /// Takes a result that took time to find, unless its trace is no longer shown. Returns whether
     /// it was taken.
-    bool take(const trace::TracePtr& source, Value value)
+    bool setIfCurrent(const trace::TracePtr& source, Value value)
     {
         if (source != m_run.trace()) {
             return false;
@@ -53,7 +53,7 @@ public:
 
 private:
     /// Compares owners, because a new trace can have the address of one that is gone.
-    [[nodiscard]] bool belongs() const
+    [[nodiscard]] bool isCurrent() const
     {
         return !m_trace.owner_before(m_run.trace()) && !m_run.trace().owner_before(m_trace);
     }
@@ -66,7 +66,7 @@ private:
 /// For a menu entry that names events of the trace that is shown now. The command does nothing if
 /// another trace has arrived while the menu was open.
 template <class Command>
-auto onThisTrace(const RunView& run, Command command)
+auto guardedByTrace(const RunView& run, Command command)
 {
     return [&run, trace = run.trace(), command = std::move(command)] {
         if (trace == run.trace()) {

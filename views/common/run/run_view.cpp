@@ -49,7 +49,7 @@ RunView::RunView(QObject* parent)
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &RunView::poll);
     connect(&m_cursor, &theme::Cursor::changed, this, [this] {
-        m_staged->announce();
+        m_staged->notifyViews();
         m_selection->followCursor();
         requestState(m_cursor.event());
     });
@@ -62,14 +62,14 @@ RunView::~RunView()
     m_session.reset();
 }
 
-session::Abilities RunView::can() const
+session::Abilities RunView::abilities() const
 {
     return m_snapshot.branches.empty() ? session::Abilities{} : m_snapshot.branch().abilities;
 }
 
-bool RunView::takesActs() const
+bool RunView::acceptsActs() const
 {
-    return isOpen() && trace() && (can().grow || !session().whyNot("heal"));
+    return isOpen() && trace() && (abilities().grow || !session().whyNot("heal"));
 }
 
 void RunView::open(std::unique_ptr<session::Session> session)
@@ -77,16 +77,16 @@ void RunView::open(std::unique_ptr<session::Session> session)
     m_timer.stop();
     auto oldSession = std::exchange(m_session, std::move(session));
     auto oldSnapshot = std::move(m_snapshot);
-    auto oldDesk = std::move(m_desk);
+    auto oldDesk = std::move(m_linearizabilityChecker);
     auto oldStoryWorker = std::move(m_episodeWorker);
     auto oldShown = m_shown;
     m_snapshot = m_session ? m_session->snapshot() : session::Snapshot{};
-    m_desk = m_session ? std::make_unique<session::LinearizabilityChecker>() : nullptr;
+    m_linearizabilityChecker = m_session ? std::make_unique<session::LinearizabilityChecker>() : nullptr;
     m_episodeWorker = m_session ? std::make_shared<EpisodeWorker>() : nullptr;
     m_limit.reset();
     m_fetches.clear();
     m_staged->m_showsEverything = false;
-    Shown next;
+    ShownTrace next;
     if (!m_snapshot.branches.empty()) {
         const auto& branch = m_snapshot.branch();
         next = {branch.scenarioRoot, branch.trace, branch.events, branch.now};
@@ -94,35 +94,35 @@ void RunView::open(std::unique_ptr<session::Session> session)
     if (m_session) {
         m_timer.start(movingInterval);
     }
-    show(std::move(next), true);
+    setShownTrace(std::move(next), true);
     // Only now the views have let go of the old run.
     freeElsewhere(*this, std::move(oldSnapshot), std::move(oldSession), std::move(oldDesk),
                   std::move(oldStoryWorker), std::move(oldShown));
     emit changed();
 }
 
-void RunView::show(Shown next, bool anotherRun)
+void RunView::setShownTrace(ShownTrace next, bool anotherRun)
 {
-    if (m_desk) {
-        m_desk->setTrace(next.trace, next.events);
-        next.linearizability = m_desk->latestResult();
+    if (m_linearizabilityChecker) {
+        m_linearizabilityChecker->setTrace(next.trace, next.events);
+        next.linearizability = m_linearizabilityChecker->latestResult();
     }
     m_shown = std::move(next);
-    m_selection->forget();
+    m_selection->resetPath();
     ++m_generation;
-    m_asking = false;
+    m_awaitsState = false;
     m_cursor.m_message = {};
     if (anotherRun) {
         m_cursor.m_event = {};
         m_cursor.m_instant = {};
         m_cursor.m_node = {};
     }
-    keepCursorWithin();
+    clampCursor();
     m_shown.stateEvent = m_cursor.event();
     // Followed logs get a new trace several times a second, and their states are cheap.
     if (showsRealNodes() && trace() && trace::capabilitiesOf(trace()->about()).readsLines) {
         m_shown.state = std::make_shared<const trace::ClusterState>(m_snapshot.branch().states->at(
-            m_cursor.followsEnd() ? EventId(events()) : m_shown.stateEvent));
+            m_cursor.followsEnd() ? EventId(eventCount()) : m_shown.stateEvent));
     }
     const bool restaged = m_staged->update();
     {
@@ -141,27 +141,27 @@ void RunView::show(Shown next, bool anotherRun)
     emit selectionChanged();
     emit m_cursor.changed();
     emit stateChanged();
-    ask();
+    sendStateRequest();
 }
 
 /// The cursor keeps its event's number if the trace has it. Otherwise it goes to the end.
-void RunView::keepCursorWithin()
+void RunView::clampCursor()
 {
     const auto event = m_cursor.m_event;
-    if (event.value > events()) {
-        m_cursor.m_event = EventId(events());
+    if (event.value > eventCount()) {
+        m_cursor.m_event = EventId(eventCount());
         m_cursor.m_instant = now();
         m_cursor.m_followsEnd = true;
         return;
     }
     const auto from = event ? (*trace())[event].at : Instant{};
-    const auto to = event.value < events() ? (*trace())[EventId(event.value + 1)].at : now();
+    const auto to = event.value < eventCount() ? (*trace())[EventId(event.value + 1)].at : now();
     if (m_cursor.m_instant < from || m_cursor.m_instant > to) {
         m_cursor.m_instant = from;
     }
 }
 
-void RunView::soon()
+void RunView::pollSoon()
 {
     m_timer.setInterval(movingInterval);
     QMetaObject::invokeMethod(this, &RunView::poll, Qt::QueuedConnection);
@@ -174,23 +174,23 @@ bool RunView::addBranch(const std::string& scenario, const QString& name)
     return added;
 }
 
-void RunView::setSeldom(bool seldom)
+void RunView::setSlowPolling(bool seldom)
 {
-    if (std::exchange(m_seldom, seldom) != seldom) {
-        soon();
+    if (std::exchange(m_slowPolling, seldom) != seldom) {
+        pollSoon();
     }
 }
 
 void RunView::setHidden(bool hidden)
 {
     if (std::exchange(m_hidden, hidden) != hidden) {
-        soon();
+        pollSoon();
     }
 }
 
 int RunView::frameInterval() const
 {
-    if (m_seldom || m_hidden) {
+    if (m_slowPolling || m_hidden) {
         return m_hidden ? hiddenInterval : seldomInterval;
     }
     const auto& pace = m_snapshot.pace;
@@ -206,12 +206,12 @@ void RunView::poll()
     if (!m_session) {
         return;
     }
-    ask();
+    sendStateRequest();
     m_session->setFrameInterval(std::chrono::milliseconds(frameInterval()));
     auto snapshot = m_session->snapshot();
     if (snapshot.revision == m_snapshot.revision && !m_snapshot.branches.empty()) {
         updateLinearizability();
-        const bool rests = !m_snapshot.running && !m_asking && m_fetches.empty() && isFullyChecked();
+        const bool rests = !m_snapshot.running && !m_awaitsState && m_fetches.empty() && isFullyChecked();
         m_timer.setInterval(std::max(
             rests ? std::min(m_timer.interval() * 5 / 4, seldomInterval) : 0, frameInterval()));
         return;
@@ -222,11 +222,11 @@ void RunView::poll()
         emit changed();
         return;
     }
-    take();
+    applySnapshot();
 }
 
 /// Shows the current branch's newest part, as far as it may be seen.
-void RunView::take()
+void RunView::applySnapshot()
 {
     const auto& branch = m_snapshot.branch();
     if (branch.trace != m_shown.trace) {
@@ -235,7 +235,7 @@ void RunView::take()
     const auto events = m_limit ? std::min(branch.events, m_limit->first.value) : branch.events;
     const auto now = m_limit ? std::min(branch.now, m_limit->second) : branch.now;
     if (branch.trace != trace() || events < m_shown.events) {
-        Shown next{branch.scenarioRoot, branch.trace, events, now};
+        ShownTrace next{branch.scenarioRoot, branch.trace, events, now};
         if (branch.trace == trace() && state() && state()->event.value <= events) {
             next.state = state();
         }
@@ -257,14 +257,14 @@ void RunView::take()
         if (isRebuilt) {
             looksAt = trace::counterpartOf(*trace(), looksAt, *branch.trace);
         }
-        show(std::move(next), !sameStory || otherMembers);
+        setShownTrace(std::move(next), !sameStory || otherMembers);
         if (sameStory && (otherMembers || isRebuilt) && looksAt && looksAt.value <= events) {
             m_cursor.setEvent(looksAt, (*trace())[looksAt].at);
         }
     } else {
         m_shown.now = now;
         if (const auto before = std::exchange(m_shown.events, events); events > before) {
-            emit grew(before + 1, events);
+            emit eventsAppended(before + 1, events);
         }
     }
     updateLinearizability();
@@ -277,24 +277,24 @@ void RunView::hideAfter(EventId event, Instant instant)
         return;
     }
     m_limit.emplace(event, instant);
-    take();
+    applySnapshot();
 }
 
-void RunView::hideNothing()
+void RunView::showAllEvents()
 {
     if (m_limit) {
         m_limit.reset();
-        take();
+        applySnapshot();
     }
 }
 
 void RunView::updateLinearizability()
 {
-    if (!m_desk) {
+    if (!m_linearizabilityChecker) {
         return;
     }
-    m_desk->setTrace(m_shown.trace, m_shown.events);
-    auto newest = m_desk->latestResult();
+    m_linearizabilityChecker->setTrace(m_shown.trace, m_shown.events);
+    auto newest = m_linearizabilityChecker->latestResult();
     if (newest != m_shown.linearizability) {
         m_shown.linearizability = std::move(newest);
         emit linearizabilityChanged();
@@ -307,55 +307,55 @@ void RunView::updateLinearizability()
     branch.events = m_shown.events;
     branch.now = m_shown.now;
     m_episodeWorker->setBranch(branch);
-    if (auto [story, outline] = m_episodeWorker->newest(); story != m_shown.happened) {
-        m_shown.happened = std::move(story);
+    if (auto [story, outline] = m_episodeWorker->newest(); story != m_shown.episodeLog) {
+        m_shown.episodeLog = std::move(story);
         m_shown.outline = std::move(outline);
         emit episodeLogChanged();
     }
-    m_selection->take();
+    m_selection->updateFromRun();
 }
 
 bool RunView::isFullyChecked() const
 {
-    if (!m_desk) {
+    if (!m_linearizabilityChecker) {
         return true;
     }
     const bool isReported = !m_shown.trace
-        || (m_episodeWorker->settled() && m_shown.happened
-            && m_shown.happened == m_episodeWorker->newest().episodeLog);
-    return isReported && m_desk->isUpToDate() && m_shown.linearizability == m_desk->latestResult();
+        || (m_episodeWorker->isUpToDate() && m_shown.episodeLog
+            && m_shown.episodeLog == m_episodeWorker->newest().episodeLog);
+    return isReported && m_linearizabilityChecker->isUpToDate() && m_shown.linearizability == m_linearizabilityChecker->latestResult();
 }
 
 void RunView::requestState(EventId event)
 {
     event = std::min(event, EventId(m_shown.events));
-    if (event == m_shown.stateEvent && (m_shown.haveState || m_asking)) {
+    if (event == m_shown.stateEvent && (m_shown.haveState || m_awaitsState)) {
         return;
     }
     m_shown.stateEvent = event;
     m_shown.haveState = false;
-    ask();
+    sendStateRequest();
 }
 
-void RunView::compareWith(EventId event)
+void RunView::requestBeforeState(EventId event)
 {
-    if (event == m_shown.beforeEvent && (m_shown.haveBefore || m_asking)) {
+    if (event == m_shown.beforeEvent && (m_shown.haveBefore || m_awaitsState)) {
         return;
     }
     m_shown.beforeEvent = event;
     m_shown.haveBefore = false;
     m_shown.before.reset();
-    ask();
+    sendStateRequest();
 }
 
 // Asks for one state at a time, because the session drops an older request for a newer one.
-void RunView::ask()
+void RunView::sendStateRequest()
 {
     const bool mine = !m_shown.haveState || !m_shown.haveBefore;
-    if (!m_session || m_asking || m_snapshot.branches.empty() || (!mine && m_fetches.empty())) {
+    if (!m_session || m_awaitsState || m_snapshot.branches.empty() || (!mine && m_fetches.empty())) {
         return;
     }
-    m_asking = true;
+    m_awaitsState = true;
     const auto event = !mine ? m_fetches.front().event
         : m_shown.haveState  ? m_shown.beforeEvent
                              : m_shown.stateEvent;
@@ -372,23 +372,23 @@ void RunView::ask()
                     }
                     if (generation == m_generation) {
                         // A state for comparison is older, and must not stand in for a new state().
-                        answered(mine, event, compares && !m_shown.haveState ? nullptr : state);
+                        receiveState(mine, event, compares && !m_shown.haveState ? nullptr : state);
                     }
                 },
                 Qt::QueuedConnection);
         });
 }
 
-void RunView::fetch(session::BranchId branch, EventId event,
+void RunView::fetchState(session::BranchId branch, EventId event,
                     std::function<void(const session::StatePtr&)> done)
 {
     m_fetches.push_back({branch, event, std::move(done)});
-    ask();
+    sendStateRequest();
 }
 
-void RunView::answered(bool mine, EventId event, const session::StatePtr& state)
+void RunView::receiveState(bool mine, EventId event, const session::StatePtr& state)
 {
-    m_asking = false;
+    m_awaitsState = false;
     if (!state) {
         return; // a newer request replaced it; the next tick asks again
     }
@@ -404,12 +404,12 @@ void RunView::answered(bool mine, EventId event, const session::StatePtr& state)
     } else if (event == m_shown.beforeEvent) {
         m_shown.haveBefore = true;
         m_shown.before = state;
-        emit beforeChanged();
+        emit beforeStateChanged();
     }
-    ask();
+    sendStateRequest();
 }
 
-std::optional<std::string> RunView::whyNot(const std::string& line, EventId at) const
+std::optional<std::string> RunView::whyCannotAct(const std::string& line, EventId at) const
 {
     if (!m_session) {
         return std::nullopt;
@@ -424,11 +424,11 @@ void RunView::act(const std::string& line, EventId at)
         return;
     }
     if (const auto done = m_session->act(line, at); !done) {
-        emit failed(errorMessage(done.error(), trace() ? trace()->about().card.id : std::string()));
+        emit actFailed(errorMessage(done.error(), trace() ? trace()->about().card.id : std::string()));
     } else {
-        emit acted();
+        emit actAccepted();
     }
-    soon();
+    pollSoon();
 }
 
 void RunView::act(const std::string& line)

@@ -57,17 +57,17 @@ public:
     [[nodiscard]] const theme::Cursor& cursor() const { return m_cursor; }
 
     /// What the current branch can do.
-    [[nodiscard]] session::Abilities can() const;
+    [[nodiscard]] session::Abilities abilities() const;
 
     /// Whether the user can act on the cluster. False for a recording that cannot continue.
-    [[nodiscard]] bool takesActs() const;
+    [[nodiscard]] bool acceptsActs() const;
 
     /// Whether the current branch is a recording. Its end cannot be extended; an act or a fork
     /// continues on a new branch.
-    [[nodiscard]] bool isRecorded() const { return !can().grow; }
+    [[nodiscard]] bool isRecorded() const { return !abilities().grow; }
 
     /// Whether the current branch shows real nodes, not a simulation that continues from them.
-    [[nodiscard]] bool showsRealNodes() const { return !can().fork; }
+    [[nodiscard]] bool showsRealNodes() const { return !abilities().fork; }
 
     /// Only allowed while isOpen(). Call soon() after an act.
     [[nodiscard]] session::Session& session() const { return *m_session; }
@@ -85,15 +85,15 @@ public:
     }
 
     /// How many events of the current branch views may read.
-    [[nodiscard]] std::uint64_t events() const { return m_shown.events; }
+    [[nodiscard]] std::uint64_t eventCount() const { return m_shown.events; }
 
     /// An event that a view has kept may be gone, because an undo or a new run arrives at any time.
-    [[nodiscard]] bool has(EventId event) const { return event && event.value <= events(); }
+    [[nodiscard]] bool hasEvent(EventId event) const { return event && event.value <= eventCount(); }
 
     /// The time of an event; the start for none, and now() for one that is gone.
     [[nodiscard]] Instant timeOf(EventId event) const
     {
-        return has(event) ? (*trace())[event].at : event ? now() : Instant{};
+        return hasEvent(event) ? (*trace())[event].at : event ? now() : Instant{};
     }
 
     /// The current branch's virtual time.
@@ -102,17 +102,17 @@ public:
     /// Shows the current branch only up to this event and instant, although it has more: the rest
     /// has not been told yet. Another branch is shown whole.
     void hideAfter(EventId event, Instant instant);
-    void hideNothing();
+    void showAllEvents();
 
     /// Requests the state after an event of the current branch; stateChanged() announces it.
     /// EventId{} is before the first.
     void requestState(EventId event);
 
     /// Requests another state for comparison; the one of lookAt() comes first.
-    void compareWith(EventId event);
+    void requestBeforeState(EventId event);
 
     /// Requests one state of any branch, with the lowest priority.
-    void fetch(session::BranchId branch, EventId event,
+    void fetchState(session::BranchId branch, EventId event,
                std::function<void(const session::StatePtr&)> done);
 
     /// The state for lookAt(); while it is being found, another one of this trace or
@@ -120,7 +120,7 @@ public:
     [[nodiscard]] const session::StatePtr& state() const { return m_shown.state; }
 
     /// The state for compareWith(); nullptr while it is being found.
-    [[nodiscard]] const session::StatePtr& before() const { return m_shown.before; }
+    [[nodiscard]] const session::StatePtr& beforeState() const { return m_shown.before; }
     [[nodiscard]] EventId beforeEvent() const { return m_shown.beforeEvent; }
 
     /// Whether the current branch's client operations are linearizable; nullptr while no run is
@@ -133,7 +133,7 @@ public:
     /// What has happened on the current branch, as far as it has been read; nullptr before that.
     [[nodiscard]] const std::shared_ptr<const explain::episodes::EpisodeLog>& episodeLog() const
     {
-        return m_shown.happened;
+        return m_shown.episodeLog;
     }
     /// The incidents of story(), with the episodes outside of them; nullptr like story().
     [[nodiscard]] const std::shared_ptr<const explain::incidents::RunOutline>& outline() const
@@ -157,7 +157,7 @@ public:
 
     /// Why the user cannot execute this line at an event; nothing if it is possible. Before the
     /// end of the run, only missing rights are known.
-    [[nodiscard]] std::optional<std::string> whyNot(const std::string& line, EventId at) const;
+    [[nodiscard]] std::optional<std::string> whyCannotAct(const std::string& line, EventId at) const;
 
     /// Executes a line of the scenario language at an event. failed() reports syntax errors.
     void act(const std::string& line, EventId at);
@@ -166,13 +166,13 @@ public:
     void act(const std::string& line);
 
     /// Checks for changes now instead of at the next tick.
-    void soon();
+    void pollSoon();
 
     /// Shows another scenario as a new branch. False if the session cannot have one.
     bool addBranch(const std::string& scenario, const QString& name);
 
     /// Checks for changes only twice a second, because nobody seems to look.
-    void setSeldom(bool seldom);
+    void setSlowPolling(bool seldom);
 
     /// Once a second, because the window is minimised or covered.
     void setHidden(bool hidden);
@@ -187,13 +187,13 @@ signals:
     /// The current branch or its past has changed: start over.
     void branchChanged();
     /// The current branch has new events.
-    void grew(quint64 from, quint64 to);
+    void eventsAppended(quint64 from, quint64 to);
     /// Any member of the snapshot has changed.
     void changed();
     /// state() has changed.
     void stateChanged();
     /// before() has changed.
-    void beforeChanged();
+    void beforeStateChanged();
     /// linearizability() has changed.
     void linearizabilityChanged();
     /// story() has changed.
@@ -205,9 +205,9 @@ signals:
     /// staging() has changed.
     void stagingChanged();
     /// An act was accepted. grew() or branchChanged() announces its results.
-    void acted();
+    void actAccepted();
     /// An act has a syntax error.
-    void failed(const QString& sentence);
+    void actFailed(const QString& sentence);
     /// A signal has one more receiver. Tests use this to paint between any two receivers.
     void receiverAdded(const QMetaMethod& signal);
 
@@ -219,7 +219,7 @@ private:
     friend class StagedRun;
 
     /// One trace, and everything that names its events.
-    struct Shown
+    struct ShownTrace
     {
         session::BranchId branchId{};
         trace::TracePtr trace{};
@@ -228,7 +228,7 @@ private:
         session::StatePtr state{};
         session::StatePtr before{};
         session::LinearizabilityPtr linearizability{};
-        std::shared_ptr<const explain::episodes::EpisodeLog> happened{};
+        std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog{};
         std::shared_ptr<const explain::incidents::RunOutline> outline{};
         EventId stateEvent{};
         EventId beforeEvent{};
@@ -237,33 +237,33 @@ private:
     };
 
     void poll();
-    void take();
-    void show(Shown next, bool anotherRun);
-    void keepCursorWithin();
-    void ask();
+    void applySnapshot();
+    void setShownTrace(ShownTrace next, bool anotherRun);
+    void clampCursor();
+    void sendStateRequest();
     void updateLinearizability();
-    void answered(bool mine, EventId event, const session::StatePtr& state);
+    void receiveState(bool mine, EventId event, const session::StatePtr& state);
 
     std::unique_ptr<session::Session> m_session;
     session::Snapshot m_snapshot;
-    Shown m_shown;
+    ShownTrace m_shown;
     theme::Cursor m_cursor;
     std::optional<std::pair<EventId, Instant>> m_limit; ///< of hideAfter()
     QTimer m_timer;
-    bool m_seldom = false;
+    bool m_slowPolling = false;
     bool m_hidden = false;
 
-    bool m_asking = false;
-    struct Fetch
+    bool m_awaitsState = false;
+    struct StateFetch
     {
         session::BranchId branch;
         EventId event;
         std::function<void(const session::StatePtr&)> done;
     };
-    std::deque<Fetch> m_fetches;
+    std::deque<StateFetch> m_fetches;
     std::uint64_t m_generation = 0; ///< increases with each change of branch, to ignore outdated
                                     ///< answers
-    std::unique_ptr<session::LinearizabilityChecker> m_desk; ///< exists while a run is open
+    std::unique_ptr<session::LinearizabilityChecker> m_linearizabilityChecker; ///< exists while a run is open
     std::shared_ptr<EpisodeWorker> m_episodeWorker; ///< exists while a run is open
     std::shared_ptr<const render::Staging> m_staging;
     std::shared_ptr<StagedRun> m_staged;

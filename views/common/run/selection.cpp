@@ -44,7 +44,7 @@ Instant instantUnderFaults(const explain::incidents::Incident& incident)
 bool mayHaveGoneOn(const explain::episodes::RequestExplanation& story, const RunView& run)
 {
     const auto read = story.diagramEvents.last;
-    return story.sequel && read.value < run.events()
+    return story.sequel && read.value < run.eventCount()
         && (!run.snapshot().running || run.now() - run.timeOf(read) > std::chrono::seconds(1));
 }
 
@@ -77,7 +77,7 @@ EventId Selection::anchor() const
 {
     return m_request || m_episode ? m_figureAnchor
         : range()                 ? m_rangeAnchor
-                                  : EventId(m_run.events());
+                                  : EventId(m_run.eventCount());
 }
 
 const explain::incidents::Incident* Selection::incident() const
@@ -117,13 +117,13 @@ void Selection::selectRange(Instant from, Instant to)
     if (!m_run.trace()) {
         return;
     }
-    forget();
+    resetPath();
     const TimeRange clamped{std::clamp(std::min(from, to), Instant{}, m_run.now()),
                             std::clamp(std::max(from, to), Instant{}, m_run.now())};
     if (clamped.from < clamped.to) {
         const auto middle = clamped.from + (clamped.to - clamped.from) / 2;
         m_range = clamped;
-        m_rangeAnchor = std::min(trace::eventAt(*m_run.trace(), middle), EventId(m_run.events()));
+        m_rangeAnchor = std::min(trace::eventAt(*m_run.trace(), middle), EventId(m_run.eventCount()));
         m_run.cursor().setEvent(m_rangeAnchor, middle);
         m_run.cursor().setNode({});
     }
@@ -132,19 +132,19 @@ void Selection::selectRange(Instant from, Instant to)
 
 void Selection::selectIncident(EventId id)
 {
-    forget();
+    resetPath();
     m_incident = id;
     if (const auto* selected = incident()) {
         const auto worst = trace::eventAt(*m_run.trace(), instantUnderFaults(*selected));
         m_announcedRange = range();
-        m_rangeAnchor = std::min(worst, EventId(m_run.events()));
+        m_rangeAnchor = std::min(worst, EventId(m_run.eventCount()));
         m_run.cursor().setEvent(m_rangeAnchor, m_run.timeOf(m_rangeAnchor));
         m_run.cursor().setNode({});
     }
     emit m_run.selectionChanged();
 }
 
-void Selection::leave()
+void Selection::leaveLevel()
 {
     if (const auto depth = path().size(); depth > 0) {
         truncate(depth - 1);
@@ -158,86 +158,86 @@ void Selection::truncate(std::size_t depth)
     }
     auto& cursor = m_run.cursor();
     if (depth == 0) {
-        forget();
+        resetPath();
         cursor.setMessage({});
-        cursor.setInstant(EventId(m_run.events()), m_run.now());
+        cursor.setInstant(EventId(m_run.eventCount()), m_run.now());
         cursor.setFollowsEnd(true);
     } else {
         if (depth == 1 && range()) {
-            forgetFigure();
+            resetFigure();
         }
         cursor.setEvent(anchor(), m_run.timeOf(anchor()));
     }
     cursor.setNode(m_request ? m_request->request.id.client : NodeId{});
-    m_isAlone = m_figure && m_figure->hasMessages() && holdsCursor();
+    m_isIsolated = m_figure && m_figure->hasMessages() && containsCursor();
     emit m_run.selectionChanged();
 }
 
-void Selection::pick(const explain::episodes::RequestSelector& requested)
+void Selection::selectRequest(const explain::episodes::RequestSelector& requested)
 {
     if (m_run.trace()) {
         m_restored.reset();
         m_restoredStep = {};
         m_run.updateLinearizability();
         m_isPicking = true;
-        m_run.m_episodeWorker->ask(requested);
-        m_run.soon();
+        m_run.m_episodeWorker->requestFigure(requested);
+        m_run.pollSoon();
     }
 }
 
 void Selection::selectEpisode(const explain::episodes::Episode& episode, EventId step)
 {
-    forgetFigure();
+    resetFigure();
     m_episode = episode;
     m_figureAnchor = step;
     m_run.cursor().setEvent(step, m_run.timeOf(step));
-    retell();
+    rebuildFigure();
     m_isPicking = true;
     emit m_run.selectionChanged();
 }
 
 void Selection::selectStep(EventId event)
 {
-    if (m_run.has(event)) {
+    if (m_run.hasEvent(event)) {
         m_run.cursor().setNode(m_request ? (*m_run.trace())[event].node : NodeId{});
         m_run.cursor().setEvent(event, m_run.timeOf(event));
     }
 }
 
-void Selection::retell()
+void Selection::rebuildFigure()
 {
     if (m_isPicking || (!m_request && !m_episode)) {
         return;
     }
     m_isOutdated = false;
-    m_run.m_episodeWorker->ask(m_episode ? EpisodeWorker::Topic(*m_episode)
+    m_run.m_episodeWorker->requestFigure(m_episode ? EpisodeWorker::FigureTopic(*m_episode)
                                        : explain::episodes::RequestSelector{m_request->request.begin});
-    m_run.soon();
+    m_run.pollSoon();
 }
 
 void Selection::clear()
 {
-    forget();
+    resetPath();
     emit m_run.selectionChanged();
 }
 
-void Selection::forget()
+void Selection::resetPath()
 {
     m_range.reset();
     m_incident = {};
-    forgetFigure();
+    resetFigure();
 }
 
-void Selection::forgetFigure()
+void Selection::resetFigure()
 {
     m_restored.reset();
     m_request.reset();
     m_episode.reset();
     m_figure.reset();
     m_stops.clear();
-    m_isAlone = m_isPicking = m_isOutdated = false;
+    m_isIsolated = m_isPicking = m_isOutdated = false;
     if (m_run.m_episodeWorker) {
-        m_run.m_episodeWorker->ask(std::nullopt);
+        m_run.m_episodeWorker->requestFigure(std::nullopt);
     }
 }
 
@@ -252,7 +252,7 @@ void Selection::followEpisode()
         }
     }
     if (m_isOutdated && !m_run.snapshot().running) {
-        retell();
+        rebuildFigure();
     }
 }
 
@@ -263,27 +263,27 @@ void Selection::followIncident()
     }
 }
 
-void Selection::take()
+void Selection::updateFromRun()
 {
-    if (m_restored && m_run.episodeLog() && m_run.episodeLog()->last.value == m_run.events()) {
+    if (m_restored && m_run.episodeLog() && m_run.episodeLog()->last.value == m_run.eventCount()) {
         finishRestoring();
     }
     followIncident();
     if (m_episode && m_run.episodeLog()) {
         followEpisode();
     }
-    const auto reported = m_run.m_episodeWorker->answer();
+    const auto reported = m_run.m_episodeWorker->figureResult();
     if (!reported) {
         return;
     }
     if (reported->figure == m_figure && !m_isPicking) {
         if (m_request && mayHaveGoneOn(*m_request, m_run)) {
-            retell();
+            rebuildFigure();
         }
         return;
     }
     if (!reported->figure) {
-        forgetFigure();
+        resetFigure();
         emit m_run.selectionChanged();
         return;
     }
@@ -293,7 +293,7 @@ void Selection::take()
         m_request ? m_request->stops : stopsOfEpisode(*m_episode, m_figure->diagram, *m_run.trace());
     const bool isNew = std::exchange(m_isPicking, false);
     if (!m_request) {
-        m_isAlone = m_figure->hasMessages() && (isNew || m_isAlone) && holdsCursor();
+        m_isIsolated = m_figure->hasMessages() && (isNew || m_isIsolated) && containsCursor();
     } else if (isNew) {
         m_episode.reset();
         if (const auto outer = range(), inner = innerRange();
@@ -303,10 +303,10 @@ void Selection::take()
         }
         // The requests around it say more if it has no messages, or if it contradicts them.
         const auto& checked = m_run.linearizability();
-        m_isAlone = !m_request->shown.nodes.empty()
+        m_isIsolated = !m_request->shown.nodes.empty()
             && !(checked && checked->linearization
                  && checked->linearization->impossibleAt(m_request->request.begin) != nullptr);
-        goToItsEnd();
+        goToRequestEnd();
         m_run.cursor().setNode(reported->request->request.id.client);
         selectStep(std::exchange(m_restoredStep, {}));
     }
@@ -316,19 +316,19 @@ void Selection::take()
     }
 }
 
-void Selection::goToItsEnd()
+void Selection::goToRequestEnd()
 {
     if (!m_request) {
         return m_run.cursor().setEvent(m_stops.back(), m_run.timeOf(m_stops.back()));
     }
-    const auto end = m_request->request.isOpen() ? EventId(m_run.events()) : m_request->request.end;
+    const auto end = m_request->request.isOpen() ? EventId(m_run.eventCount()) : m_request->request.end;
     m_figureAnchor = end;
     if (!m_request->request.isOpen() || !m_run.cursor().followsEnd()) {
         m_run.cursor().setEvent(end, m_run.timeOf(end));
     }
 }
 
-bool Selection::holdsCursor() const
+bool Selection::containsCursor() const
 {
     const auto event = m_run.cursor().event();
     if (!m_request) {
@@ -345,29 +345,29 @@ void Selection::followCursor()
         m_incident = {};
         emit m_run.selectionChanged();
     }
-    if (m_isAlone && (!holdsCursor() || m_run.cursor().cone())) {
-        showAlone(false);
+    if (m_isIsolated && (!containsCursor() || m_run.cursor().showsCone())) {
+        setIsolated(false);
     }
 }
 
-void Selection::showAlone(bool alone)
+void Selection::setIsolated(bool alone)
 {
-    if (m_stops.empty() || m_isAlone == alone) {
+    if (m_stops.empty() || m_isIsolated == alone) {
         return;
     }
     if (alone) {
-        m_run.cursor().setCone(false);
-        if (!holdsCursor()) {
-            goToItsEnd();
+        m_run.cursor().setShowsCone(false);
+        if (!containsCursor()) {
+            goToRequestEnd();
         }
     }
-    m_isAlone = alone && m_figure;
+    m_isIsolated = alone && m_figure;
     emit m_run.selectionChanged();
 }
 
-EventId Selection::step(bool forward) const
+EventId Selection::stepTarget(bool forward) const
 {
-    if (!m_isAlone) {
+    if (!m_isIsolated) {
         return {};
     }
     // Steps lead out of an episode at its ends.

@@ -50,7 +50,7 @@ public:
     /// Keeps the first `depth` levels, and moves the cursor back to where the last of them put it.
     void truncate(std::size_t depth);
     /// Leaves the innermost level.
-    void leave();
+    void leaveLevel();
 
     /// The time of the selected range or incident.
     [[nodiscard]] std::optional<TimeRange> range() const;
@@ -61,7 +61,7 @@ public:
 
     /// Another thread finds the request and its story. Then the cursor goes to its end, and
     /// RunView::requestPicked() follows. If no request fits, none is selected.
-    void pick(const explain::episodes::RequestSelector& requested);
+    void selectRequest(const explain::episodes::RequestSelector& requested);
     /// Moves the cursor to `step`. Its figure follows, and is shown alone if the cursor is within
     /// it.
     void selectEpisode(const explain::episodes::Episode& episode, EventId step);
@@ -76,7 +76,7 @@ public:
     void restore(const session::SavedSelection& saved);
 
     /// Makes the figure again, as after a change of language.
-    void retell();
+    void rebuildFigure();
 
     [[nodiscard]] const RequestPtr& request() const { return m_request; }
     [[nodiscard]] const std::optional<explain::episodes::Episode>& episode() const
@@ -91,25 +91,25 @@ public:
     [[nodiscard]] const std::vector<EventId>& stops() const { return m_stops; }
 
     /// Whether timeline, board and steps keep to it. That ends when the cursor leaves it.
-    [[nodiscard]] bool isAlone() const { return m_isAlone; }
-    void showAlone(bool alone);
+    [[nodiscard]] bool isIsolated() const { return m_isIsolated; }
+    void setIsolated(bool alone);
 
     /// Where a step from the cursor leads while it is alone; none: wherever the run goes.
-    [[nodiscard]] EventId step(bool forward) const;
+    [[nodiscard]] EventId stepTarget(bool forward) const;
 
 private:
     friend class RunView;
 
-    void forget();
-    void forgetFigure();
+    void resetPath();
+    void resetFigure();
     [[nodiscard]] EventId anchor() const;
-    void take();
+    void updateFromRun();
     void finishRestoring();
     void followIncident();
     void followEpisode();
     void followCursor();
-    void goToItsEnd();
-    [[nodiscard]] bool holdsCursor() const;
+    void goToRequestEnd();
+    [[nodiscard]] bool containsCursor() const;
 
     RunView& m_run;
     std::optional<TimeRange> m_range;
@@ -121,7 +121,7 @@ private:
     EventId m_figureAnchor; ///< where the request or the episode put it
     RequestPtr m_request;
     std::optional<explain::episodes::Episode> m_episode;
-    bool m_isAlone = false;
+    bool m_isIsolated = false;
     bool m_isPicking = false;
     bool m_isOutdated = false; ///< the episode has gone on since its figure was asked for
     std::shared_ptr<const explain::episodes::Figure> m_figure;

@@ -19,7 +19,7 @@ std::string savedNameOf(const explain::episodes::Episode& episode, const trace::
 session::SavedSelection Selection::saved() const
 {
     session::SavedSelection made;
-    if (m_restored || !m_run.can().repeat) {
+    if (m_restored || !m_run.abilities().repeat) {
         return m_restored.value_or(made);
     }
     const auto& about = m_run.trace()->about();
@@ -43,7 +43,7 @@ void Selection::restore(const session::SavedSelection& saved)
 {
     if (saved != session::SavedSelection()) {
         m_restored = saved;
-        m_run.soon();
+        m_run.pollSoon();
     }
 }
 
@@ -80,7 +80,7 @@ void Selection::finishRestoring()
     }
     m_run.cursor().setEvent(event, instant);
     if (!saved.request.empty()) {
-        pick({.name = saved.request});
+        selectRequest({.name = saved.request});
         m_restoredStep = saved.hasStep ? event : EventId{};
     }
 }

@@ -15,20 +15,20 @@ void StagedRun::setTranslate(scenario::parser::StageDirector::Translate translat
 {
     m_translate = std::move(translate);
     m_trace.reset();
-    announce();
+    notifyViews();
 }
 
-void StagedRun::setTelling(bool telling, bool finished)
+void StagedRun::setNarrating(bool telling, bool finished)
 {
-    m_telling = telling;
+    m_narrating = telling;
     m_finished = finished;
-    announce();
+    notifyViews();
 }
 
 void StagedRun::showEverything(bool everything)
 {
     m_showsEverything = everything;
-    announce();
+    notifyViews();
 }
 
 std::vector<render::Gauge> StagedRun::gauges()
@@ -44,7 +44,7 @@ std::vector<render::Gauge> StagedRun::gauges()
 
 bool StagedRun::update()
 {
-    const auto trace = m_telling ? m_run.trace() : nullptr;
+    const auto trace = m_narrating ? m_run.trace() : nullptr;
     const bool sameTrace = std::exchange(m_trace, trace) == trace;
     if (!trace) {
         m_director.reset();
@@ -68,7 +68,7 @@ bool StagedRun::update()
     return true;
 }
 
-void StagedRun::announce()
+void StagedRun::notifyViews()
 {
     if (update()) {
         emit m_run.stagingChanged();

@@ -19,7 +19,7 @@ public:
     void setTranslate(scenario::parser::StageDirector::Translate translate);
 
     /// Stage lines apply only while their lesson is told. `finished`: its last text has been read.
-    void setTelling(bool telling, bool finished);
+    void setNarrating(bool telling, bool finished);
 
     /// Whether a lesson with stage lines is told, even if everything is shown.
     [[nodiscard]] bool hasStage() const { return m_hasStage; }
@@ -39,13 +39,13 @@ private:
 
     /// Returns whether the views must hear of it.
     bool update();
-    void announce();
+    void notifyViews();
 
     RunView& m_run;
     scenario::parser::StageDirector::Translate m_translate;
     trace::TracePtr m_trace; ///< of m_director
     std::optional<scenario::parser::StageDirector> m_director;
-    bool m_telling = false;
+    bool m_narrating = false;
     bool m_finished = false;
     bool m_hasStage = false;
     bool m_showsEverything = false;

@@ -5,7 +5,7 @@
 
 namespace lightcone::common::run {
 
-QString EventFormatter::status(const session::Snapshot& snapshot)
+QString EventFormatter::statusText(const session::Snapshot& snapshot)
 {
     using Is = session::Status::Kind;
     const auto& status = snapshot.status;

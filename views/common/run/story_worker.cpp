@@ -5,44 +5,44 @@
 namespace lightcone::common::run {
 
 EpisodeWorker::EpisodeWorker()
-    : m_worker([this](const Order& order) { return work(order); })
+    : m_worker([this](const EpisodeJob& order) { return runJob(order); })
 {
 }
 
 void EpisodeWorker::setBranch(const session::Branch& branch)
 {
     if (branch.trace
-        && (branch.trace != m_asked.branch.trace || branch.events != m_asked.branch.events
-            || branch.now != m_asked.branch.now)) {
-        m_asked.branch = branch;
-        m_worker.order(m_asked);
+        && (branch.trace != m_lastJob.branch.trace || branch.events != m_lastJob.branch.events
+            || branch.now != m_lastJob.branch.now)) {
+        m_lastJob.branch = branch;
+        m_worker.submit(m_lastJob);
     }
 }
 
-void EpisodeWorker::ask(std::optional<Topic> topic)
+void EpisodeWorker::requestFigure(std::optional<FigureTopic> topic)
 {
-    m_asked.question.reset();
-    if (topic && m_asked.branch.trace) {
-        m_asked.question =
-            std::make_shared<Question>(Question{std::move(*topic), m_asked.branch.events});
-        EventFormatter::translate(m_asked.question->vocabulary, m_asked.branch.trace->about().card.id);
-        m_worker.order(m_asked);
+    m_lastJob.question.reset();
+    if (topic && m_lastJob.branch.trace) {
+        m_lastJob.question =
+            std::make_shared<FigureQuery>(FigureQuery{std::move(*topic), m_lastJob.branch.events});
+        EventFormatter::translateVocabulary(m_lastJob.question->vocabulary, m_lastJob.branch.trace->about().card.id);
+        m_worker.submit(m_lastJob);
     }
 }
 
-std::optional<EpisodeWorker::Answer> EpisodeWorker::answer() const
+std::optional<EpisodeWorker::FigureResult> EpisodeWorker::figureResult() const
 {
     const std::scoped_lock lock(m_mutex);
-    return m_asked.question ? m_asked.question->answer : std::nullopt;
+    return m_lastJob.question ? m_lastJob.question->answer : std::nullopt;
 }
 
-void EpisodeWorker::tell(Question& question, const trace::Trace& trace, Instant now)
+void EpisodeWorker::buildFigure(FigureQuery& question, const trace::Trace& trace, Instant now)
 {
     const auto known = question.answer ? question.answer->request : nullptr;
     if (question.answer && !(known && known->request.isOpen())) {
         return;
     }
-    Answer reported;
+    FigureResult reported;
     if (const auto* pick = std::get_if<explain::episodes::RequestSelector>(&question.topic)) {
         reported.request = m_reader.explainRequest(
             known ? explain::episodes::RequestSelector{known->request.begin} : *pick);
@@ -59,13 +59,13 @@ void EpisodeWorker::tell(Question& question, const trace::Trace& trace, Instant 
     question.answer = std::move(reported);
 }
 
-bool EpisodeWorker::work(const Order& order)
+bool EpisodeWorker::runJob(const EpisodeJob& order)
 {
     const auto& branch = order.branch;
     const bool isDone = m_reader.read(branch);
     auto story = std::make_shared<const explain::episodes::EpisodeLog>(m_reader.episodeLog());
     if (order.question && story->last.value >= order.question->events) {
-        tell(*order.question, *branch.trace, story->now);
+        buildFigure(*order.question, *branch.trace, story->now);
     }
     auto outline = std::make_shared<const explain::incidents::RunOutline>(
         explain::incidents::outlineOf(m_reader.finder(), *story));
@@ -78,8 +78,8 @@ bool EpisodeWorker::work(const Order& order)
 EpisodeWorker::EpisodeResults EpisodeWorker::newest() const
 {
     const std::scoped_lock lock(m_mutex);
-    return m_results.episodeLog && m_trace == m_asked.branch.trace
-            && m_results.episodeLog->last.value <= m_asked.branch.events
+    return m_results.episodeLog && m_trace == m_lastJob.branch.trace
+            && m_results.episodeLog->last.value <= m_lastJob.branch.events
         ? m_results
         : EpisodeResults{};
 }

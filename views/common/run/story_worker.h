@@ -29,44 +29,44 @@ public:
 
     /// The newest of the last look()'s trace; nullptr if there is none yet.
     [[nodiscard]] EpisodeResults newest() const;
-    [[nodiscard]] bool settled() const { return m_worker.idle(); }
+    [[nodiscard]] bool isUpToDate() const { return m_worker.idle(); }
 
-    using Topic = std::variant<explain::episodes::RequestSelector, explain::episodes::Episode>;
-    struct Answer
+    using FigureTopic = std::variant<explain::episodes::RequestSelector, explain::episodes::Episode>;
+    struct FigureResult
     {
         std::shared_ptr<const explain::episodes::RequestExplanation> request{};
         std::shared_ptr<const explain::episodes::Figure> figure{}; ///< nullptr: no request fits
     };
 
     /// Asks about the last look()'s branch, in the window's language; nothing: ends the question.
-    void ask(std::optional<Topic> topic);
+    void requestFigure(std::optional<FigureTopic> topic);
 
     /// Nothing while it is being found. A request is told anew until it ends.
-    [[nodiscard]] std::optional<Answer> answer() const;
+    [[nodiscard]] std::optional<FigureResult> figureResult() const;
 
 private:
-    struct Question
+    struct FigureQuery
     {
-        Topic topic;
+        FigureTopic topic;
         std::uint64_t events = 0; ///< that must be read first
         render::Vocabulary vocabulary{};
-        std::optional<Answer> answer{}; ///< guarded by m_mutex
+        std::optional<FigureResult> answer{}; ///< guarded by m_mutex
     };
-    struct Order
+    struct EpisodeJob
     {
         session::Branch branch{};
-        std::shared_ptr<Question> question{};
+        std::shared_ptr<FigureQuery> question{};
     };
 
-    bool work(const Order& order);
-    void tell(Question& question, const trace::Trace& trace, Instant now);
+    bool runJob(const EpisodeJob& order);
+    void buildFigure(FigureQuery& question, const trace::Trace& trace, Instant now);
 
-    Order m_asked; ///< for the window's thread
+    EpisodeJob m_lastJob; ///< for the window's thread
     explain::episodes::EpisodeLogReader m_reader; ///< for the worker's thread
     mutable std::mutex m_mutex; ///< guards the next two members
     trace::TracePtr m_trace;
     EpisodeResults m_results;
-    Worker<Order> m_worker; ///< last, because it uses the members above
+    Worker<EpisodeJob> m_worker; ///< last, because it uses the members above
 };
 
 } // namespace lightcone::common::run

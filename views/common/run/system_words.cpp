@@ -8,14 +8,14 @@
 
 namespace lightcone::common::run {
 
-QString SystemFormatter::cut(bool loses)
+QString SystemFormatter::cutDescription(bool loses)
 {
     return loses ? tr("A cut link drops messages: they never arrive.")
                  : tr("A cut link buffers data and delivers it after healing, unless a node has "
                       "closed the connection.");
 }
 
-QString SystemFormatter::cut(const trace::RunInfo& about)
+QString SystemFormatter::cutDescription(const trace::RunInfo& about)
 {
     if (!trace::capabilitiesOf(about).proxiesLinks || !modules::load<real::systems::Module>()) {
         return {};
@@ -24,10 +24,10 @@ QString SystemFormatter::cut(const trace::RunInfo& about)
     const auto offer = std::ranges::find_if(offers, [&](const real::systems::SupportedSystem& each) {
         return each.card->id == about.card.id;
     });
-    return offer != offers.end() ? cut(offer->cutsDropMessages) : QString();
+    return offer != offers.end() ? cutDescription(offer->cutsDropMessages) : QString();
 }
 
-std::optional<Duration> SystemFormatter::ageOf(const trace::NodeState& node)
+std::optional<Duration> SystemFormatter::polledStateAge(const trace::NodeState& node)
 {
     const auto* age = node.state.exists() ? node.state.find("age") : nullptr;
     return age != nullptr && age->kind() == describe::ShapeKind::Duration

@@ -17,13 +17,13 @@ class SystemFormatter
 
 public:
     /// What a cut does, in one sentence.
-    static QString cut(bool loses);
+    static QString cutDescription(bool loses);
 
     /// The same for the system of a run; empty for any other run.
-    static QString cut(const trace::RunInfo&);
+    static QString cutDescription(const trace::RunInfo&);
 
     /// How old a node's polled state was at its event; nothing if it is not polled.
-    static std::optional<Duration> ageOf(const trace::NodeState&);
+    static std::optional<Duration> polledStateAge(const trace::NodeState&);
 };
 
 } // namespace lightcone::common::run

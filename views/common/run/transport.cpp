@@ -15,47 +15,47 @@ using session::Pace;
 
 namespace {
 
-struct Step
+struct SpeedStep
 {
     double factor;
     const char* text;
 };
 
-constexpr std::array steps{Step{0.001, "1/1000"},
-                           Step{0.002, "1/500"},
-                           Step{0.005, "1/200"},
-                           Step{0.01, "1/100"},
-                           Step{session::lessonPace.factor, ""},
-                           Step{0.02, "1/50"},
-                           Step{0.05, "1/20"},
-                           Step{0.1, "1/10"},
-                           Step{0.2, "1/5"},
-                           Step{0.5, "1/2"},
-                           Step{1.0, "1"},
-                           Step{2.0, "2"},
-                           Step{5.0, "5"},
-                           Step{10.0, "10"}};
-static_assert(steps.size() + 1 == Transport::paceCount);
-static_assert(steps[Transport::defaultPace].factor == session::lessonPace.factor);
-static_assert(steps[Transport::realPace].factor == 1);
+constexpr std::array steps{SpeedStep{0.001, "1/1000"},
+                           SpeedStep{0.002, "1/500"},
+                           SpeedStep{0.005, "1/200"},
+                           SpeedStep{0.01, "1/100"},
+                           SpeedStep{session::lessonPace.factor, ""},
+                           SpeedStep{0.02, "1/50"},
+                           SpeedStep{0.05, "1/20"},
+                           SpeedStep{0.1, "1/10"},
+                           SpeedStep{0.2, "1/5"},
+                           SpeedStep{0.5, "1/2"},
+                           SpeedStep{1.0, "1"},
+                           SpeedStep{2.0, "2"},
+                           SpeedStep{5.0, "5"},
+                           SpeedStep{10.0, "10"}};
+static_assert(steps.size() + 1 == PlaybackController::paceCount);
+static_assert(steps[PlaybackController::defaultPace].factor == session::lessonPace.factor);
+static_assert(steps[PlaybackController::realPace].factor == 1);
 
 } // namespace
 
-Transport::Transport(theme::Cursor& cursor, RunView& run, QObject* parent)
+PlaybackController::PlaybackController(theme::Cursor& cursor, RunView& run, QObject* parent)
     : QObject(parent)
     , m_cursor(cursor)
     , m_run(run)
 {
     m_replay.setTimerType(Qt::PreciseTimer);
-    connect(&m_replay, &QTimer::timeout, this, &Transport::tick);
+    connect(&m_replay, &QTimer::timeout, this, &PlaybackController::tick);
     connect(&run, &RunView::opened, this, [this] {
         m_replay.stop();
-        m_byHand = false;
+        m_manual = false;
         m_acted = false;
         m_pace = chosenPace();
         m_isProposed = false;
         m_cursor.setFollowsEnd(true);
-        follow();
+        followEnd();
         emit changed();
     });
     connect(&run, &RunView::branchChanged, this, [this] {
@@ -64,13 +64,13 @@ Transport::Transport(theme::Cursor& cursor, RunView& run, QObject* parent)
             m_acted = false;
             m_cursor.setFollowsEnd(true);
         }
-        follow();
+        followEnd();
     });
     // After an act, the user wants to see its result at the end of the run.
-    connect(&run, &RunView::acted, this, [this] { m_acted = true; });
-    connect(&run, &RunView::grew, this, [this] {
+    connect(&run, &RunView::actAccepted, this, [this] { m_acted = true; });
+    connect(&run, &RunView::eventsAppended, this, [this] {
         if (std::exchange(m_isStepping, false) && !m_steps->empty()) {
-            m_steps->rbegin()->second = EventId(m_run.events());
+            m_steps->rbegin()->second = EventId(m_run.eventCount());
         }
         if (m_acted) {
             m_acted = false;
@@ -79,12 +79,12 @@ Transport::Transport(theme::Cursor& cursor, RunView& run, QObject* parent)
         }
     });
     connect(&run, &RunView::changed, this, [this] {
-        follow();
+        followEnd();
         emit changed();
     });
 }
 
-Pace Transport::paceAt(int place)
+Pace PlaybackController::paceAt(int place)
 {
     if (place >= paceCount - 1) {
         return {Pace::Kind::Unbounded, 1.0};
@@ -93,7 +93,7 @@ Pace Transport::paceAt(int place)
     return {Pace::Kind::Scaled, steps[index].factor};
 }
 
-QString Transport::paceText(int place)
+QString PlaybackController::paceText(int place)
 {
     if (place >= paceCount - 1) {
         return tr("as fast as possible");
@@ -103,7 +103,7 @@ QString Transport::paceText(int place)
                                 : tr("×%1 speed").arg(QString::fromLatin1(steps[index].text));
 }
 
-Instant Transport::replayed(int place, const std::vector<trace::TracePtr>& traces, Instant now,
+Instant PlaybackController::replayedInstant(int place, const std::vector<trace::TracePtr>& traces, Instant now,
                             Instant end, Duration wall)
 {
     const auto pace = paceAt(place);
@@ -114,43 +114,43 @@ Instant Transport::replayed(int place, const std::vector<trace::TracePtr>& trace
     return pace.kind == Pace::Kind::Unbounded ? end : std::min(now + step, end);
 }
 
-Pace Transport::requestedPace() const
+Pace PlaybackController::requestedPace() const
 {
-    return m_byHand ? Pace{Pace::Kind::Manual, 1.0} : paceAt(m_pace);
+    return m_manual ? Pace{Pace::Kind::Manual, 1.0} : paceAt(m_pace);
 }
 
-void Transport::setPace(int place)
+void PlaybackController::setPace(int place)
 {
     changePace(std::clamp(place, 0, paceCount - 1), false);
 }
 
-void Transport::proposePace(int place)
+void PlaybackController::proposePace(int place)
 {
     if (chosenPace() == defaultPace) {
         changePace(place, true);
     }
 }
 
-void Transport::changePace(int place, bool isProposed)
+void PlaybackController::changePace(int place, bool isProposed)
 {
     if (place == m_pace) {
         return;
     }
     m_isProposed = isProposed;
     m_pace = place;
-    if (m_run.isOpen() && m_run.snapshot().running && !m_byHand) {
+    if (m_run.isOpen() && m_run.snapshot().running && !m_manual) {
         m_run.session().play(requestedPace());
-        m_run.soon();
+        m_run.pollSoon();
     }
     emit changed();
 }
 
-void Transport::setByHand(bool byHand)
+void PlaybackController::setManual(bool byHand)
 {
-    if (byHand == m_byHand) {
+    if (byHand == m_manual) {
         return;
     }
-    m_byHand = byHand;
+    m_manual = byHand;
     m_replay.stop();
     if (m_run.isOpen()) {
         if (byHand) {
@@ -158,27 +158,27 @@ void Transport::setByHand(bool byHand)
         } else {
             m_run.session().pause();
         }
-        m_run.soon();
+        m_run.pollSoon();
     }
     emit changed();
 }
 
-bool Transport::atEnd() const
+bool PlaybackController::atEnd() const
 {
-    return m_cursor.event().value >= m_run.events();
+    return m_cursor.event().value >= m_run.eventCount();
 }
 
-bool Transport::followsRealNodes() const
+bool PlaybackController::followsRealNodes() const
 {
-    return atEnd() && !m_run.can().changePace && !m_byHand;
+    return atEnd() && !m_run.abilities().changePace && !m_manual;
 }
 
-bool Transport::isPlaying() const
+bool PlaybackController::isPlaying() const
 {
-    return m_replay.isActive() || (m_run.isOpen() && m_run.snapshot().running && !m_byHand);
+    return m_replay.isActive() || (m_run.isOpen() && m_run.snapshot().running && !m_manual);
 }
 
-QString Transport::whyNotPlay() const
+QString PlaybackController::whyCannotPlay() const
 {
     if (!m_run.isOpen()) {
         return tr("Open a run first.");
@@ -193,19 +193,19 @@ QString Transport::whyNotPlay() const
     if (m_run.isRecorded()) {
         return tr("This is the end of the trace.");
     }
-    if (snapshot.finished && m_run.can().checkAtEnd) {
+    if (snapshot.finished && m_run.abilities().checkAtEnd) {
         return tr("The run has finished: step back and fork, or run it again.");
     }
     return snapshot.finished ? tr("No further events are possible: send a request or step back.")
                              : QString();
 }
 
-QString Transport::whyNotRequest() const
+QString PlaybackController::whyCannotRequest() const
 {
     if (!m_run.isOpen() || !m_run.trace()) {
         return tr("Open a run first.");
     }
-    if (auto why = Evidence::whyFixed(m_run.trace()); !why.isEmpty()) {
+    if (auto why = EventProvenance::readOnlyReason(m_run.trace()); !why.isEmpty()) {
         return why;
     }
     const auto& requests = m_run.trace()->about().card.requests;
@@ -216,7 +216,7 @@ QString Transport::whyNotRequest() const
     return why ? EventFormatter::protocolText(m_run.trace()->about(), *why) : QString();
 }
 
-void Transport::playPause()
+void PlaybackController::playPause()
 {
     if (isPlaying()) {
         pause();
@@ -225,7 +225,7 @@ void Transport::playPause()
     }
 }
 
-void Transport::play()
+void PlaybackController::play()
 {
     if (!m_run.isOpen()) {
         return;
@@ -238,51 +238,51 @@ void Transport::play()
         m_replay.start(m_run.frameInterval());
     } else {
         m_cursor.setFollowsEnd(true);
-        follow();
+        followEnd();
         if (!m_run.isRecorded() && !m_run.snapshot().question) {
-            m_byHand = false;
+            m_manual = false;
             m_run.session().play(paceAt(m_pace));
-            m_run.soon();
+            m_run.pollSoon();
         }
     }
     emit changed();
 }
 
-void Transport::pause()
+void PlaybackController::pause()
 {
     m_replay.stop();
     if (m_run.isOpen() && m_run.snapshot().running) {
         m_run.session().pause();
-        m_run.soon();
+        m_run.pollSoon();
     }
     emit changed();
 }
 
 // Moves the cursor through the recorded part. At its end the engine takes over.
-void Transport::tick()
+void PlaybackController::tick()
 {
     if (m_cursor.followsEnd()) { // the user has left the selected step
-        return toEnd();
+        return goToEnd();
     }
     const auto passed = std::chrono::nanoseconds(m_since.nsecsElapsed());
     m_since.restart();
     m_replay.setInterval(std::max(m_run.frameInterval(), RunView::playingInterval));
-    const auto next = replayed(m_pace, {m_run.trace()}, m_cursor.instant(), m_run.now(), passed);
-    if (next >= m_run.now() || m_run.events() == 0) {
+    const auto next = replayedInstant(m_pace, {m_run.trace()}, m_cursor.instant(), m_run.now(), passed);
+    if (next >= m_run.now() || m_run.eventCount() == 0) {
         m_replay.stop();
         m_cursor.setFollowsEnd(true);
-        follow();
+        followEnd();
         play();
         return;
     }
-    m_cursor.setInstant(std::max(m_cursor.event(), lastBy(next)), next);
+    m_cursor.setInstant(std::max(m_cursor.event(), lastEventAtOrBefore(next)), next);
 }
 
-EventId Transport::lastBy(Instant instant) const
+EventId PlaybackController::lastEventAtOrBefore(Instant instant) const
 {
     const auto& trace = *m_run.trace();
     auto low = std::uint64_t{0};
-    auto high = m_run.events();
+    auto high = m_run.eventCount();
     while (low < high) {
         const auto middle = low + (high - low + 1) / 2;
         if (trace[EventId(middle)].at <= instant) {
@@ -294,25 +294,25 @@ EventId Transport::lastBy(Instant instant) const
     return EventId(low);
 }
 
-void Transport::follow()
+void PlaybackController::followEnd()
 {
     if (m_cursor.followsEnd()) {
-        m_cursor.setInstant(EventId(m_run.events()), m_run.now());
+        m_cursor.setInstant(EventId(m_run.eventCount()), m_run.now());
     }
 }
 
-void Transport::goTo(EventId event)
+void PlaybackController::goTo(EventId event)
 {
     if (!m_run.trace()) {
         return;
     }
     m_replay.stop();
-    event = std::min(event, EventId(m_run.events()));
+    event = std::min(event, EventId(m_run.eventCount()));
     m_cursor.setEvent(event, event ? (*m_run.trace())[event].at : Instant{});
     emit changed();
 }
 
-void Transport::stepForward()
+void PlaybackController::stepForward()
 {
     if (!m_run.isOpen()) {
         return;
@@ -321,7 +321,7 @@ void Transport::stepForward()
         pause();
     }
     const auto event = m_cursor.event();
-    if (const auto own = m_run.selection().step(true)) {
+    if (const auto own = m_run.selection().stepTarget(true)) {
         m_run.selection().selectStep(own);
         emit changed();
     } else if (!atEnd()) {
@@ -332,18 +332,18 @@ void Transport::stepForward()
         (*m_steps)[event] = event;
         m_isStepping = true;
         m_run.session().step(1);
-        m_run.soon();
+        m_run.pollSoon();
     }
 }
 
-void Transport::stepBack()
+void PlaybackController::stepBack()
 {
     if (isPlaying()) {
         pause();
     }
     const auto event = m_cursor.event();
     const auto later = m_steps->lower_bound(event);
-    if (const auto own = m_run.selection().step(false)) {
+    if (const auto own = m_run.selection().stepTarget(false)) {
         m_run.selection().selectStep(own);
         emit changed();
     } else if (later != m_steps->begin() && std::prev(later)->second == event) {
@@ -353,30 +353,30 @@ void Transport::stepBack()
     }
 }
 
-void Transport::toStart()
+void PlaybackController::goToStart()
 {
     pause();
     goTo({});
 }
 
-void Transport::toEnd()
+void PlaybackController::goToEnd()
 {
     m_replay.stop();
     m_cursor.setFollowsEnd(true);
-    follow();
+    followEnd();
     emit changed();
 }
 
-void Transport::nextOfNode()
+void PlaybackController::goToNextOfNode()
 {
-    for (auto id = m_cursor.event().value + 1; m_run.trace() && id <= m_run.events(); ++id) {
+    for (auto id = m_cursor.event().value + 1; m_run.trace() && id <= m_run.eventCount(); ++id) {
         if ((*m_run.trace())[EventId(id)].node == m_cursor.node()) {
             return goTo(EventId(id));
         }
     }
 }
 
-void Transport::previousOfNode()
+void PlaybackController::goToPreviousOfNode()
 {
     for (auto id = m_cursor.event().value; m_run.trace() && id > 1; --id) {
         if ((*m_run.trace())[EventId(id - 1)].node == m_cursor.node()) {

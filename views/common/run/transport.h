@@ -16,12 +16,12 @@ namespace lightcone::common::run {
 
 /// Playing and stepping. At the end of a run the engine continues it; before the end, the cursor
 /// moves through the recorded events at the same speed.
-class Transport final : public QObject
+class PlaybackController final : public QObject
 {
     Q_OBJECT
 
 public:
-    Transport(theme::Cursor& cursor, RunView& run, QObject* parent = nullptr);
+    PlaybackController(theme::Cursor& cursor, RunView& run, QObject* parent = nullptr);
 
     /// The speeds range from 1/1000 to as fast as possible. The pace of lessons stands among them.
     static constexpr int paceCount = 15;
@@ -31,7 +31,7 @@ public:
     static QString paceText(int place);
 
     /// The instant that recorded runs reach at a speed when `wall` has passed; at most `end`.
-    static Instant replayed(int place, const std::vector<trace::TracePtr>&, Instant now,
+    static Instant replayedInstant(int place, const std::vector<trace::TracePtr>&, Instant now,
                             Instant end, Duration wall);
 
     [[nodiscard]] int pace() const { return m_pace; }
@@ -41,8 +41,8 @@ public:
     void proposePace(int place);
     [[nodiscard]] int chosenPace() const { return m_isProposed ? defaultPace : m_pace; }
 
-    [[nodiscard]] bool isByHand() const { return m_byHand; }
-    void setByHand(bool byHand);
+    [[nodiscard]] bool isManual() const { return m_manual; }
+    void setManual(bool byHand);
 
     /// Whether time is passing, in the engine or for the cursor.
     [[nodiscard]] bool isPlaying() const;
@@ -52,23 +52,23 @@ public:
     [[nodiscard]] bool followsRealNodes() const;
 
     /// Why nothing can be played; empty if it can.
-    [[nodiscard]] QString whyNotPlay() const;
+    [[nodiscard]] QString whyCannotPlay() const;
 
     /// Why requests cannot be sent; empty if they can.
-    [[nodiscard]] QString whyNotRequest() const;
+    [[nodiscard]] QString whyCannotRequest() const;
 
     void playPause();
     void play();
     void pause();
     void stepForward();
     void stepBack();
-    void toStart();
-    void toEnd();
+    void goToStart();
+    void goToEnd();
     void goTo(EventId event);
 
     /// Goes to the next or previous event of the selected node.
-    void nextOfNode();
-    void previousOfNode();
+    void goToNextOfNode();
+    void goToPreviousOfNode();
 
 signals:
     /// The user starts to play.
@@ -78,20 +78,20 @@ signals:
 
 private:
     void changePace(int place, bool isProposed);
-    void follow();
+    void followEnd();
     void tick();
     [[nodiscard]] session::Pace requestedPace() const;
-    [[nodiscard]] EventId lastBy(Instant instant) const;
+    [[nodiscard]] EventId lastEventAtOrBefore(Instant instant) const;
 
     theme::Cursor& m_cursor;
     RunView& m_run;
     int m_pace = defaultPace;
-    bool m_byHand = false;
+    bool m_manual = false;
     bool m_acted = false; ///< the result of an act has not been shown yet
     bool m_isStepping = false; ///< the events of the newest step have not come yet
     bool m_isProposed = false; ///< m_pace
     /// A step of the engine makes several events. From and to, so that a step back undoes it.
-    OfTrace<std::map<EventId, EventId>> m_steps{m_run};
+    TraceScoped<std::map<EventId, EventId>> m_steps{m_run};
     QTimer m_replay;
     QElapsedTimer m_since;
 };

@@ -16,7 +16,7 @@ inline std::vector<NodeId> silentNodes(RunView& run)
     using State = session::LiveNode::State;
     std::vector<NodeId> nodes;
     const bool isAtEnd =
-        run.isOpen() && (run.cursor().followsEnd() || run.cursor().event().value >= run.events());
+        run.isOpen() && (run.cursor().followsEnd() || run.cursor().event().value >= run.eventCount());
     if (isAtEnd && run.showsRealNodes()) {
         for (const auto& node : run.snapshot().nodes) {
             if (node.state != State::Connected && node.state != State::Connecting) {

@@ -9,7 +9,7 @@
 
 namespace lightcone::common::run {
 
-WordCompleter::WordCompleter(QLineEdit& field, const RunView& run, analysis::query::Scope scope)
+QueryCompleter::QueryCompleter(QLineEdit& field, const RunView& run, analysis::query::Scope scope)
     : QCompleter(&field)
     , m_field(field)
 {
@@ -31,12 +31,12 @@ WordCompleter::WordCompleter(QLineEdit& field, const RunView& run, analysis::que
     };
     learn();
     connect(&run, &RunView::opened, this, learn);
-    connect(&field, &QLineEdit::textEdited, this, &WordCompleter::offer);
-    connect(this, qOverload<const QString&>(&QCompleter::activated), this, &WordCompleter::insert);
+    connect(&field, &QLineEdit::textEdited, this, &QueryCompleter::showCompletions);
+    connect(this, qOverload<const QString&>(&QCompleter::activated), this, &QueryCompleter::insertCompletion);
 }
 
 /// Tab takes a word. Enter takes only a chosen one; otherwise it belongs to the field.
-bool WordCompleter::eventFilter(QObject* watched, QEvent* event)
+bool QueryCompleter::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::KeyPress && watched == popup()) {
         const auto key = static_cast<QKeyEvent*>(event)->key();
@@ -44,7 +44,7 @@ bool WordCompleter::eventFilter(QObject* watched, QEvent* event)
         if (key == Qt::Key_Tab || key == Qt::Key_Return || key == Qt::Key_Enter) {
             popup()->hide();
             if (chosen.isValid() || key == Qt::Key_Tab) {
-                insert(chosen.isValid() ? chosen.data().toString() : currentCompletion());
+                insertCompletion(chosen.isValid() ? chosen.data().toString() : currentCompletion());
             } else {
                 QCoreApplication::sendEvent(&m_field, event);
             }
@@ -54,7 +54,7 @@ bool WordCompleter::eventFilter(QObject* watched, QEvent* event)
     return QCompleter::eventFilter(watched, event);
 }
 
-QString WordCompleter::wordBeforeCursor() const
+QString QueryCompleter::wordBeforeCursor() const
 {
     static const QRegularExpression last(QStringLiteral("[\\w.]+$"));
     const auto before = m_field.text().left(m_field.cursorPosition());
@@ -62,7 +62,7 @@ QString WordCompleter::wordBeforeCursor() const
     return isQuoted ? QString() : last.match(before).captured();
 }
 
-void WordCompleter::offer()
+void QueryCompleter::showCompletions()
 {
     const auto word = wordBeforeCursor();
     setCompletionPrefix(word);
@@ -77,7 +77,7 @@ void WordCompleter::offer()
     }
 }
 
-void WordCompleter::insert(const QString& word)
+void QueryCompleter::insertCompletion(const QString& word)
 {
     m_field.cursorBackward(true, static_cast<int>(completionPrefix().size()));
     m_field.insert(word);

@@ -11,18 +11,18 @@ namespace lightcone::common::run {
 
 /// Completes the word at the cursor of a query's field, with the words of the open run. The field
 /// owns it.
-class WordCompleter final : public QCompleter
+class QueryCompleter final : public QCompleter
 {
 public:
-    WordCompleter(QLineEdit& field, const RunView& run, analysis::query::Scope scope);
+    QueryCompleter(QLineEdit& field, const RunView& run, analysis::query::Scope scope);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     [[nodiscard]] QString wordBeforeCursor() const;
-    void offer();
-    void insert(const QString& word);
+    void showCompletions();
+    void insertCompletion(const QString& word);
 
     QLineEdit& m_field;
     QStringListModel m_completions;

@@ -39,12 +39,12 @@ bool isMessage(Kind kind)
 
 } // namespace
 
-QString EventFormatter::count(std::uint64_t number)
+QString EventFormatter::countText(std::uint64_t number)
 {
     return QLocale().toString(static_cast<qulonglong>(number));
 }
 
-QString EventFormatter::kind(Kind kind)
+QString EventFormatter::kindName(Kind kind)
 {
     switch (kind) {
     case Kind::Start:
@@ -109,12 +109,12 @@ QString EventFormatter::kind(Kind kind)
 
 QString EventFormatter::protocolText(const trace::RunInfo& about, const std::string& text)
 {
-    return Glossary::text(about.card.id, text);
+    return ProtocolTranslations::text(about.card.id, text);
 }
 
 QString EventFormatter::narration(const trace::RunInfo& about, const std::string& text)
 {
-    if (!Glossary::of(about.card.id)) {
+    if (!ProtocolTranslations::forProtocol(about.card.id)) {
         return q(text);
     }
     QString reported;
@@ -124,25 +124,25 @@ QString EventFormatter::narration(const trace::RunInfo& about, const std::string
     return reported;
 }
 
-void EventFormatter::translate(render::Vocabulary& vocabulary, const std::string& protocol)
+void EventFormatter::translateVocabulary(render::Vocabulary& vocabulary, const std::string& protocol)
 {
-    vocabulary = render::Vocabulary::forLanguage(Glossary::of(protocol));
+    vocabulary = render::Vocabulary::forLanguage(ProtocolTranslations::forProtocol(protocol));
 }
 
-QString EventFormatter::life(const trace::Trace& trace, const trace::NodeState& node, EventId now)
+QString EventFormatter::lifeText(const trace::Trace& trace, const trace::NodeState& node, EventId now)
 {
     if (node.life == trace::Life::Up || node.life == trace::Life::Paused) {
-        return life(node.life);
+        return lifeText(node.life);
     }
     render::Vocabulary vocabulary;
-    translate(vocabulary);
+    translateVocabulary(vocabulary);
     return QString::fromStdString(
         node.life == trace::Life::NotStarted
             ? unstartedLabel(trace.about(), &trace, node.id, now, vocabulary)
             : downNodeLabels(trace.about(), &trace, node.id, now, vocabulary).state);
 }
 
-QString EventFormatter::life(trace::Life life)
+QString EventFormatter::lifeText(trace::Life life)
 {
     switch (life) {
     case trace::Life::NotStarted:
@@ -157,7 +157,7 @@ QString EventFormatter::life(trace::Life life)
     return {};
 }
 
-QString EventFormatter::reason(const trace::Event& drop)
+QString EventFormatter::dropReason(const trace::Event& drop)
 {
     if (trace::isDeliveryUnknown(drop)) {
         return tr("delivery unknown");
@@ -183,7 +183,7 @@ QString EventFormatter::reason(const trace::Event& drop)
     return {};
 }
 
-QString EventFormatter::content(const trace::RunInfo& about, const trace::Event& event)
+QString EventFormatter::payloadText(const trace::RunInfo& about, const trace::Event& event)
 {
     if (event.kind == Kind::Timer) {
         return event.tag < about.card.timers.size() ? protocolText(about, about.card.timers[event.tag])
@@ -205,14 +205,14 @@ QString EventFormatter::content(const trace::RunInfo& about, const trace::Event&
     }
     render::Vocabulary vocabulary;
     vocabulary.refused = tr("refused: {}").toStdString();
-    vocabulary.phrases = Glossary::of(about.card.id);
+    vocabulary.phrases = ProtocolTranslations::forProtocol(about.card.id);
     return q(vocabulary.payloadSummary(*event.payload, about.names()));
 }
 
 QString EventFormatter::messageLabel(const trace::Trace& trace, EventId id)
 {
     render::Vocabulary vocabulary;
-    translate(vocabulary, trace.about().card.id);
+    translateVocabulary(vocabulary, trace.about().card.id);
     const auto kind = trace[id].kind;
     QStringList parts;
     if (isMessage(kind)) {
@@ -228,14 +228,14 @@ QString EventFormatter::messageLabel(const trace::Trace& trace, EventId id)
 QString EventFormatter::sentence(const trace::Trace& trace, EventId id, bool plain)
 {
     if (!plain) {
-        return sentenceIn(nullptr, trace, id);
+        return plainSentence(nullptr, trace, id);
     }
     render::Vocabulary vocabulary;
-    translate(vocabulary, trace.about().card.id);
-    return sentenceIn(&vocabulary, trace, id);
+    translateVocabulary(vocabulary, trace.about().card.id);
+    return plainSentence(&vocabulary, trace, id);
 }
 
-QString EventFormatter::sentenceIn(const render::Vocabulary* vocabulary, const trace::Trace& trace, EventId id)
+QString EventFormatter::plainSentence(const render::Vocabulary* vocabulary, const trace::Trace& trace, EventId id)
 {
     const auto& event = trace[id];
     const auto renamed = vocabulary != nullptr && vocabulary->staging
@@ -244,7 +244,7 @@ QString EventFormatter::sentenceIn(const render::Vocabulary* vocabulary, const t
     const auto& about = renamed ? *renamed : trace.about();
     const auto node = name(about, event.node);
     const auto peer = name(about, event.peer);
-    auto what = content(about, event);
+    auto what = payloadText(about, event);
     if (vocabulary != nullptr && event.payload && isMessage(event.kind)) {
         const auto label = render::labelOf(trace, id, *vocabulary).text;
         what = label.empty() ? tr("a message") : QStringLiteral("“%1”").arg(q(label));
@@ -269,7 +269,7 @@ QString EventFormatter::sentenceIn(const render::Vocabulary* vocabulary, const t
     case Kind::Drop:
         return trace::isDeliveryUnknown(event)
             ? tr("%1 from %2 to %3 may have arrived").arg(what, node, peer)
-            : tr("%1 from %2 to %3 is lost: %4").arg(what, node, peer, reason(event));
+            : tr("%1 from %2 to %3 is lost: %4").arg(what, node, peer, dropReason(event));
     case Kind::Duplicate:
         return tr("%1 from %2 to %3 is duplicated").arg(what, node, peer);
     case Kind::Timer:
@@ -311,7 +311,7 @@ QString EventFormatter::sentenceIn(const render::Vocabulary* vocabulary, const t
     }
 }
 
-QString EventFormatter::because(const trace::Trace& trace, EventId step)
+QString EventFormatter::causeText(const trace::Trace& trace, EventId step)
 {
     const auto& about = trace.about();
     const auto& event = trace[step];
@@ -325,7 +325,7 @@ QString EventFormatter::because(const trace::Trace& trace, EventId step)
     case Kind::Timer:
         return !trace::capabilitiesOf(about).seesRequests
             ? tr("the node was polled for its status")
-            : tr("the %1 timer fired").arg(content(about, event));
+            : tr("the %1 timer fired").arg(payloadText(about, event));
     case Kind::Start:
         return tr("the node started");
     case Kind::Restart:
@@ -338,7 +338,7 @@ QString EventFormatter::because(const trace::Trace& trace, EventId step)
             return tr("the disk is full");
         }
         if (event.cause && trace[event.cause].kind == Kind::Act) {
-            return tr("the action “%1” ran").arg(content(about, trace[event.cause]));
+            return tr("the action “%1” ran").arg(payloadText(about, trace[event.cause]));
         }
         return event.cause ? sentence(trace, event.cause) : QString();
     }

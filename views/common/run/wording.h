@@ -21,7 +21,7 @@ class EventFormatter
 
 public:
     /// Translates the words of pictures, and what that protocol says in them.
-    static void translate(render::Vocabulary& vocabulary, const std::string& protocol = {});
+    static void translateVocabulary(render::Vocabulary& vocabulary, const std::string& protocol = {});
 
     /// A text or a name of the protocol: a note, an invariant, a reason, a role, a timer.
     static QString protocolText(const trace::RunInfo& about, const std::string& text);
@@ -31,15 +31,15 @@ public:
     static QString narration(const trace::RunInfo& about, const std::string& text);
 
     /// What the session does, for the status bar.
-    static QString status(const session::Snapshot& snapshot);
+    static QString statusText(const session::Snapshot& snapshot);
 
-    static QString kind(trace::Kind kind);
-    static QString life(trace::Life life);
-    static QString life(const trace::Trace& trace, const trace::NodeState& node, EventId now);
-    static QString reason(const trace::Event& drop);
+    static QString kindName(trace::Kind kind);
+    static QString lifeText(trace::Life life);
+    static QString lifeText(const trace::Trace& trace, const trace::NodeState& node, EventId now);
+    static QString dropReason(const trace::Event& drop);
 
     /// A short description of an event's payload: "RequestVote 3", "put x=7", or a note's text.
-    static QString content(const trace::RunInfo& about, const trace::Event& event);
+    static QString payloadText(const trace::RunInfo& about, const trace::Event& event);
 
     /// What pictures write on a message, with the reason if its receiver refused or ignored it:
     /// "asks for votes · refused: its log is longer". For another step only such a reason.
@@ -50,17 +50,17 @@ public:
     static QString sentence(const trace::Trace& trace, EventId id, bool plain = false);
 
     /// The plain sentence in the words of a picture, with a lesson's names. nullptr: not plain.
-    static QString sentenceIn(const render::Vocabulary* vocabulary, const trace::Trace& trace, EventId id);
+    static QString plainSentence(const render::Vocabulary* vocabulary, const trace::Trace& trace, EventId id);
 
     /// The reason of a step, a crash or a pause: "Vote{term 3, granted} from n5", "the election
     /// timer ran out".
-    static QString because(const trace::Trace& trace, EventId step);
+    static QString causeText(const trace::Trace& trace, EventId step);
 
-    static QString at(Instant instant) { return QString::fromStdString(toText(instant)); }
-    static QString time(Duration time) { return QString::fromStdString(trace::durationText(time)); }
+    static QString instantText(Instant instant) { return QString::fromStdString(toText(instant)); }
+    static QString durationText(Duration time) { return QString::fromStdString(trace::durationText(time)); }
 
     /// "1,284", formatted for the window's language.
-    static QString count(std::uint64_t number);
+    static QString countText(std::uint64_t number);
 
     /// The tone of the message's type.
     static describe::Tone toneOf(const node::PayloadPtr& payload);

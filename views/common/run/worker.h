@@ -39,7 +39,7 @@ public:
     Worker(Worker&&) = delete;
     Worker& operator=(Worker&&) = delete;
 
-    void order(Order order)
+    void submit(Order order)
     {
         {
             const std::scoped_lock lock(m_mutex);
@@ -56,7 +56,7 @@ public:
     }
 
     /// Whether a newer order is waiting or the worker should end. Long work should then stop.
-    [[nodiscard]] bool isStale() const
+    [[nodiscard]] bool isSuperseded() const
     {
         const std::scoped_lock lock(m_mutex);
         return m_stop || m_next;
@@ -66,7 +66,7 @@ private:
     void run()
     {
         std::optional<Order> again;
-        while (auto order = next(std::exchange(again, std::nullopt))) {
+        while (auto order = waitForJob(std::exchange(again, std::nullopt))) {
             if (m_work(*order)) {
                 again = std::move(order);
             }
@@ -74,7 +74,7 @@ private:
     }
 
     /// Waits for an order; nothing when the worker should end.
-    std::optional<Order> next(std::optional<Order> again)
+    std::optional<Order> waitForJob(std::optional<Order> again)
     {
         std::unique_lock lock(m_mutex);
         m_busy = again.has_value();

@@ -54,7 +54,7 @@ void Cursor::setFollowsEnd(bool follows)
     }
 }
 
-void Cursor::setCone(bool cone)
+void Cursor::setShowsCone(bool cone)
 {
     if (m_cone != cone) {
         m_cone = cone;

@@ -43,7 +43,7 @@ public:
     [[nodiscard]] bool followsEnd() const { return m_followsEnd; }
 
     /// Whether only the causal past and future of event() is highlighted.
-    [[nodiscard]] bool cone() const { return m_cone; }
+    [[nodiscard]] bool showsCone() const { return m_cone; }
 
     /// Selects an event of the current branch, which happened at `at`. Stops following the end.
     void setEvent(EventId event, Instant at);
@@ -53,17 +53,17 @@ public:
 
     void setNode(NodeId node);
     void setFollowsEnd(bool follows);
-    void setCone(bool cone);
+    void setShowsCone(bool cone);
 
     /// Asks timelines to show this range.
-    void show(Instant first, Instant last) { emit shown(first, last); }
+    void requestRange(Instant first, Instant last) { emit rangeRequested(first, last); }
 
 signals:
     /// Any of the properties above has changed.
     void changed();
 
     /// Timelines should show this range.
-    void shown(Instant first, Instant last);
+    void rangeRequested(Instant first, Instant last);
 
     /// A signal has one more receiver. Tests use this to paint between any two receivers.
     void receiverAdded(const QMetaMethod& signal);

@@ -11,10 +11,10 @@
 namespace lightcone::common::theme {
 namespace {
 
-class TintedEngine final : public QIconEngine
+class TintedIconEngine final : public QIconEngine
 {
 public:
-    TintedEngine(QByteArray svg, QColor colour, QColor disabled)
+    TintedIconEngine(QByteArray svg, QColor colour, QColor disabled)
         : m_svg(std::move(svg))
         , m_colour(std::move(colour))
         , m_disabled(std::move(disabled))
@@ -43,7 +43,7 @@ public:
         return pixmap;
     }
 
-    [[nodiscard]] QIconEngine* clone() const override { return new TintedEngine(*this); }
+    [[nodiscard]] QIconEngine* clone() const override { return new TintedIconEngine(*this); }
 
 private:
     QByteArray m_svg;
@@ -59,7 +59,7 @@ QIcon tintedIcon(const QString& path, const QColor& colour, const QColor& disabl
     if (!file.open(QIODevice::ReadOnly)) {
         return {};
     }
-    return QIcon(new TintedEngine(file.readAll(), colour, disabled));
+    return QIcon(new TintedIconEngine(file.readAll(), colour, disabled));
 }
 
 } // namespace lightcone::common::theme

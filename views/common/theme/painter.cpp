@@ -107,24 +107,24 @@ void onPool(const std::function<void()>& work)
 Painter::Painter(const Theme& theme)
 {
     for (std::size_t i = 0; i < render::colorRoleCount; ++i) {
-        m_colours[i] = theme.colour(static_cast<ColorRole>(i));
+        m_colors[i] = theme.colorOf(static_cast<ColorRole>(i));
     }
     for (const auto face : {Typeface::Ui, Typeface::UiBold, Typeface::Data}) {
-        m_faces[static_cast<std::size_t>(face)] = theme.font(face, Type::body);
+        m_faces[static_cast<std::size_t>(face)] = theme.font(face, FontSize::body);
     }
-    m_pointsPerPixel = m_faces[0].pointSizeF() / Type::body;
+    m_pointsPerPixel = m_faces[0].pointSizeF() / FontSize::body;
 }
 
-QColor Painter::colour(ColorRole color, double opacity) const
+QColor Painter::colorOf(ColorRole color, double opacity) const
 {
-    auto colour = m_colours[static_cast<std::size_t>(color)];
+    auto colour = m_colors[static_cast<std::size_t>(color)];
     colour.setAlphaF(static_cast<float>(colour.alphaF() * opacity));
     return colour;
 }
 
 QPen Painter::pen(const Stroke& stroke, double opacity) const
 {
-    QPen pen(colour(stroke.color, stroke.opacity * opacity), stroke.width, styleOf(stroke.dash),
+    QPen pen(colorOf(stroke.color, stroke.opacity * opacity), stroke.width, styleOf(stroke.dash),
              Qt::FlatCap);
     if (stroke.dash == Dash::Dashed) {
         pen.setDashPattern({4 / stroke.width, 4 / stroke.width});
@@ -144,13 +144,13 @@ const QFont& Painter::font(Typeface face, double size)
     return m_fonts.emplace(std::pair{face, size}, font).first->second;
 }
 
-QImage Painter::image(const Drawing& drawing, double pixelRatio)
+QImage Painter::renderImage(const Drawing& drawing, double pixelRatio)
 {
     const QSize size(std::max(1, static_cast<int>(std::ceil(drawing.width * pixelRatio))),
                      std::max(1, static_cast<int>(std::ceil(drawing.height * pixelRatio))));
     QImage image(size, QImage::Format_ARGB32_Premultiplied);
     image.setDevicePixelRatio(pixelRatio);
-    image.fill(colour(ColorRole::Background));
+    image.fill(colorOf(ColorRole::Background));
     onPool([&] {
         QPainter painter(&image);
         paint(painter, drawing);
@@ -163,13 +163,13 @@ void Painter::repaint(QImage& frame, const Drawing& before, const Drawing& drawi
 {
     const auto damage = damageBetween(before, drawing);
     if (frame.isNull() || frame.devicePixelRatio() != pixelRatio || coversAll(damage, drawing)) {
-        frame = image(drawing, pixelRatio);
+        frame = renderImage(drawing, pixelRatio);
     } else if (!damage.isEmpty()) {
         frame.reinterpretAsFormat(QImage::Format_ARGB32_Premultiplied);
         onPool([&] {
             QPainter painter(&frame);
             painter.setClipRegion(damage);
-            painter.fillRect(damage.boundingRect().adjusted(-1, -1, 1, 1), colour(ColorRole::Background));
+            painter.fillRect(damage.boundingRect().adjusted(-1, -1, 1, 1), colorOf(ColorRole::Background));
             paint(painter, drawing, damage);
         });
     }
@@ -232,7 +232,7 @@ void Painter::paintLines(QPainter& painter, const Drawing& drawing, std::size_t 
         painter.setPen(pen({color, width, dash, opacity}, 1));
         painter.drawLines(batch.lines);
         painter.setPen(Qt::NoPen);
-        painter.setBrush(colour(color, std::min(1.0, opacity + 0.1)));
+        painter.setBrush(colorOf(color, std::min(1.0, opacity + 0.1)));
         for (qsizetype i = 0; i + 2 < batch.heads.size(); i += 3) {
             painter.drawConvexPolygon(batch.heads.constData() + i, 3);
         }
@@ -246,7 +246,7 @@ void Painter::paint(QPainter& painter, const PathItem& path, double opacity)
         points.append(toQt(point));
     }
     painter.setPen(path.stroke.width > 0 ? pen(path.stroke, opacity) : QPen(Qt::NoPen));
-    painter.setBrush(path.filled ? QBrush(colour(path.fill.color, path.fill.opacity * opacity))
+    painter.setBrush(path.filled ? QBrush(colorOf(path.fill.color, path.fill.opacity * opacity))
                                  : QBrush(Qt::NoBrush));
     if (path.closed) {
         painter.drawPolygon(points);
@@ -259,7 +259,7 @@ void Painter::paint(QPainter& painter, const RectItem& rect, double opacity)
 {
     if (rect.filled && !rect.stroked && rect.radius == 0) {
         painter.setRenderHint(QPainter::Antialiasing, false);
-        painter.fillRect(toQt(rect.rect), colour(rect.fill.color, rect.fill.opacity * opacity));
+        painter.fillRect(toQt(rect.rect), colorOf(rect.fill.color, rect.fill.opacity * opacity));
         painter.setRenderHint(QPainter::Antialiasing, true);
     } else if (!paintInSlices(painter, rect, opacity)) {
         paintOutline(painter, rect, opacity);
@@ -287,11 +287,11 @@ bool Painter::paintInSlices(QPainter& painter, const RectItem& rect, double opac
     if (!suits) {
         return false;
     }
-    const auto fill = colour(rect.fill.color, rect.filled ? rect.fill.opacity * opacity : 0);
+    const auto fill = colorOf(rect.fill.color, rect.filled ? rect.fill.opacity * opacity : 0);
     if (m_boxes.size() > maxBoxes) {
         m_boxes.clear(); // boxes that fade have many looks
     }
-    auto& box = m_boxes[{fill.rgba(), colour(rect.stroke.color, rect.stroke.opacity * opacity).rgba(),
+    auto& box = m_boxes[{fill.rgba(), colorOf(rect.stroke.color, rect.stroke.opacity * opacity).rgba(),
                          width, rect.radius, ratio}];
     if (box.isNull()) {
         const double side = 2 * corner + 1;
@@ -329,7 +329,7 @@ bool Painter::paintInSlices(QPainter& painter, const RectItem& rect, double opac
 void Painter::paintOutline(QPainter& painter, const RectItem& rect, double opacity) const
 {
     painter.setPen(rect.stroked ? pen(rect.stroke, opacity) : QPen(Qt::NoPen));
-    painter.setBrush(rect.filled ? QBrush(colour(rect.fill.color, rect.fill.opacity * opacity))
+    painter.setBrush(rect.filled ? QBrush(colorOf(rect.fill.color, rect.fill.opacity * opacity))
                                  : QBrush(Qt::NoBrush));
     painter.drawRoundedRect(toQt(rect.rect), rect.radius, rect.radius);
 }
@@ -339,7 +339,7 @@ void Painter::paint(QPainter& painter, const EllipseItem& ellipse, double opacit
     const auto draw = [&](QPainter& on, QPointF centre) {
         on.setPen(ellipse.stroked ? pen(ellipse.stroke, opacity) : QPen(Qt::NoPen));
         on.setBrush(ellipse.filled
-                        ? QBrush(colour(ellipse.fill.color, ellipse.fill.opacity * opacity))
+                        ? QBrush(colorOf(ellipse.fill.color, ellipse.fill.opacity * opacity))
                         : QBrush(Qt::NoBrush));
         on.drawEllipse(centre, ellipse.rx, ellipse.ry);
     };
@@ -385,7 +385,7 @@ void Painter::paint(QPainter& painter, const ArcItem& arc, double opacity)
 void Painter::paint(QPainter& painter, const TextItem& text, double opacity)
 {
     auto& used = font(text.face, text.size);
-    painter.setPen(colour(text.color, text.opacity * opacity));
+    painter.setPen(colorOf(text.color, text.opacity * opacity));
     painter.setFont(used);
     const auto string = QString::fromStdString(text.text);
     QPointF at = toQt(text.at);
@@ -443,7 +443,7 @@ void paintFocusFrame(QPainter& painter, const QWidget& widget, const Theme& them
         return;
     }
     const bool usesTab = widget.window()->testAttribute(Qt::WA_KeyboardFocusChange);
-    painter.setPen(QPen(theme.colour(usesTab ? ColorRole::Calm : ColorRole::Selected), 1));
+    painter.setPen(QPen(theme.colorOf(usesTab ? ColorRole::Calm : ColorRole::Selected), 1));
     painter.setBrush(Qt::NoBrush);
     painter.drawRect(QRectF(widget.rect()).adjusted(0.5, 0.5, -0.5, -0.5));
 }

@@ -31,14 +31,14 @@ public:
     void paint(QPainter& painter, const render::Drawing& drawing, const QRegion& region);
 
     /// Renders the drawing on the background colour, with `scale` pixels per unit.
-    [[nodiscard]] QImage image(const render::Drawing& drawing, double pixelRatio);
+    [[nodiscard]] QImage renderImage(const render::Drawing& drawing, double pixelRatio);
 
     /// The same for a frame of an animation: turns the image of `before` into that of `drawing`.
     /// The image is null, or comes from this function.
     void repaint(QImage& frame, const render::Drawing& before, const render::Drawing& drawing,
                  double pixelRatio);
 
-    [[nodiscard]] QColor colour(render::ColorRole color, double opacity = 1) const;
+    [[nodiscard]] QColor colorOf(render::ColorRole color, double opacity = 1) const;
 
 private:
     /// Lines with the same appearance are drawn at once.
@@ -61,7 +61,7 @@ private:
     [[nodiscard]] QPen pen(const render::Stroke& stroke, double opacity) const;
     [[nodiscard]] const QFont& font(render::Typeface face, double size);
 
-    std::array<QColor, render::colorRoleCount> m_colours;
+    std::array<QColor, render::colorRoleCount> m_colors;
     std::array<QFont, 3> m_faces;
     double m_pointsPerPixel = 0.75;
     std::map<std::pair<render::Typeface, double>, QFont> m_fonts;

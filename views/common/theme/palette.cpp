@@ -32,7 +32,7 @@ QString Palette::tokenOf(ColorRole color)
     return index < names.size() ? QString::fromLatin1(names[index]) : QString();
 }
 
-Result<Palette> Palette::read(const QByteArray& json, Shade shade)
+Result<Palette> Palette::read(const QByteArray& json, ColorScheme shade)
 {
     QJsonParseError error;
     const auto document = QJsonDocument::fromJson(json, &error);
@@ -40,7 +40,7 @@ Result<Palette> Palette::read(const QByteArray& json, Shade shade)
         return fail("The theme's tokens are not valid JSON: " + error.errorString().toStdString()
                     + ".");
     }
-    const QString name = shade == Shade::Dark ? QStringLiteral("dark") : QStringLiteral("light");
+    const QString name = shade == ColorScheme::Dark ? QStringLiteral("dark") : QStringLiteral("light");
     const auto colours = document.object().value(name).toObject();
     Palette palette;
     for (std::size_t i = 0; i <= static_cast<std::size_t>(ColorRole::Busy); ++i) {
@@ -50,7 +50,7 @@ Result<Palette> Palette::read(const QByteArray& json, Shade shade)
             return fail("The theme's token " + (name + "." + token).toStdString()
                         + " is not a colour such as \"#5AA9FF\".");
         }
-        palette.m_colours[i] = colour;
+        palette.m_colors[i] = colour;
     }
     const auto owners = colours.value(QStringLiteral("owners")).toArray();
     for (std::size_t i = 0; i < render::ownerColorCount; ++i) {
@@ -59,14 +59,14 @@ Result<Palette> Palette::read(const QByteArray& json, Shade shade)
             return fail("The theme's token " + name.toStdString() + ".owners[" + std::to_string(i)
                         + "] is not a colour such as \"#5AA9FF\".");
         }
-        palette.m_colours[static_cast<std::size_t>(ColorRole::Owner0) + i] = colour;
+        palette.m_colors[static_cast<std::size_t>(ColorRole::Owner0) + i] = colour;
     }
     return palette;
 }
 
-QColor Palette::colour(ColorRole color) const
+QColor Palette::colorOf(ColorRole color) const
 {
-    return m_colours[static_cast<std::size_t>(color)];
+    return m_colors[static_cast<std::size_t>(color)];
 }
 
 QColor mix(const QColor& under, const QColor& over, double share)

@@ -11,23 +11,23 @@
 namespace lightcone::common::theme {
 
 /// The two colour schemes.
-enum class Shade : std::uint8_t { Dark, Light };
+enum class ColorScheme : std::uint8_t { Dark, Light };
 
 /// The colours of one scheme, from resources/theme/tokens.json. No other code names colours.
 class Palette
 {
 public:
     /// The error names a token that is missing or invalid.
-    static Result<Palette> read(const QByteArray& json, Shade shade);
+    static Result<Palette> read(const QByteArray& json, ColorScheme shade);
 
-    [[nodiscard]] QColor colour(render::ColorRole color) const;
+    [[nodiscard]] QColor colorOf(render::ColorRole color) const;
 
     /// The token of an ink: "ground", "muted". Empty for owners,
     /// which are a list.
     [[nodiscard]] static QString tokenOf(render::ColorRole color);
 
 private:
-    std::array<QColor, render::colorRoleCount> m_colours{};
+    std::array<QColor, render::colorRoleCount> m_colors{};
 };
 
 /// Mixes two colours: `share` of `over` on `under`.

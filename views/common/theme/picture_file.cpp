@@ -27,7 +27,7 @@ Result<void> write(const QString& path, const QByteArray& bytes)
     return writeFile(path.toStdString(), {bytes.data(), static_cast<std::size_t>(bytes.size())});
 }
 
-Result<void> writePng(const QString& path, QSizeF size, const Paint& paint)
+Result<void> writePng(const QString& path, QSizeF size, const PaintFunction& paint)
 {
     QImage image((size * sharpness).toSize(), QImage::Format_ARGB32_Premultiplied);
     image.setDevicePixelRatio(sharpness);
@@ -39,7 +39,7 @@ Result<void> writePng(const QString& path, QSizeF size, const Paint& paint)
     return image.save(&picture, "PNG") ? write(path, picture.data()) : cannotDraw(path);
 }
 
-Result<void> writeSvg(const QString& path, QSizeF size, const Paint& paint)
+Result<void> writeSvg(const QString& path, QSizeF size, const PaintFunction& paint)
 {
     QBuffer picture;
     QSvgGenerator generator;
@@ -61,7 +61,7 @@ Result<void> writeSvg(const QString& path, QSizeF size, const Paint& paint)
 
 } // namespace
 
-Result<void> writePdf(const QString& path, QSizeF size, const std::vector<Paint>& pages)
+Result<void> writePdf(const QString& path, QSizeF size, const std::vector<PaintFunction>& pages)
 {
     QBuffer picture;
     picture.open(QIODevice::WriteOnly);
@@ -80,13 +80,13 @@ Result<void> writePdf(const QString& path, QSizeF size, const std::vector<Paint>
     return painter.end() ? write(path, picture.data()) : cannotDraw(path);
 }
 
-bool isPictureEnding(const QString& ending)
+bool isPictureExtension(const QString& ending)
 {
     return ending == QStringLiteral("svg") || ending == QStringLiteral("png")
         || ending == QStringLiteral("pdf");
 }
 
-Result<void> writePicture(const QString& path, QSizeF size, const Paint& paint)
+Result<void> writePicture(const QString& path, QSizeF size, const PaintFunction& paint)
 {
     const auto ending = QFileInfo(path).suffix().toLower();
     if (ending == QStringLiteral("png")) {

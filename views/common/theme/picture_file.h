@@ -13,16 +13,16 @@ class QPainter;
 namespace lightcone::common::theme {
 
 /// Paints a picture in its own coordinates.
-using Paint = std::function<void(QPainter&)>;
+using PaintFunction = std::function<void(QPainter&)>;
 
 /// Writes a picture as SVG, PNG (at double size) or PDF, depending on the file's extension. The
 /// error lists the extensions or says why the file cannot be written.
-Result<void> writePicture(const QString& path, QSizeF size, const Paint& paint);
+Result<void> writePicture(const QString& path, QSizeF size, const PaintFunction& paint);
 
 /// Writes a PDF with a page of that size for each picture.
-Result<void> writePdf(const QString& path, QSizeF size, const std::vector<Paint>& pages);
+Result<void> writePdf(const QString& path, QSizeF size, const std::vector<PaintFunction>& pages);
 
 /// "svg", "png", "pdf".
-bool isPictureEnding(const QString& ending);
+bool isPictureExtension(const QString& ending);
 
 } // namespace lightcone::common::theme

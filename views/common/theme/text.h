@@ -14,13 +14,13 @@ inline QString q(const std::string& text)
 }
 
 /// A tooltip that shows the text as it is. Qt would take one with tags for HTML.
-inline QString plainTip(const QString& text)
+inline QString plainTooltip(const QString& text)
 {
     return Qt::mightBeRichText(text) ? Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal) : text;
 }
 
 /// The text of a menu entry or a button. Qt would take an ampersand for a mnemonic.
-inline QString plainEntry(QString text)
+inline QString escapeMnemonics(QString text)
 {
     return text.replace(u'&', QStringLiteral("&&"));
 }

@@ -89,7 +89,7 @@ Theme::Theme(QObject* parent)
     : QObject(parent)
 {
     const auto tokens = resource(QStringLiteral(":/theme/tokens.json"));
-    for (const auto shade : {Shade::Dark, Shade::Light}) {
+    for (const auto shade : {ColorScheme::Dark, ColorScheme::Light}) {
         auto palette = Palette::read(tokens, shade);
         check(palette.has_value(), "the theme's own tokens");
         m_palettes[static_cast<std::size_t>(shade)] = *palette;
@@ -100,26 +100,26 @@ Theme::Theme(QObject* parent)
     m_families[0] = present({QStringLiteral("Inter"), chinese}, ui);
     m_families[1] = present({QStringLiteral("JetBrains Mono"), chinese}, data);
     const auto window = QGuiApplication::palette().color(QPalette::Window);
-    m_system = window.lightnessF() < 0.5F ? Shade::Dark : Shade::Light;
-    settle();
+    m_systemColorScheme = window.lightnessF() < 0.5F ? ColorScheme::Dark : ColorScheme::Light;
+    resolveColorScheme();
 }
 
-void Theme::setMode(Mode mode)
+void Theme::setMode(ThemeMode mode)
 {
     if (m_mode != mode) {
         m_mode = mode;
-        settle();
-        dress();
+        resolveColorScheme();
+        restyleApplication();
         emit changed();
     }
 }
 
-void Theme::setSystemShade(Shade shade)
+void Theme::setSystemColorScheme(ColorScheme shade)
 {
-    m_system = shade;
-    if (m_mode == Mode::System && m_shade != shade) {
-        settle();
-        dress();
+    m_systemColorScheme = shade;
+    if (m_mode == ThemeMode::System && m_colorScheme != shade) {
+        resolveColorScheme();
+        restyleApplication();
         emit changed();
     }
 }
@@ -128,34 +128,34 @@ void Theme::setReducedMotion(bool reduced)
 {
     if (m_reducedMotion != reduced) {
         m_reducedMotion = reduced;
-        dress();
+        restyleApplication();
         emit changed();
     }
 }
 
-void Theme::settle()
+void Theme::resolveColorScheme()
 {
     switch (m_mode) {
-    case Mode::System:
-        m_shade = m_system;
+    case ThemeMode::System:
+        m_colorScheme = m_systemColorScheme;
         break;
-    case Mode::Dark:
-        m_shade = Shade::Dark;
+    case ThemeMode::Dark:
+        m_colorScheme = ColorScheme::Dark;
         break;
-    case Mode::Light:
-        m_shade = Shade::Light;
+    case ThemeMode::Light:
+        m_colorScheme = ColorScheme::Light;
         break;
     }
 }
 
-QColor Theme::colour(ColorRole color) const
+QColor Theme::colorOf(ColorRole color) const
 {
-    return m_palettes[static_cast<std::size_t>(m_shade)].colour(color);
+    return m_palettes[static_cast<std::size_t>(m_colorScheme)].colorOf(color);
 }
 
-QColor Theme::colour(ColorRole color, double opacity) const
+QColor Theme::colorOf(ColorRole color, double opacity) const
 {
-    auto result = colour(color);
+    auto result = colorOf(color);
     result.setAlphaF(static_cast<float>(opacity));
     return result;
 }
@@ -169,7 +169,7 @@ QFont Theme::font(Typeface face, double pixels) const
     font.setHintingPreference(QFont::PreferNoHinting);
     // Ligatures merge "==", "<=" and "->" into one glyph, which hides what to type. Scenario lines
     // also appear in menus, hints and messages. Only large text is never code.
-    if (face == Typeface::Data || pixels <= Type::body) {
+    if (face == Typeface::Data || pixels <= FontSize::body) {
         font.setStyleStrategy(QFont::PreferNoShaping);
     }
     return font;
@@ -177,15 +177,15 @@ QFont Theme::font(Typeface face, double pixels) const
 
 QIcon Theme::icon(const QString& name, ColorRole color) const
 {
-    return tintedIcon(QStringLiteral(":/icons/") + name + QStringLiteral(".svg"), colour(color),
-                      colour(ColorRole::Faint));
+    return tintedIcon(QStringLiteral(":/icons/") + name + QStringLiteral(".svg"), colorOf(color),
+                      colorOf(ColorRole::Faint));
 }
 
 QPalette Theme::qtPalette() const
 {
     QPalette palette;
     const auto set = [&](QPalette::ColorRole role, ColorRole color) {
-        palette.setColor(role, colour(color));
+        palette.setColor(role, colorOf(color));
     };
     set(QPalette::Window, ColorRole::Panel);
     set(QPalette::WindowText, ColorRole::Text);
@@ -208,7 +208,7 @@ QPalette Theme::qtPalette() const
     set(QPalette::Dark, ColorRole::Line);
     set(QPalette::Shadow, ColorRole::Background);
     for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText}) {
-        palette.setColor(QPalette::Disabled, role, colour(ColorRole::Faint));
+        palette.setColor(QPalette::Disabled, role, colorOf(ColorRole::Faint));
     }
     return palette;
 }
@@ -237,9 +237,9 @@ QString Theme::styleSheet() const
         bool known = false;
         for (int color = 0; color <= static_cast<int>(ColorRole::Busy) && !known; ++color) {
             if (Palette::tokenOf(static_cast<ColorRole>(color)) == match.captured(1)) {
-                auto shown = colour(static_cast<ColorRole>(color));
+                auto shown = colorOf(static_cast<ColorRole>(color));
                 if (match.hasCaptured(2)) {
-                    shown = mix(colour(ColorRole::Panel), shown, match.captured(2).toDouble() / 100);
+                    shown = mix(colorOf(ColorRole::Panel), shown, match.captured(2).toDouble() / 100);
                 }
                 result += shown.name();
                 known = true;
@@ -255,10 +255,10 @@ void Theme::applyTo(QApplication& application)
 {
     m_application = &application;
     QApplication::setStyle(new PlainLabelStyle);
-    dress();
+    restyleApplication();
 }
 
-void Theme::dress()
+void Theme::restyleApplication()
 {
     if (m_application == nullptr) {
         return;
@@ -266,39 +266,39 @@ void Theme::dress()
     // Qt replaces one style sheet by another six times as slowly: it restyles each widget once for
     // each of its ancestors.
     m_application->setStyleSheet({});
-    QApplication::setFont(font(Typeface::Ui, Type::body));
+    QApplication::setFont(font(Typeface::Ui, FontSize::body));
     QApplication::setPalette(qtPalette());
     QApplication::setEffectEnabled(Qt::UI_AnimateMenu, false);
     QApplication::setEffectEnabled(Qt::UI_AnimateTooltip, !m_reducedMotion);
     m_application->setStyleSheet(styleSheet());
 }
 
-struct FontMeasure::Faces
+struct FontMeasure::FontCache
 {
-    explicit Faces(const Theme& given)
+    explicit FontCache(const Theme& given)
     {
         for (std::size_t i = 0; i < fonts.size(); ++i) {
-            fonts[i] = given.font(static_cast<Typeface>(i), Type::body);
+            fonts[i] = given.font(static_cast<Typeface>(i), FontSize::body);
         }
-        pointsPerPixel = fonts[0].pointSizeF() / Type::body;
+        pointsPerPixel = fonts[0].pointSizeF() / FontSize::body;
     }
 
     std::array<QFont, 3> fonts;
     double pointsPerPixel = 0.75;
     std::mutex mutex;
 
-    struct Face
+    struct CachedFont
     {
         QFontMetricsF metrics;
         std::unordered_map<std::string, double> widths{}; ///< pictures use the same words
                                                           ///< repeatedly
     };
     static constexpr std::size_t maxCachedWidths = 4096;
-    std::map<std::pair<Typeface, double>, Face> faces;
+    std::map<std::pair<Typeface, double>, CachedFont> faces;
 };
 
 FontMeasure::FontMeasure(const Theme& theme)
-    : m_faces(std::make_unique<Faces>(theme))
+    : m_fontCache(std::make_unique<FontCache>(theme))
 {
 }
 
@@ -306,20 +306,20 @@ FontMeasure::~FontMeasure() = default;
 
 double FontMeasure::width(const std::string& text, Typeface face, double size) const
 {
-    const std::scoped_lock lock(m_faces->mutex);
-    auto found = m_faces->faces.find({face, size});
-    if (found == m_faces->faces.end()) {
-        auto font = m_faces->fonts[static_cast<std::size_t>(face)];
-        font.setPointSizeF(size * m_faces->pointsPerPixel);
+    const std::scoped_lock lock(m_fontCache->mutex);
+    auto found = m_fontCache->faces.find({face, size});
+    if (found == m_fontCache->faces.end()) {
+        auto font = m_fontCache->fonts[static_cast<std::size_t>(face)];
+        font.setPointSizeF(size * m_fontCache->pointsPerPixel);
         found =
-            m_faces->faces.emplace(std::pair(face, size), Faces::Face{QFontMetricsF(font)}).first;
+            m_fontCache->faces.emplace(std::pair(face, size), FontCache::CachedFont{QFontMetricsF(font)}).first;
     }
     auto& [metrics, widths] = found->second;
     const auto known = widths.find(text);
     if (known != widths.end()) {
         return known->second;
     }
-    if (widths.size() >= Faces::maxCachedWidths) {
+    if (widths.size() >= FontCache::maxCachedWidths) {
         widths.clear();
     }
     return widths[text] = metrics.horizontalAdvance(QString::fromStdString(text));

@@ -20,10 +20,10 @@ class QApplication;
 namespace lightcone::common::theme {
 
 /// The user's choice.
-enum class Mode : std::uint8_t { System, Dark, Light };
+enum class ThemeMode : std::uint8_t { System, Dark, Light };
 
 /// Font sizes in pixels.
-struct Type
+struct FontSize
 {
     static constexpr double tiny = 10.5;
     static constexpr double small = 11.5;
@@ -51,21 +51,21 @@ class Theme final : public QObject
 public:
     explicit Theme(QObject* parent = nullptr);
 
-    [[nodiscard]] Mode mode() const { return m_mode; }
-    void setMode(Mode mode);
+    [[nodiscard]] ThemeMode mode() const { return m_mode; }
+    void setMode(ThemeMode mode);
 
     /// What Mode::System selects.
-    void setSystemShade(Shade shade);
+    void setSystemColorScheme(ColorScheme shade);
 
     /// The colour scheme that the mode currently selects.
-    [[nodiscard]] Shade shade() const { return m_shade; }
+    [[nodiscard]] ColorScheme colorScheme() const { return m_colorScheme; }
 
     /// Whether to avoid animations.
     [[nodiscard]] bool reducedMotion() const { return m_reducedMotion; }
     void setReducedMotion(bool reduced);
 
-    [[nodiscard]] QColor colour(render::ColorRole color) const;
-    [[nodiscard]] QColor colour(render::ColorRole color, double opacity) const;
+    [[nodiscard]] QColor colorOf(render::ColorRole color) const;
+    [[nodiscard]] QColor colorOf(render::ColorRole color, double opacity) const;
 
     /// A font with that size in pixels and a Chinese font as fallback. Code and small text are
     /// drawn without ligatures.
@@ -85,12 +85,12 @@ signals:
     void changed();
 
 private:
-    void settle();
-    void dress();
+    void resolveColorScheme();
+    void restyleApplication();
 
-    Mode m_mode = Mode::System;
-    Shade m_shade = Shade::Dark;
-    Shade m_system = Shade::Dark;
+    ThemeMode m_mode = ThemeMode::System;
+    ColorScheme m_colorScheme = ColorScheme::Dark;
+    ColorScheme m_systemColorScheme = ColorScheme::Dark;
     bool m_reducedMotion = false;
     std::array<Palette, 2> m_palettes;
     std::array<QStringList, 2> m_families; ///< for the interface and for data
@@ -107,8 +107,8 @@ public:
                                double size) const override;
 
 private:
-    struct Faces;
-    std::unique_ptr<Faces> m_faces;
+    struct FontCache;
+    std::unique_ptr<FontCache> m_fontCache;
 };
 
 } // namespace lightcone::common::theme

@@ -25,11 +25,11 @@ QStringList addressesIn(const QString& text)
 
 } // namespace
 
-ConnectDialog::ConnectDialog(const common::theme::Theme& /*theme*/, const Remembered& last,
+ConnectDialog::ConnectDialog(const common::theme::Theme& /*theme*/, const ConnectionSettings& last,
                              QWidget* parent)
     : QDialog(parent)
     , m_system(new QComboBox(this))
-    , m_own(new QWidget(this))
+    , m_clusterForm(new QWidget(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Connect to nodes"));
@@ -37,8 +37,8 @@ ConnectDialog::ConnectDialog(const common::theme::Theme& /*theme*/, const Rememb
     column->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
     column->setSpacing(Space::medium);
     column->addWidget(m_system);
-    column->addWidget(m_own);
-    makeOwnForm(last);
+    column->addWidget(m_clusterForm);
+    makeClusterForm(last);
     makeWatchForms(last);
     m_error = new QLabel(this);
     m_error->setWordWrap(true);
@@ -47,55 +47,55 @@ ConnectDialog::ConnectDialog(const common::theme::Theme& /*theme*/, const Rememb
     column->addWidget(m_error);
     column->addStretch(1);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    m_go = buttons->addButton(tr("Co&nnect"), QDialogButtonBox::AcceptRole);
-    m_go->setDefault(true);
+    m_connectButton = buttons->addButton(tr("Co&nnect"), QDialogButtonBox::AcceptRole);
+    m_connectButton->setDefault(true);
     column->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_go, &QPushButton::clicked, this, &ConnectDialog::tryIt);
+    connect(m_connectButton, &QPushButton::clicked, this, &ConnectDialog::requestConnection);
     setMinimumWidth(560);
-    for (auto* each : {m_file, m_addresses, m_authority, m_certificate, m_key, m_token}) {
-        connect(each, &QLineEdit::textChanged, this, &ConnectDialog::check);
+    for (auto* each : {m_file, m_addresses, m_caCertificate, m_certificate, m_key, m_token}) {
+        connect(each, &QLineEdit::textChanged, this, &ConnectDialog::validateInput);
     }
-    connect(m_addresses, &QLineEdit::textEdited, this, &ConnectDialog::followScheme);
+    connect(m_addresses, &QLineEdit::textEdited, this, &ConnectDialog::selectSystemByScheme);
     connect(m_system, &QComboBox::currentIndexChanged, this, [this] {
-        check();
+        validateInput();
         layout()->activate();
         resize(width(), layout()->totalHeightForWidth(width()));
     });
-    check();
+    validateInput();
     m_file->selectAll(); // so that typing replaces the last file name
     (chosenWatch() != nullptr ? static_cast<QWidget*>(chosenWatch()) : m_file)->setFocus();
 }
 
-void ConnectDialog::makeOwnForm(const Remembered& last)
+void ConnectDialog::makeClusterForm(const ConnectionSettings& last)
 {
-    auto& form = *FormFields::formOf(*m_own);
+    auto& form = *FormFields::makeForm(*m_clusterForm);
     m_file =
-        FormFields::file(form, tr("Cluster &file"), tr("Clusters (*.toml);;All files (*)"), "file");
+        FormFields::addFileField(form, tr("Cluster &file"), tr("Clusters (*.toml);;All files (*)"), "file");
     m_file->setPlaceholderText(tr("operator/cluster.toml, created by lightcone-node init"));
     auto* either =
         new QLabel(tr("Without a cluster file, enter the address of a node's control port:"), this);
     either->setProperty("kind", "muted");
     form.addRow(either);
     m_addresses =
-        FormFields::text(form, tr("&Addresses"), QStringLiteral("127.0.0.1:7201"), "addresses");
-    m_authority = FormFields::pemFile(form, tr("CA cert&ificate"), "authority");
-    m_certificate = FormFields::pemFile(form, tr("&Certificate"), "certificate");
-    m_key = FormFields::pemFile(form, tr("&Key"), "key");
-    m_token = FormFields::text(form, tr("&Token"),
+        FormFields::addTextField(form, tr("&Addresses"), QStringLiteral("127.0.0.1:7201"), "addresses");
+    m_caCertificate = FormFields::addPemFileField(form, tr("CA cert&ificate"), "authority");
+    m_certificate = FormFields::addPemFileField(form, tr("&Certificate"), "certificate");
+    m_key = FormFields::addPemFileField(form, tr("&Key"), "key");
+    m_token = FormFields::addTextField(form, tr("&Token"),
                                tr("for local nodes without certificates; not saved"), "token");
     m_token->setEchoMode(QLineEdit::Password);
     m_oldest = new QCheckBox(tr("Start with the oldest events that the nodes &retain"), this);
     form.addRow(m_oldest);
     m_file->setText(last.file);
     m_addresses->setText(last.addresses);
-    m_authority->setText(last.authority);
+    m_caCertificate->setText(last.caCertificate);
     m_certificate->setText(last.certificate);
     m_key->setText(last.key);
     m_oldest->setChecked(last.fromOldest);
 }
 
-void ConnectDialog::makeWatchForms(const Remembered& last)
+void ConnectDialog::makeWatchForms(const ConnectionSettings& last)
 {
     m_system->setAccessibleName(tr("Protocol or system"));
     m_system->addItem(tr("Lightcone's own nodes"));
@@ -106,15 +106,15 @@ void ConnectDialog::makeWatchForms(const Remembered& last)
     for (auto& system : module ? (*module)->watchableSystems(environment)
                                : std::vector<real::systems::WatchableSystem>()) {
         const auto id = q(system.id);
-        m_system->addItem(common::run::Glossary::text(system.id, system.title), id);
+        m_system->addItem(common::run::ProtocolTranslations::text(system.id, system.title), id);
         const auto before = last.watches.find(id);
         auto* form = m_watches.emplace_back(
             new WatchForm(std::move(system),
-                          before != last.watches.end() ? before->second : RememberedWatch(), this));
+                          before != last.watches.end() ? before->second : WatchFormSettings(), this));
         layout()->addWidget(form);
         connect(form, &WatchForm::changed, this, [this, form] {
             if (form == chosenWatch()) {
-                check();
+                validateInput();
             }
         });
     }
@@ -122,10 +122,10 @@ void ConnectDialog::makeWatchForms(const Remembered& last)
     m_system->setHidden(m_watches.empty());
 }
 
-void ConnectDialog::followScheme(const QString& addresses)
+void ConnectDialog::selectSystemByScheme(const QString& addresses)
 {
     for (auto* form : m_watches) {
-        if (form->takeOver(addresses)) {
+        if (form->adoptAddresses(addresses)) {
             m_addresses->clear();
             m_system->setCurrentIndex(m_system->findData(form->system()));
             form->setFocus();
@@ -140,27 +140,27 @@ WatchForm* ConnectDialog::chosenWatch() const
     return index > 0 ? m_watches.at(index - 1) : nullptr;
 }
 
-Remembered ConnectDialog::remembered() const
+ConnectionSettings ConnectDialog::connectionSettings() const
 {
-    Remembered now;
+    ConnectionSettings now;
     if (const auto* watch = chosenWatch()) {
         now.system = watch->system();
-        now.watches[now.system] = watch->remembered();
+        now.watches[now.system] = watch->watchSettings();
         return now;
     }
     return {m_file->text().trimmed(),      m_addresses->text().trimmed(),
-            m_authority->text().trimmed(), m_certificate->text().trimmed(),
+            m_caCertificate->text().trimmed(), m_certificate->text().trimmed(),
             m_key->text().trimmed(),       m_oldest->isChecked()};
 }
 
-QString ConnectDialog::wrong() const
+QString ConnectDialog::inputError() const
 {
     if (const auto* watch = chosenWatch()) {
-        return watch->wrong();
+        return watch->inputError();
     }
-    const auto now = remembered();
+    const auto now = connectionSettings();
     if (!now.file.isEmpty()) {
-        return FormFields::whyNoFiles({now.file});
+        return FormFields::missingFileError({now.file});
     }
     const auto addresses = addressesIn(now.addresses);
     if (addresses.isEmpty()) {
@@ -173,28 +173,28 @@ QString ConnectDialog::wrong() const
             return q(why);
         }
     }
-    const int given = static_cast<int>(!now.authority.isEmpty())
+    const int given = static_cast<int>(!now.caCertificate.isEmpty())
         + static_cast<int>(!now.certificate.isEmpty()) + static_cast<int>(!now.key.isEmpty());
     if (given != 0 && given != 3) {
         return tr("TLS needs a CA certificate, a certificate and its key. Enter all three.");
     }
-    return FormFields::whyNoFiles({now.authority, now.certificate, now.key});
+    return FormFields::missingFileError({now.caCertificate, now.certificate, now.key});
 }
 
-void ConnectDialog::check()
+void ConnectDialog::validateInput()
 {
-    m_own->setHidden(chosenWatch() != nullptr);
+    m_clusterForm->setHidden(chosenWatch() != nullptr);
     for (auto* form : m_watches) {
         form->setHidden(form != chosenWatch());
     }
     const bool file = !m_file->text().trimmed().isEmpty();
-    for (auto* each : {m_addresses, m_authority, m_certificate, m_key, m_token}) {
+    for (auto* each : {m_addresses, m_caCertificate, m_certificate, m_key, m_token}) {
         each->setEnabled(!file);
     }
-    const auto why = wrong();
+    const auto why = inputError();
     m_error->setText(why);
     common::theme::growToFitContents(*this);
-    m_go->setEnabled(why.isEmpty());
+    m_connectButton->setEnabled(why.isEmpty());
 }
 
 real::cluster::ConnectPlan ConnectDialog::plan() const
@@ -203,14 +203,14 @@ real::cluster::ConnectPlan ConnectDialog::plan() const
     for (const auto& address : addressesIn(m_addresses->text())) {
         plan.addresses.push_back(address.toStdString());
     }
-    plan.caCertificate = m_authority->text().trimmed().toStdString();
+    plan.caCertificate = m_caCertificate->text().trimmed().toStdString();
     plan.certificate = m_certificate->text().trimmed().toStdString();
     plan.key = m_key->text().trimmed().toStdString();
     plan.token = m_token->text().toStdString();
     return plan;
 }
 
-void ConnectDialog::tryIt()
+void ConnectDialog::requestConnection()
 {
     if (const auto* watch = chosenWatch()) {
         emit watchRequested(watch->plan());

@@ -17,17 +17,17 @@
 namespace lightcone::dialogs::connect {
 
 /// The connection settings that are remembered. They contain no secrets.
-struct Remembered
+struct ConnectionSettings
 {
     QString file{}; ///< a cluster.toml
     QString addresses{};
-    QString authority{};
+    QString caCertificate{};
     QString certificate{};
     QString key{};
     bool fromOldest = true;
 
     QString system{}; ///< "etcd"; empty: Lightcone's own nodes
-    std::map<QString, RememberedWatch> watches{}; ///< by system
+    std::map<QString, WatchFormSettings> watches{}; ///< by system
 };
 
 /// Asks for the nodes' addresses and credentials: a cluster file, or addresses with certificates or
@@ -37,13 +37,13 @@ class ConnectDialog final : public QDialog
     Q_OBJECT
 
 public:
-    ConnectDialog(const common::theme::Theme& theme, const Remembered& last,
+    ConnectDialog(const common::theme::Theme& theme, const ConnectionSettings& last,
                   QWidget* parent = nullptr);
 
-    [[nodiscard]] Remembered remembered() const;
+    [[nodiscard]] ConnectionSettings connectionSettings() const;
 
     /// What is wrong with the input; empty if it can be used.
-    [[nodiscard]] QString wrong() const;
+    [[nodiscard]] QString inputError() const;
 
 signals:
     void connectRequested(const real::cluster::ConnectPlan& plan);
@@ -52,28 +52,28 @@ signals:
     void watchRequested(const real::systems::WatchPlan& plan);
 
 private:
-    void makeOwnForm(const Remembered& last);
-    void makeWatchForms(const Remembered& last);
-    void followScheme(const QString& addresses);
+    void makeClusterForm(const ConnectionSettings& last);
+    void makeWatchForms(const ConnectionSettings& last);
+    void selectSystemByScheme(const QString& addresses);
 
     /// nullptr while Lightcone's own nodes are chosen.
     [[nodiscard]] WatchForm* chosenWatch() const;
-    void check();
-    void tryIt();
+    void validateInput();
+    void requestConnection();
     [[nodiscard]] real::cluster::ConnectPlan plan() const;
 
     QComboBox* m_system;
-    QWidget* m_own;
+    QWidget* m_clusterForm;
     std::vector<WatchForm*> m_watches; ///< in the order of m_system, after its first item
     QLineEdit* m_file = nullptr;
     QLineEdit* m_addresses = nullptr;
-    QLineEdit* m_authority = nullptr;
+    QLineEdit* m_caCertificate = nullptr;
     QLineEdit* m_certificate = nullptr;
     QLineEdit* m_key = nullptr;
     QLineEdit* m_token = nullptr;
     QCheckBox* m_oldest = nullptr;
     QLabel* m_error = nullptr;
-    QPushButton* m_go = nullptr;
+    QPushButton* m_connectButton = nullptr;
 };
 
 } // namespace lightcone::dialogs::connect

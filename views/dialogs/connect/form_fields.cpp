@@ -11,7 +11,7 @@
 
 namespace lightcone::dialogs::connect {
 
-QFormLayout* FormFields::formOf(QWidget& widget)
+QFormLayout* FormFields::makeForm(QWidget& widget)
 {
     auto* form = new QFormLayout(&widget);
     form->setContentsMargins(0, 0, 0, 0);
@@ -19,11 +19,11 @@ QFormLayout* FormFields::formOf(QWidget& widget)
     return form;
 }
 
-QString FormFields::titleOf(const std::string& system, const std::string& title, QString& taken)
+QString FormFields::mnemonicTitle(const std::string& system, const std::string& title, QString& taken)
 {
     auto english = QString::fromStdString(title);
     english.replace(0, 1, english.left(1).toUpper());
-    auto shown = common::run::Glossary::text(system, english.toStdString());
+    auto shown = common::run::ProtocolTranslations::text(system, english.toStdString());
     for (const auto letter : std::as_const(english)) {
         if (letter.isLetter() && !taken.contains(letter, Qt::CaseInsensitive)) {
             taken += letter;
@@ -34,7 +34,7 @@ QString FormFields::titleOf(const std::string& system, const std::string& title,
     return shown;
 }
 
-QLineEdit* FormFields::text(QFormLayout& form, const QString& title, const QString& hint,
+QLineEdit* FormFields::addTextField(QFormLayout& form, const QString& title, const QString& hint,
                             const char* name)
 {
     auto* made = new QLineEdit(form.parentWidget());
@@ -44,7 +44,7 @@ QLineEdit* FormFields::text(QFormLayout& form, const QString& title, const QStri
     return made;
 }
 
-QLineEdit* FormFields::file(QFormLayout& form, const QString& title, const QString& filter,
+QLineEdit* FormFields::addFileField(QFormLayout& form, const QString& title, const QString& filter,
                             const char* name)
 {
     auto* row = new QWidget(form.parentWidget());
@@ -71,12 +71,12 @@ QLineEdit* FormFields::file(QFormLayout& form, const QString& title, const QStri
     return made;
 }
 
-QLineEdit* FormFields::pemFile(QFormLayout& form, const QString& title, const char* name)
+QLineEdit* FormFields::addPemFileField(QFormLayout& form, const QString& title, const char* name)
 {
-    return file(form, title, tr("Certificates and keys (*.pem *.crt *.key);;All files (*)"), name);
+    return addFileField(form, title, tr("Certificates and keys (*.pem *.crt *.key);;All files (*)"), name);
 }
 
-QString FormFields::whyNoFiles(const QStringList& paths)
+QString FormFields::missingFileError(const QStringList& paths)
 {
     for (const auto& path : paths) {
         if (!path.isEmpty() && !QFileInfo(path).isFile()) {

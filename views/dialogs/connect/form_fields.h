@@ -13,21 +13,21 @@ class FormFields
 
 public:
     /// A form without margins that fills the widget.
-    static QFormLayout* formOf(QWidget& widget);
+    static QFormLayout* makeForm(QWidget& widget);
 
     /// The translation of a title that a system gives, with a mnemonic that is not in `taken` yet.
-    static QString titleOf(const std::string& system, const std::string& title, QString& taken);
+    static QString mnemonicTitle(const std::string& system, const std::string& title, QString& taken);
 
-    static QLineEdit* text(QFormLayout&, const QString& title, const QString& hint,
+    static QLineEdit* addTextField(QFormLayout&, const QString& title, const QString& hint,
                            const char* name);
 
     /// With a button that opens a dialog for files.
-    static QLineEdit* file(QFormLayout&, const QString& title, const QString& filter,
+    static QLineEdit* addFileField(QFormLayout&, const QString& title, const QString& filter,
                            const char* name);
-    static QLineEdit* pemFile(QFormLayout&, const QString& title, const char* name);
+    static QLineEdit* addPemFileField(QFormLayout&, const QString& title, const char* name);
 
     /// Empty if each of the paths is a file, or is empty.
-    static QString whyNoFiles(const QStringList& paths);
+    static QString missingFileError(const QStringList& paths);
 };
 
 } // namespace lightcone::dialogs::connect

@@ -23,21 +23,21 @@ HealthDialog::HealthDialog(const common::theme::Theme& theme,
     , m_problems(new QLabel(this))
     , m_request(new QLineEdit(this))
     , m_send(new QPushButton(tr("Send"), this))
-    , m_answer(new QLabel(this))
+    , m_response(new QLabel(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Cluster health"));
     auto* note = new QLabel(notice, this);
     note->setProperty("kind", "muted");
     note->setHidden(notice.isEmpty());
-    for (auto* label : {note, m_verdict, m_problems, m_answer}) {
+    for (auto* label : {note, m_verdict, m_problems, m_response}) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
     m_verdict->setObjectName("verdict");
     m_problems->setObjectName("problems");
-    m_answer->setObjectName("answer");
+    m_response->setObjectName("answer");
     m_members->setHeaderLabels({tr("Node"), tr("Role"), tr("Term"), tr("Committed"), tr("Lag"),
                                 tr("Data"), tr("Free"), tr("Uptime"), tr("Version")});
     m_members->setAccessibleName(tr("Members"));
@@ -61,7 +61,7 @@ HealthDialog::HealthDialog(const common::theme::Theme& theme,
     column->addWidget(m_members, 1);
     column->addWidget(m_problems);
     column->addLayout(row);
-    column->addWidget(m_answer);
+    column->addWidget(m_response);
     resize(820, 400);
     m_request->setFocus();
     auto* timer = new QTimer(this);
@@ -75,7 +75,7 @@ void HealthDialog::refresh()
     m_send->setEnabled(!report.isRequestPending);
     constexpr int longestAnswer = 500;
     const auto answer = q(report.answer);
-    m_answer->setText(report.isRequestPending                       ? tr("Waiting for the response…")
+    m_response->setText(report.isRequestPending                       ? tr("Waiting for the response…")
                           : answer.size() > longestAnswer ? answer.left(longestAnswer) + u'…'
                                                           : answer);
     if (!report.health) {
@@ -97,13 +97,13 @@ void HealthDialog::refresh()
     }
     m_verdict->setText(verdict);
     const auto style = QStringLiteral("color: %1; font-size: %2px")
-                           .arg(m_theme.colour(good ? render::ColorRole::Good : render::ColorRole::Bad).name())
-                           .arg(common::theme::Type::title);
+                           .arg(m_theme.colorOf(good ? render::ColorRole::Good : render::ColorRole::Bad).name())
+                           .arg(common::theme::FontSize::title);
     if (m_verdict->styleSheet() != style) {
         m_verdict->setStyleSheet(style);
     }
     const auto message = [&](const std::string& text) {
-        return common::run::Glossary::text(health.protocol, text);
+        return common::run::ProtocolTranslations::text(health.protocol, text);
     };
     QStringList problems;
     for (const auto& problem : health.problems) {
@@ -151,7 +151,7 @@ void HealthDialog::showMembers(const real::cluster::ClusterHealth& health)
         const bool bad = (down && member.votes) || !status.alarms.empty();
         for (int column = 0; column < cells.size(); ++column) {
             item->setText(column, cells[column].isEmpty() ? QStringLiteral("-") : cells[column]);
-            item->setForeground(column, m_theme.colour(bad ? render::ColorRole::Bad : render::ColorRole::Text));
+            item->setForeground(column, m_theme.colorOf(bad ? render::ColorRole::Bad : render::ColorRole::Text));
         }
     }
     while (m_members->topLevelItemCount() > row) {

@@ -32,7 +32,7 @@ private:
     QLabel* m_problems;
     QLineEdit* m_request;
     QPushButton* m_send;
-    QLabel* m_answer;
+    QLabel* m_response;
 };
 
 } // namespace lightcone::dialogs::connect

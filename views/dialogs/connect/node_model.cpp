@@ -35,7 +35,7 @@ NodeModel::NodeModel(const common::theme::Theme& theme, QObject* parent)
 {
 }
 
-void NodeModel::show(const std::vector<LiveNode>& nodes, std::map<NodeId, Duration> ages)
+void NodeModel::setNodes(const std::vector<LiveNode>& nodes, std::map<NodeId, Duration> ages)
 {
     if (nodes == m_nodes && ages == m_ages) {
         return;
@@ -53,7 +53,7 @@ void NodeModel::show(const std::vector<LiveNode>& nodes, std::map<NodeId, Durati
     }
 }
 
-int NodeModel::connected() const
+int NodeModel::connectedCount() const
 {
     return static_cast<int>(
         std::ranges::count(m_nodes, LiveNode::State::Connected, &LiveNode::state));
@@ -88,7 +88,7 @@ QString NodeModel::stateText(const LiveNode& node) const
     return {};
 }
 
-QString NodeModel::tip(const LiveNode& node) const
+QString NodeModel::tooltipOf(const LiveNode& node) const
 {
     QStringList lines;
     if (!node.why.empty()) {
@@ -107,10 +107,10 @@ QVariant NodeModel::data(const QModelIndex& index, int role) const
     }
     const auto& node = m_nodes[static_cast<std::size_t>(index.row())];
     if (role == Qt::ToolTipRole) {
-        return plainTip(tip(node));
+        return plainTooltip(tooltipOf(node));
     }
     if (role == Qt::ForegroundRole && index.column() == State) {
-        return m_theme.colour(colorRoleOf(node.state));
+        return m_theme.colorOf(colorRoleOf(node.state));
     }
     if (role != Qt::DisplayRole) {
         return {};

@@ -21,8 +21,8 @@ public:
     explicit NodeModel(const common::theme::Theme& theme, QObject* parent = nullptr);
 
     /// ages: of the nodes' polled states.
-    void show(const std::vector<session::LiveNode>& nodes, std::map<NodeId, Duration> ages = {});
-    [[nodiscard]] int connected() const;
+    void setNodes(const std::vector<session::LiveNode>& nodes, std::map<NodeId, Duration> ages = {});
+    [[nodiscard]] int connectedCount() const;
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
@@ -32,7 +32,7 @@ public:
 
 private:
     [[nodiscard]] QString stateText(const session::LiveNode& node) const;
-    [[nodiscard]] QString tip(const session::LiveNode& node) const;
+    [[nodiscard]] QString tooltipOf(const session::LiveNode& node) const;
 
     const common::theme::Theme& m_theme;
     std::vector<session::LiveNode> m_nodes;

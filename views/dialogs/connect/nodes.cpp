@@ -15,7 +15,7 @@ namespace lightcone::dialogs::connect {
 
 using common::theme::Space;
 
-Nodes::Nodes(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent)
+LiveNodesView::LiveNodesView(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_run(run)
     , m_model(theme)
@@ -64,23 +64,23 @@ Nodes::Nodes(const common::theme::Theme& theme, common::run::RunView& run, QWidg
                     m_run.cursor().setNode(nodes[row].id);
                 }
             });
-    connect(&run, &common::run::RunView::stateChanged, this, &Nodes::refresh);
-    connect(&run, &common::run::RunView::changed, this, &Nodes::refresh);
-    connect(&run, &common::run::RunView::opened, this, &Nodes::refresh);
+    connect(&run, &common::run::RunView::stateChanged, this, &LiveNodesView::refresh);
+    connect(&run, &common::run::RunView::changed, this, &LiveNodesView::refresh);
+    connect(&run, &common::run::RunView::opened, this, &LiveNodesView::refresh);
     refresh();
 }
 
-void Nodes::refresh()
+void LiveNodesView::refresh()
 {
     static const std::vector<session::LiveNode> nobody;
     std::map<NodeId, Duration> ages;
     for (std::size_t i = 0; m_run.state() && i < m_run.state()->nodes.size(); ++i) {
         const auto& node = m_run.state()->nodes[i];
-        if (const auto age = common::run::SystemFormatter::ageOf(node)) {
+        if (const auto age = common::run::SystemFormatter::polledStateAge(node)) {
             ages[node.id] = *age;
         }
     }
-    m_model.show(m_run.isOpen() ? m_run.snapshot().nodes : nobody, std::move(ages));
+    m_model.setNodes(m_run.isOpen() ? m_run.snapshot().nodes : nobody, std::move(ages));
     const auto text = notes().join(u'\n');
     m_notes->setText(text);
     m_notes->setHidden(text.isEmpty());
@@ -94,7 +94,7 @@ void Nodes::refresh()
 }
 
 /// Only a real system and followed logs have some.
-QStringList Nodes::notes() const
+QStringList LiveNodesView::notes() const
 {
     const auto& trace = m_run.trace();
     if (!trace || !m_run.showsRealNodes()) {
@@ -102,7 +102,7 @@ QStringList Nodes::notes() const
     }
     const auto& about = trace->about();
     if (trace::capabilitiesOf(about).proxiesLinks) {
-        QStringList lines{common::run::SystemFormatter::cut(about)};
+        QStringList lines{common::run::SystemFormatter::cutDescription(about)};
         for (const auto& remark : m_run.snapshot().warnings) { // it counts the other bytes
             lines << common::run::EventFormatter::protocolText(about, remark.text);
         }
@@ -120,7 +120,7 @@ QStringList Nodes::notes() const
                                       common::run::EventFormatter::protocolText(about, node.why));
         }
     }
-    return areLogs ? lines : lines << common::run::Evidence::whyFixed(trace);
+    return areLogs ? lines : lines << common::run::EventProvenance::readOnlyReason(trace);
 }
 
 } // namespace lightcone::dialogs::connect

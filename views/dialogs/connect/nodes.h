@@ -14,12 +14,12 @@ class ProgramLog;
 
 /// The panel of real nodes: which are connected, and why others are not. Programs that were
 /// started here have their logs beside that.
-class Nodes final : public QWidget
+class LiveNodesView final : public QWidget
 {
     Q_OBJECT
 
 public:
-    Nodes(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent = nullptr);
+    LiveNodesView(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent = nullptr);
 
     [[nodiscard]] const NodeModel& model() const { return m_model; }
 

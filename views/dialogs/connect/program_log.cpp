@@ -80,7 +80,7 @@ void ProgramLog::hideEvent(QHideEvent* /*event*/)
 void ProgramLog::startOver()
 {
     m_text->clear();
-    m_text->setFont(m_theme.font(render::Typeface::Data, common::theme::Type::small));
+    m_text->setFont(m_theme.font(render::Typeface::Data, common::theme::FontSize::small));
     m_times.clear();
     m_read = 0;
     m_marked.reset();
@@ -164,7 +164,7 @@ void ProgramLog::markCursor()
         static_cast<int>(std::ranges::upper_bound(m_times, *now) - m_times.begin()) - 1;
     if (row >= 0) {
         QTextEdit::ExtraSelection mark{QTextCursor(m_text->document()->findBlockByNumber(row)), {}};
-        mark.format.setBackground(m_theme.colour(render::ColorRole::Cursor, 0.25));
+        mark.format.setBackground(m_theme.colorOf(render::ColorRole::Cursor, 0.25));
         mark.format.setProperty(QTextFormat::FullWidthSelection, true);
         m_text->setExtraSelections({mark});
     }

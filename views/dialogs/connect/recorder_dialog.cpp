@@ -138,14 +138,14 @@ void RecorderDialog::refresh()
                           ? tr("Events are kept when a check fails.")
                           : tr("Events are kept when a check fails, or when this query holds: %1")
                                 .arg(q(status.trigger.query)));
-    const auto* entry = chosen();
+    const auto* entry = selectedEntry();
     m_open->setEnabled(entry != nullptr);
     m_remove->setEnabled(entry != nullptr && entry->kind != FlightRecordingFile::Kind::Growing);
 }
 
 void RecorderDialog::showFiles()
 {
-    const auto before = chosen() != nullptr ? chosen()->path : std::filesystem::path();
+    const auto before = selectedEntry() != nullptr ? selectedEntry()->path : std::filesystem::path();
     m_entries = session::listFlightRecordings(m_folder);
     const std::array kinds{tr("Segment of a run"), tr("Being recorded"),
                            tr("Last segment before a crash"), tr("Kept around a trigger")};
@@ -169,7 +169,7 @@ void RecorderDialog::showFiles()
     refresh();
 }
 
-const FlightRecordingFile* RecorderDialog::chosen() const
+const FlightRecordingFile* RecorderDialog::selectedEntry() const
 {
     const auto row = static_cast<std::size_t>(m_files->currentIndex().row());
     return row < m_entries.size() ? &m_entries[row] : nullptr;
@@ -177,7 +177,7 @@ const FlightRecordingFile* RecorderDialog::chosen() const
 
 void RecorderDialog::openChosen()
 {
-    if (const auto* entry = chosen()) {
+    if (const auto* entry = selectedEntry()) {
         emit openRequested(q(entry->path.string()));
         close();
     }
@@ -185,10 +185,10 @@ void RecorderDialog::openChosen()
 
 void RecorderDialog::removeChosen()
 {
-    if (chosen() == nullptr) {
+    if (selectedEntry() == nullptr) {
         return;
     }
-    const auto entry = *chosen();
+    const auto entry = *selectedEntry();
     if (QMessageBox::question(this, windowTitle(),
                               tr("Delete the recording that ends at %1?").arg(writtenAt(entry)))
         == QMessageBox::Yes) {

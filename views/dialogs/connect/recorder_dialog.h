@@ -38,7 +38,7 @@ private:
     void showFiles();
     void openChosen();
     void removeChosen();
-    [[nodiscard]] const session::FlightRecordingFile* chosen() const;
+    [[nodiscard]] const session::FlightRecordingFile* selectedEntry() const;
 
     common::run::RunView& m_run;
     std::filesystem::path m_folder;

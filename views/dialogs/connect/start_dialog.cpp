@@ -70,16 +70,16 @@ QString directoryFor(const QString& home, const StartPlan& requested)
 
 } // namespace
 
-StartDialog::StartDialog(const common::theme::Theme& /*theme*/, std::vector<Offer> offers,
+StartClusterDialog::StartClusterDialog(const common::theme::Theme& /*theme*/, std::vector<ClusterProtocol> offers,
                          const StartPlan& last, QWidget* parent,
                          const std::vector<real::systems::SupportedSystem>& systems)
     : QDialog(parent)
-    , m_offers(std::move(offers))
+    , m_protocols(std::move(offers))
     , m_protocol(new QComboBox(this))
     , m_what(new QLabel(this))
-    , m_own(new QWidget(this))
-    , m_nodes(new QSpinBox(m_own))
-    , m_directory(new QLineEdit(m_own))
+    , m_clusterForm(new QWidget(this))
+    , m_nodes(new QSpinBox(m_clusterForm))
+    , m_directory(new QLineEdit(m_clusterForm))
     , m_note(new QLabel(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -98,33 +98,33 @@ StartDialog::StartDialog(const common::theme::Theme& /*theme*/, std::vector<Offe
     m_protocol->setMaxVisibleItems(20);
     column->addWidget(m_protocol);
     column->addWidget(m_what);
-    column->addWidget(m_own);
-    makeOwnForm(last);
+    column->addWidget(m_clusterForm);
+    makeClusterForm(last);
     makeSystemForms(systems, last.system);
     column->addWidget(m_note);
     column->addStretch(1);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    m_go = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
-    m_go->setDefault(true);
+    m_startButton = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
+    m_startButton->setDefault(true);
     column->addWidget(buttons);
     setMinimumWidth(520);
-    connect(m_directory, &QLineEdit::textChanged, this, &StartDialog::followDirectory);
-    connect(m_protocol, &QComboBox::currentIndexChanged, this, &StartDialog::followChoice);
-    connect(m_nodes, &QSpinBox::valueChanged, this, &StartDialog::followChoice);
+    connect(m_directory, &QLineEdit::textChanged, this, &StartClusterDialog::followDirectory);
+    connect(m_protocol, &QComboBox::currentIndexChanged, this, &StartClusterDialog::followChoice);
+    connect(m_nodes, &QSpinBox::valueChanged, this, &StartClusterDialog::followChoice);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_go, &QPushButton::clicked, this, &StartDialog::start);
+    connect(m_startButton, &QPushButton::clicked, this, &StartClusterDialog::start);
     followDirectory();
     if (const auto index = m_protocol->findData(last.system.section(u' ', 1, 1)); index >= 0) {
         m_protocol->setCurrentIndex(index);
     }
 }
 
-void StartDialog::makeOwnForm(const StartPlan& last)
+void StartClusterDialog::makeClusterForm(const StartPlan& last)
 {
-    auto* form = FormFields::formOf(*m_own);
-    for (const auto& offer : m_offers) {
+    auto* form = FormFields::makeForm(*m_clusterForm);
+    for (const auto& offer : m_protocols) {
         m_protocol->addItem(
-            common::run::Glossary::text(offer.id.toStdString(), offer.title.toStdString()),
+            common::run::ProtocolTranslations::text(offer.id.toStdString(), offer.title.toStdString()),
             offer.id);
     }
     m_protocol->setCurrentIndex(std::max(m_protocol->findData(last.protocol), 0));
@@ -134,12 +134,12 @@ void StartDialog::makeOwnForm(const StartPlan& last)
     auto* row = new QHBoxLayout;
     m_directory->setText(last.directory);
     m_directory->setObjectName(QStringLiteral("directory"));
-    auto* browse = new QToolButton(m_own);
+    auto* browse = new QToolButton(m_clusterForm);
     browse->setText(tr("…"));
     browse->setAccessibleName(tr("Choose a directory"));
     row->addWidget(m_directory, 1);
     row->addWidget(browse);
-    auto* where = new QLabel(tr("&Data directory"), m_own);
+    auto* where = new QLabel(tr("&Data directory"), m_clusterForm);
     where->setBuddy(m_directory);
     form->addRow(where, row);
     connect(browse, &QToolButton::clicked, this, [this] {
@@ -151,62 +151,62 @@ void StartDialog::makeOwnForm(const StartPlan& last)
     });
 }
 
-void StartDialog::makeSystemForms(const std::vector<real::systems::SupportedSystem>& systems,
+void StartClusterDialog::makeSystemForms(const std::vector<real::systems::SupportedSystem>& systems,
                                   const QString& last)
 {
-    if (!systems.empty() && !m_offers.empty()) {
+    if (!systems.empty() && !m_protocols.empty()) {
         m_protocol->insertSeparator(m_protocol->count());
     }
     for (const auto& offer : systems) {
-        const auto title = common::run::Glossary::text(offer.card->id, offer.card->title);
+        const auto title = common::run::ProtocolTranslations::text(offer.card->id, offer.card->title);
         m_protocol->addItem(offer.missingPackages.empty() ? tr("%1 (real system)").arg(title)
                                                   : tr("%1 (not installed)").arg(title),
                             q(offer.card->id));
         auto* form = m_systems.emplace_back(new SystemForm(offer, last, this));
         layout()->addWidget(form);
-        connect(form, &SystemForm::changed, this, &StartDialog::check);
+        connect(form, &SystemForm::changed, this, &StartClusterDialog::validateInput);
     }
 }
 
-SystemForm* StartDialog::chosenSystem() const
+SystemForm* StartClusterDialog::chosenSystem() const
 {
     const auto found =
         std::ranges::find(m_systems, m_protocol->currentData().toString(), &QObject::objectName);
     return found != m_systems.end() ? *found : nullptr;
 }
 
-void StartDialog::start()
+void StartClusterDialog::start()
 {
     if (const auto* system = chosenSystem(); system == nullptr) {
         emit clusterRequested(plan());
     } else if (const auto chosen = system->plan()) {
-        emit systemRequested(*chosen, system->line());
+        emit systemRequested(*chosen, system->clusterLine());
     }
     accept();
 }
 
-StartPlan StartDialog::plan() const
+StartPlan StartClusterDialog::plan() const
 {
     const auto index = static_cast<std::size_t>(std::max(m_protocol->currentIndex(), 0));
-    const bool counts = index < m_offers.size() && m_offers[index].counts;
+    const bool counts = index < m_protocols.size() && m_protocols[index].hasNodeCount;
     return {m_protocol->currentData().toString(), counts ? m_nodes->value() : 0,
             QDir::cleanPath(m_directory->text().trimmed())};
 }
 
-void StartDialog::followChoice()
+void StartClusterDialog::followChoice()
 {
     const QSignalBlocker quiet(m_directory);
     if (chosenSystem() == nullptr) {
         m_directory->setText(directoryFor(m_home, plan()));
     }
-    check();
+    validateInput();
     if (isVisible()) {
         layout()->activate();
         resize(width(), layout()->totalHeightForWidth(width()));
     }
 }
 
-void StartDialog::followDirectory()
+void StartClusterDialog::followDirectory()
 {
     m_home = plan().directory;
     if (const auto held = clusterIn(m_home)) {
@@ -217,13 +217,13 @@ void StartDialog::followDirectory()
         }
         m_nodes->setValue(held->nodes == 0 ? m_nodes->value() : held->nodes);
     }
-    check();
+    validateInput();
 }
 
-void StartDialog::check()
+void StartClusterDialog::validateInput()
 {
     const auto* system = chosenSystem();
-    m_own->setHidden(system != nullptr);
+    m_clusterForm->setHidden(system != nullptr);
     for (auto* form : m_systems) {
         form->setHidden(system == nullptr || form != system);
     }
@@ -233,7 +233,7 @@ void StartDialog::check()
             "another run or close the window, its processes stop and its data is deleted."));
         m_note->setText(system->note());
         common::theme::growToFitContents(*this);
-        m_go->setEnabled(system->plan().has_value());
+        m_startButton->setEnabled(system->plan().has_value());
         return;
     }
     m_what->setText(tr("Runs real processes on this machine, with real sockets and disks. When you "
@@ -250,7 +250,7 @@ void StartDialog::check()
             : !absolute ? tr("Choose a directory.")
                         : tr("The nodes' certificates and data will be stored in this directory."));
     common::theme::growToFitContents(*this);
-    m_go->setEnabled(absolute && !full && !m_offers.empty());
+    m_startButton->setEnabled(absolute && !full && !m_protocols.empty());
 }
 
 } // namespace lightcone::dialogs::connect

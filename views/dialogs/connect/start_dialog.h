@@ -15,11 +15,11 @@
 namespace lightcone::dialogs::connect {
 
 /// A protocol that can run as a real cluster.
-struct Offer
+struct ClusterProtocol
 {
     QString id; ///< "raft"
     QString title; ///< "Raft"
-    bool counts = true; ///< whether it has the parameter `nodes`
+    bool hasNodeCount = true; ///< whether it has the parameter `nodes`
 };
 
 /// A cluster to start on this machine.
@@ -34,12 +34,12 @@ struct StartPlan
 /// Asks which cluster to start on this machine. A directory keeps the cluster that it has, so the
 /// choice follows the directory, and another choice gets a directory beside it. A real system
 /// has a SystemForm, and no directory.
-class StartDialog final : public QDialog
+class StartClusterDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
-    StartDialog(const common::theme::Theme& theme, std::vector<Offer> offers, const StartPlan& last,
+    StartClusterDialog(const common::theme::Theme& theme, std::vector<ClusterProtocol> offers, const StartPlan& last,
                 QWidget* parent = nullptr,
                 const std::vector<real::systems::SupportedSystem>& systems = {});
 
@@ -50,7 +50,7 @@ signals:
     void systemRequested(const real::systems::SystemPlan& plan, const QString& line);
 
 private:
-    void makeOwnForm(const StartPlan& last);
+    void makeClusterForm(const StartPlan& last);
     void makeSystemForms(const std::vector<real::systems::SupportedSystem>&, const QString& last);
     void start();
 
@@ -58,18 +58,18 @@ private:
     [[nodiscard]] SystemForm* chosenSystem() const;
     void followChoice();
     void followDirectory();
-    void check();
+    void validateInput();
 
-    std::vector<Offer> m_offers;
+    std::vector<ClusterProtocol> m_protocols;
     QString m_home; ///< the last directory that the user has named
     QComboBox* m_protocol;
     QLabel* m_what;
-    QWidget* m_own;
+    QWidget* m_clusterForm;
     std::vector<SystemForm*> m_systems;
     QSpinBox* m_nodes;
     QLineEdit* m_directory;
     QLabel* m_note;
-    QPushButton* m_go;
+    QPushButton* m_startButton;
 };
 
 } // namespace lightcone::dialogs::connect

@@ -39,12 +39,12 @@ SystemForm::SystemForm(real::systems::SupportedSystem offer, const QString& last
 {
     const auto& card = *m_offer.card;
     setObjectName(q(card.id));
-    auto& form = *FormFields::formOf(*this);
+    auto& form = *FormFields::makeForm(*this);
     auto mnemonics = QStringLiteral("MS"); // More settings, Start
     QStringList others;
     QStringList help;
     for (const auto& parameter : card.parameters) {
-        const auto text = common::run::Glossary::text(card.id, parameter.text);
+        const auto text = common::run::ProtocolTranslations::text(card.id, parameter.text);
         if (std::ranges::count(m_offer.counts, parameter.name) == 0) {
             others << q(parameter.name + "=" + describe::toText(parameter.byDefault)).remove(u' ');
             help << others.back() + QStringLiteral(": ") + text;
@@ -54,21 +54,21 @@ SystemForm::SystemForm(real::systems::SupportedSystem offer, const QString& last
         box->setObjectName(q(parameter.name));
         box->setRange(endOr(parameter.range.from, 0), endOr(parameter.range.to, 9));
         box->setValue(static_cast<int>(parameter.byDefault.asReal()));
-        box->setToolTip(plainTip(text));
-        form.addRow(FormFields::titleOf(card.id, parameter.name, mnemonics), box);
+        box->setToolTip(plainTooltip(text));
+        form.addRow(FormFields::mnemonicTitle(card.id, parameter.name, mnemonics), box);
     }
-    m_more = FormFields::text(form, tr("&More settings"), others.mid(0, 2).join(u' '), "more");
-    m_more->setToolTip(plainTip(help.join(u'\n')));
-    fillIn(last);
+    m_more = FormFields::addTextField(form, tr("&More settings"), others.mid(0, 2).join(u' '), "more");
+    m_more->setToolTip(plainTooltip(help.join(u'\n')));
+    loadClusterLine(last);
     for (auto* box : m_counts) {
-        connect(box, &QSpinBox::valueChanged, this, &SystemForm::check);
+        connect(box, &QSpinBox::valueChanged, this, &SystemForm::validateInput);
     }
-    connect(m_more, &QLineEdit::textChanged, this, &SystemForm::check);
+    connect(m_more, &QLineEdit::textChanged, this, &SystemForm::validateInput);
     setEnabled(m_offer.missingPackages.empty());
-    check();
+    validateInput();
 }
 
-void SystemForm::fillIn(const QString& line)
+void SystemForm::loadClusterLine(const QString& line)
 {
     const auto beginning = QStringLiteral("cluster %1 ").arg(objectName());
     if (!line.startsWith(beginning)) {
@@ -86,7 +86,7 @@ void SystemForm::fillIn(const QString& line)
     m_more->setText(rest);
 }
 
-QString SystemForm::line() const
+QString SystemForm::clusterLine() const
 {
     QStringList words{QStringLiteral("cluster"), objectName()};
     for (const auto* box : m_counts) {
@@ -96,19 +96,19 @@ QString SystemForm::line() const
     return words.join(u' ').trimmed();
 }
 
-void SystemForm::check()
+void SystemForm::validateInput()
 {
     const auto& card = *m_offer.card;
-    const auto read = scenario::parser::parseScenario(line().toStdString() + "\n");
+    const auto read = scenario::parser::parseScenario(clusterLine().toStdString() + "\n");
     const auto plan =
         read ? modules::loaded<real::systems::Module>().planSystem(*read) : read.error();
     m_plan = plan ? std::optional(*plan) : std::nullopt;
     if (plan) {
         m_note = tr("This starts %1.").arg(joinedNames(plan->files, QStringLiteral(", "))) + u'\n'
-            + common::run::SystemFormatter::cut(m_offer.cutsDropMessages);
+            + common::run::SystemFormatter::cutDescription(m_offer.cutsDropMessages);
     } else if (!m_offer.missingPackages.empty()) {
         m_note = tr("%1 is not installed. On Debian or Ubuntu: sudo apt install %2")
-                     .arg(common::run::Glossary::text(card.id, card.title),
+                     .arg(common::run::ProtocolTranslations::text(card.id, card.title),
                           joinedNames(m_offer.missingPackages, QStringLiteral(" ")));
     } else {
         m_note = common::run::errorMessage(plan.error(), card.id);

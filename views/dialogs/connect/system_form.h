@@ -21,7 +21,7 @@ public:
     SystemForm(real::systems::SupportedSystem offer, const QString& last, QWidget* parent);
 
     /// The choices as the first line of a scenario.
-    [[nodiscard]] QString line() const;
+    [[nodiscard]] QString clusterLine() const;
 
     /// Nothing while the choices cannot run.
     [[nodiscard]] const std::optional<real::systems::SystemPlan>& plan() const { return m_plan; }
@@ -33,8 +33,8 @@ signals:
     void changed();
 
 private:
-    void fillIn(const QString& line);
-    void check();
+    void loadClusterLine(const QString& line);
+    void validateInput();
 
     real::systems::SupportedSystem m_offer;
     std::vector<QSpinBox*> m_counts; ///< each has the name of its parameter

@@ -19,12 +19,12 @@ auto endpointsIn(const std::string& system, const QString& addresses)
 
 } // namespace
 
-WatchForm::WatchForm(real::systems::WatchableSystem system, const RememberedWatch& last, QWidget* parent)
+WatchForm::WatchForm(real::systems::WatchableSystem system, const WatchFormSettings& last, QWidget* parent)
     : QWidget(parent)
     , m_system(std::move(system))
 {
     setObjectName(this->system());
-    auto& form = *FormFields::formOf(*this);
+    auto& form = *FormFields::makeForm(*this);
     const auto note = [&](const QString& text) {
         auto* label = new QLabel(text, this);
         label->setProperty("kind", "muted");
@@ -33,14 +33,14 @@ WatchForm::WatchForm(real::systems::WatchableSystem system, const RememberedWatc
     };
     note(tr("Lightcone only reads the members' status, twice a second. It writes nothing, injects "
             "no faults, and sees neither their messages nor your data."));
-    m_addresses = FormFields::text(form, tr("&Addresses"), q(m_system.example), "endpoints");
-    m_user = FormFields::text(form, tr("Us&er"), {}, "user");
-    m_password = FormFields::text(form, tr("&Password"), tr("not saved"), "password");
+    m_addresses = FormFields::addTextField(form, tr("&Addresses"), q(m_system.example), "endpoints");
+    m_user = FormFields::addTextField(form, tr("Us&er"), {}, "user");
+    m_password = FormFields::addTextField(form, tr("&Password"), tr("not saved"), "password");
     auto mnemonics = QStringLiteral("AEPICKRMN"); // of the other fields, and Connect
     const auto ownField = [&](const real::systems::WatchableSystem::Field& field, const char* name) {
-        const auto title = FormFields::titleOf(m_system.id, field.title, mnemonics);
-        auto* edit = FormFields::text(form, title,
-                                      common::run::Glossary::text(m_system.id, field.hint), name);
+        const auto title = FormFields::mnemonicTitle(m_system.id, field.title, mnemonics);
+        auto* edit = FormFields::addTextField(form, title,
+                                      common::run::ProtocolTranslations::text(m_system.id, field.hint), name);
         form.setRowVisible(edit, !field.title.empty());
         return edit;
     };
@@ -48,12 +48,12 @@ WatchForm::WatchForm(real::systems::WatchableSystem system, const RememberedWatc
     m_group = ownField(m_system.group, "group");
     m_password->setEchoMode(QLineEdit::Password);
     m_otherPassword->setEchoMode(QLineEdit::Password);
-    m_authority = FormFields::pemFile(form, tr("CA cert&ificate"), "watchAuthority");
-    m_authority->setPlaceholderText(tr("for TLS; default: this machine's trusted CAs"));
-    m_certificate = FormFields::pemFile(form, tr("&Certificate"), "watchCertificate");
-    m_key = FormFields::pemFile(form, tr("&Key"), "watchKey");
+    m_caCertificate = FormFields::addPemFileField(form, tr("CA cert&ificate"), "watchAuthority");
+    m_caCertificate->setPlaceholderText(tr("for TLS; default: this machine's trusted CAs"));
+    m_certificate = FormFields::addPemFileField(form, tr("&Certificate"), "watchCertificate");
+    m_key = FormFields::addPemFileField(form, tr("&Key"), "watchKey");
     m_serverName =
-        FormFields::text(form, tr("Se&rver name"),
+        FormFields::addTextField(form, tr("Se&rver name"),
                          tr("only if the certificates do not name the hosts"), "serverName");
     m_finds = new QCheckBox(tr("Also poll discovered &members, with the same password"), this);
     form.addRow(m_finds);
@@ -65,14 +65,14 @@ WatchForm::WatchForm(real::systems::WatchableSystem system, const RememberedWatc
         }
         note(tr("Filled in from %1.").arg(names.join(QStringLiteral(", "))));
     }
-    fillIn(last);
+    loadSettings(last);
     setFocusProxy(m_addresses);
     for (auto* each : findChildren<QLineEdit*>()) {
         connect(each, &QLineEdit::textChanged, this, &WatchForm::changed);
     }
 }
 
-void WatchForm::fillIn(const RememberedWatch& last)
+void WatchForm::loadSettings(const WatchFormSettings& last)
 {
     const auto& given = m_system.fromEnvironment;
     // The files and the user of one cluster are of no use for another.
@@ -83,7 +83,7 @@ void WatchForm::fillIn(const RememberedWatch& last)
     fill(m_addresses, given.addresses, last.addresses);
     fill(m_user, given.credentials.user, last.user);
     fill(m_password, given.credentials.password, {});
-    fill(m_authority, given.caCertificate, last.authority);
+    fill(m_caCertificate, given.caCertificate, last.caCertificate);
     fill(m_certificate, given.certificate, last.certificate);
     fill(m_key, given.key, last.key);
     fill(m_serverName, given.serverName, last.serverName);
@@ -99,7 +99,7 @@ QString WatchForm::system() const
 real::systems::WatchPlan WatchForm::plan() const
 {
     const auto text = [](const QLineEdit* field) { return field->text().trimmed().toStdString(); };
-    real::systems::WatchPlan plan{m_system.id, text(m_addresses), text(m_authority),
+    real::systems::WatchPlan plan{m_system.id, text(m_addresses), text(m_caCertificate),
                                   text(m_certificate), text(m_key)};
     plan.serverName = text(m_serverName);
     plan.credentials = {text(m_user), m_password->text().toStdString()};
@@ -116,7 +116,7 @@ real::systems::WatchPlan WatchForm::plan() const
     return plan;
 }
 
-RememberedWatch WatchForm::remembered() const
+WatchFormSettings WatchForm::watchSettings() const
 {
     const auto now = plan();
     auto user = now.credentials.user;
@@ -137,7 +137,7 @@ RememberedWatch WatchForm::remembered() const
             now.findsMembers};
 }
 
-QString WatchForm::wrong() const
+QString WatchForm::inputError() const
 {
     const auto now = plan();
     if (now.addresses.empty()) {
@@ -149,10 +149,10 @@ QString WatchForm::wrong() const
     if (now.certificate.empty() != now.key.empty()) {
         return tr("Enter both the certificate and its key.");
     }
-    return FormFields::whyNoFiles({q(now.caCertificate), q(now.certificate), q(now.key)});
+    return FormFields::missingFileError({q(now.caCertificate), q(now.certificate), q(now.key)});
 }
 
-bool WatchForm::takeOver(const QString& addresses)
+bool WatchForm::adoptAddresses(const QString& addresses)
 {
     const auto endpoints = endpointsIn(m_system.id, addresses);
     const bool fits = endpoints && !endpoints->front().scheme.empty();

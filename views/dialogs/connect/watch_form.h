@@ -9,11 +9,11 @@
 namespace lightcone::dialogs::connect {
 
 /// What is remembered of a watched system. It contains no secrets.
-struct RememberedWatch
+struct WatchFormSettings
 {
     QString addresses{};
     QString user{};
-    QString authority{};
+    QString caCertificate{};
     QString certificate{};
     QString key{};
     QString serverName{};
@@ -28,23 +28,23 @@ class WatchForm final : public QWidget
     Q_OBJECT
 
 public:
-    WatchForm(real::systems::WatchableSystem system, const RememberedWatch& last, QWidget* parent);
+    WatchForm(real::systems::WatchableSystem system, const WatchFormSettings& last, QWidget* parent);
 
     [[nodiscard]] QString system() const;
     [[nodiscard]] real::systems::WatchPlan plan() const;
-    [[nodiscard]] RememberedWatch remembered() const;
+    [[nodiscard]] WatchFormSettings watchSettings() const;
 
     /// What is wrong with the input; empty if it can be used.
-    [[nodiscard]] QString wrong() const;
+    [[nodiscard]] QString inputError() const;
 
     /// Goes on with addresses that were typed elsewhere, if they have a scheme of this system.
-    bool takeOver(const QString& addresses);
+    bool adoptAddresses(const QString& addresses);
 
 signals:
     void changed();
 
 private:
-    void fillIn(const RememberedWatch& last);
+    void loadSettings(const WatchFormSettings& last);
 
     real::systems::WatchableSystem m_system;
     QLineEdit* m_addresses = nullptr;
@@ -52,7 +52,7 @@ private:
     QLineEdit* m_password = nullptr;
     QLineEdit* m_otherPassword = nullptr;
     QLineEdit* m_group = nullptr;
-    QLineEdit* m_authority = nullptr;
+    QLineEdit* m_caCertificate = nullptr;
     QLineEdit* m_certificate = nullptr;
     QLineEdit* m_key = nullptr;
     QLineEdit* m_serverName = nullptr;

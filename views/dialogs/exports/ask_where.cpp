@@ -8,7 +8,7 @@
 
 namespace lightcone::dialogs::exports {
 
-QString askWhere(QWidget* parent, const QString& title, const QString& suggested,
+QString askSavePath(QWidget* parent, const QString& title, const QString& suggested,
                  const QString& filter)
 {
     const QFileInfo file(QDir::home(), suggested);
@@ -23,7 +23,7 @@ QString askWhere(QWidget* parent, const QString& title, const QString& suggested
     const auto chosen = dialog.selectedNameFilter();
     const auto kind = chosen.contains(u"*.") ? chosen : dialog.nameFilters().constFirst();
     path += u'.' + kind.section(u'.', -1).chopped(1);
-    return ExportDialog::mayReplace(parent, title, path) ? path : QString();
+    return ExportDialog::confirmOverwrite(parent, title, path) ? path : QString();
 }
 
 } // namespace lightcone::dialogs::exports

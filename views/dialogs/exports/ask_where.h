@@ -8,7 +8,7 @@ namespace lightcone::dialogs::exports {
 
 /// Asks for a file name; empty if the user cancels. Adds a missing extension before asking whether
 /// to overwrite.
-QString askWhere(QWidget* parent, const QString& title, const QString& suggested,
+QString askSavePath(QWidget* parent, const QString& title, const QString& suggested,
                  const QString& filter);
 
 } // namespace lightcone::dialogs::exports

@@ -12,7 +12,7 @@
 
 namespace lightcone::dialogs::exports {
 
-Job painted(Job job, const common::theme::Theme& theme, double width)
+ExportJob withPreviewImage(ExportJob job, const common::theme::Theme& theme, double width)
 {
     return [job = std::move(job), painter = std::make_shared<common::theme::Painter>(theme),
             width](const Progress& progress) {
@@ -38,7 +38,7 @@ Job painted(Job job, const common::theme::Theme& theme, double width)
         // Qt takes no pixel ratio below 1.
         const double factor = std::min(
             {2.0, width / std::max(all.width, 1.0), maxHeight / std::max(all.height, 1.0)});
-        product->image = painter->image(all, std::max(factor, 1.0));
+        product->image = painter->renderImage(all, std::max(factor, 1.0));
         if (factor < 1) {
             product->image =
                 product->image.scaledToWidth(qRound(all.width * factor), Qt::SmoothTransformation);
@@ -47,7 +47,7 @@ Job painted(Job job, const common::theme::Theme& theme, double width)
     };
 }
 
-void copyToClipboard(const Product& product)
+void copyToClipboard(const ExportOutput& product)
 {
     if (product.image.isNull()) {
         QGuiApplication::clipboard()->setText(q("```mermaid\n" + product.text + "```\n"));
@@ -56,7 +56,7 @@ void copyToClipboard(const Product& product)
     }
 }
 
-Result<void> writeProduct(const Product& product, const common::theme::Theme& theme,
+Result<void> writeExportOutput(const ExportOutput& product, const common::theme::Theme& theme,
                           const QString& path)
 {
     if (product.pages.empty()) {
@@ -64,10 +64,10 @@ Result<void> writeProduct(const Product& product, const common::theme::Theme& th
     }
     common::theme::Painter painter(theme);
     const QSizeF size(product.pages.front().width, product.pages.front().height);
-    std::vector<common::theme::Paint> pages;
+    std::vector<common::theme::PaintFunction> pages;
     for (const auto& drawing : product.pages) {
         pages.emplace_back([&](QPainter& out) {
-            out.fillRect(QRectF(QPointF(), size), theme.colour(render::ColorRole::Background));
+            out.fillRect(QRectF(QPointF(), size), theme.colorOf(render::ColorRole::Background));
             painter.paint(out, drawing);
         });
     }
@@ -75,8 +75,8 @@ Result<void> writeProduct(const Product& product, const common::theme::Theme& th
                              : common::theme::writePdf(path, size, pages);
 }
 
-BackgroundJob::BackgroundJob(Job job, QObject& parent, QObject& receiver,
-               std::function<void(const Result<Product>&)> done)
+BackgroundJob::BackgroundJob(ExportJob job, QObject& parent, QObject& receiver,
+               std::function<void(const Result<ExportOutput>&)> done)
     : QObject(&parent)
     , m_done(std::move(done))
 {
@@ -92,7 +92,7 @@ BackgroundJob::BackgroundJob(Job job, QObject& parent, QObject& receiver,
             m_result = job(progress);
         } catch (const std::bad_alloc&) {
             m_result =
-                fail(Offers::tr("There is not enough memory for this export.").toStdString());
+                fail(ExportOfferFactory::tr("There is not enough memory for this export.").toStdString());
         } catch (const std::exception& error) {
             m_result = fail(error.what());
         } catch (const Error& error) {

@@ -15,7 +15,7 @@
 namespace lightcone::dialogs::exports {
 
 /// What an export has made. It is empty if the job has written the file itself.
-struct Product
+struct ExportOutput
 {
     std::vector<render::Drawing> pages{};
     std::string text{};
@@ -24,16 +24,16 @@ struct Product
 };
 
 /// Runs on another thread, so it owns all that it reads.
-using Job = std::function<Result<Product>(const Progress&)>;
+using ExportJob = std::function<Result<ExportOutput>(const Progress&)>;
 
 /// The job, which also paints its first pages below each other, at most that many pixels wide.
-Job painted(Job job, const common::theme::Theme& theme, double width = 8000);
+ExportJob withPreviewImage(ExportJob job, const common::theme::Theme& theme, double width = 8000);
 
 /// Puts the image on the clipboard, or else the text as a Mermaid block of Markdown.
-void copyToClipboard(const Product& product);
+void copyToClipboard(const ExportOutput& product);
 
 /// Writes the text, or the pages in the format that the path's extension names.
-Result<void> writeProduct(const Product& product, const common::theme::Theme& theme,
+Result<void> writeExportOutput(const ExportOutput& product, const common::theme::Theme& theme,
                           const QString& path);
 
 /// A job on its own thread. It deletes itself when it is done, and only its parent ever waits for
@@ -42,19 +42,19 @@ class BackgroundJob final : public QObject
 {
 public:
     /// The end of `receiver` cancels the job. `done` is not called then.
-    BackgroundJob(Job job, QObject& parent, QObject& receiver,
-           std::function<void(const Result<Product>&)> done);
+    BackgroundJob(ExportJob job, QObject& parent, QObject& receiver,
+           std::function<void(const Result<ExportOutput>&)> done);
     ~BackgroundJob() override;
 
     void cancel() { m_cancelled = true; }
     [[nodiscard]] bool isCancelled() const { return m_cancelled; }
-    [[nodiscard]] double share() const { return m_share; }
+    [[nodiscard]] double progressFraction() const { return m_share; }
 
 private:
     std::atomic<bool> m_cancelled = false;
     std::atomic<double> m_share = 0;
-    Result<Product> m_result;
-    std::function<void(const Result<Product>&)> m_done;
+    Result<ExportOutput> m_result;
+    std::function<void(const Result<ExportOutput>&)> m_done;
     std::thread m_thread;
 };
 

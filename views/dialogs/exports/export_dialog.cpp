@@ -23,16 +23,16 @@ namespace lightcone::dialogs::exports {
 using common::theme::Space;
 
 ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunView& run,
-                           std::vector<Offer> offers,
+                           std::vector<ExportOffer> offers,
                            std::optional<std::pair<Instant, Instant>> visible, QWidget* parent)
     : QDialog(parent)
     , m_theme(theme)
     , m_run(run)
     , m_visible(visible)
-    , m_what(new QListWidget(this))
+    , m_offerList(new QListWidget(this))
     , m_text(new QLabel(this))
-    , m_preview(new Preview(
-          theme, run, [this] { return job(); }, this))
+    , m_preview(new ExportPreview(
+          theme, run, [this] { return makeJob(); }, this))
     , m_form(new QFormLayout)
     , m_format(new QComboBox(this))
     , m_range(new QComboBox(this))
@@ -44,9 +44,9 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Export"));
-    m_what->setAccessibleName(tr("What to export"));
-    m_what->setFixedWidth(220);
-    m_what->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_offerList->setAccessibleName(tr("What to export"));
+    m_offerList->setFixedWidth(220);
+    m_offerList->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_text->setWordWrap(true);
     m_error->setWordWrap(true);
     m_error->setTextFormat(Qt::PlainText);
@@ -63,7 +63,7 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
     right->addWidget(m_error);
     right->addWidget(m_progress);
     auto* both = new QHBoxLayout;
-    both->addWidget(m_what);
+    both->addWidget(m_offerList);
     both->addLayout(right, 1);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
@@ -74,21 +74,21 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
 
     m_tick.setInterval(50);
     connect(&m_tick, &QTimer::timeout, this,
-            [this] { m_progress->setValue(qRound(1000 * m_runningJob->share())); });
-    connect(m_what, &QListWidget::currentRowChanged, this, &ExportDialog::showOffer);
+            [this] { m_progress->setValue(qRound(1000 * m_runningJob->progressFraction())); });
+    connect(m_offerList, &QListWidget::currentRowChanged, this, &ExportDialog::showOffer);
     // A click below the list would take the mark from the chosen offer.
     connect(
-        m_what, &QListWidget::itemSelectionChanged, this,
+        m_offerList, &QListWidget::itemSelectionChanged, this,
         [this] {
-            if (m_what->selectedItems().isEmpty()) {
-                choose(chosen().title);
+            if (m_offerList->selectedItems().isEmpty()) {
+                selectOffer(selectedOffer().title);
             }
         },
         Qt::QueuedConnection);
-    connect(&run, &common::run::RunView::selectionChanged, m_preview, &Preview::invalidate);
+    connect(&run, &common::run::RunView::selectionChanged, m_preview, &ExportPreview::invalidate);
     connect(&run, &common::run::RunView::opened, this,
             &QWidget::close); // the offers were for another run
-    offer(std::move(offers));
+    addOffers(std::move(offers));
 }
 
 void ExportDialog::buildForm()
@@ -101,9 +101,9 @@ void ExportDialog::buildForm()
         m_range->setCurrentIndex(static_cast<int>(Range::Selected));
     }
     m_form->addRow(tr("Range"), m_range);
-    m_filter->setFont(m_theme.font(render::Typeface::Data, common::theme::Type::small));
+    m_filter->setFont(m_theme.font(render::Typeface::Data, common::theme::FontSize::small));
     m_filter->setPlaceholderText(tr("all events; for example: kind == drop"));
-    new common::run::WordCompleter(*m_filter, m_run, analysis::query::Scope::Events);
+    new common::run::QueryCompleter(*m_filter, m_run, analysis::query::Scope::Events);
     m_form->addRow(tr("Filter"), m_filter);
     m_solutions->setChecked(true);
     m_form->addRow(QString(), m_solutions);
@@ -116,8 +116,8 @@ void ExportDialog::buildForm()
     m_form->addRow(tr("File"), row);
     connect(browse, &QPushButton::clicked, this, &ExportDialog::browse);
     connect(m_format, &QComboBox::currentIndexChanged, this, &ExportDialog::showFormat);
-    connect(m_range, &QComboBox::currentIndexChanged, m_preview, &Preview::invalidate);
-    connect(m_filter, &QLineEdit::textChanged, m_preview, &Preview::invalidate);
+    connect(m_range, &QComboBox::currentIndexChanged, m_preview, &ExportPreview::invalidate);
+    connect(m_filter, &QLineEdit::textChanged, m_preview, &ExportPreview::invalidate);
 }
 
 QWidget* ExportDialog::makeButtons()
@@ -140,54 +140,54 @@ QWidget* ExportDialog::makeButtons()
     return buttons;
 }
 
-void ExportDialog::offer(std::vector<Offer> offers)
+void ExportDialog::addOffers(std::vector<ExportOffer> offers)
 {
-    const auto suggested = std::ranges::find(offers, true, &Offer::isSuggested);
+    const auto suggested = std::ranges::find(offers, true, &ExportOffer::isSuggested);
     const auto title = suggested != offers.end() ? suggested->title
         : m_offers.empty()                       ? offers.front().title
-                                                 : chosen().title;
-    m_what->clear();
+                                                 : selectedOffer().title;
+    m_offerList->clear();
     std::ranges::move(offers, std::back_inserter(m_offers));
-    std::ranges::stable_sort(m_offers, {}, &Offer::purpose);
+    std::ranges::stable_sort(m_offers, {}, &ExportOffer::purpose);
     const QStringList headings{tr("FOR A TICKET"), tr("PICTURES"), tr("FOR TEACHING"),
                                tr("FOR OTHER PROGRAMS")};
     for (std::size_t i = 0; i < m_offers.size(); ++i) {
         if (const auto purpose = m_offers[i].purpose;
             i == 0 || purpose != m_offers[i - 1].purpose) {
-            auto* heading = new QListWidgetItem(headings[static_cast<int>(purpose)], m_what);
+            auto* heading = new QListWidgetItem(headings[static_cast<int>(purpose)], m_offerList);
             heading->setFlags(Qt::NoItemFlags);
             heading->setFont(m_theme.font(render::Typeface::UiBold, 10.5));
-            heading->setForeground(m_theme.colour(render::ColorRole::Muted));
+            heading->setForeground(m_theme.colorOf(render::ColorRole::Muted));
             heading->setData(Qt::TextAlignmentRole, (Qt::AlignLeft | Qt::AlignBottom).toInt());
             heading->setSizeHint({0, i == 0 ? 24 : 38});
         }
-        auto* item = new QListWidgetItem(m_offers[i].title, m_what);
+        auto* item = new QListWidgetItem(m_offers[i].title, m_offerList);
         item->setData(Qt::UserRole, static_cast<uint>(i));
         item->setSizeHint({0, 28});
     }
-    choose(title);
+    selectOffer(title);
 }
 
-void ExportDialog::choose(const QString& title)
+void ExportDialog::selectOffer(const QString& title)
 {
-    for (auto* item : m_what->findItems(title, Qt::MatchExactly)) {
-        m_what->setCurrentItem(item, QItemSelectionModel::ClearAndSelect);
+    for (auto* item : m_offerList->findItems(title, Qt::MatchExactly)) {
+        m_offerList->setCurrentItem(item, QItemSelectionModel::ClearAndSelect);
     }
 }
 
-void ExportDialog::suggest(const QString& path)
+void ExportDialog::suggestFileName(const QString& path)
 {
-    m_path->setText(path + u'.' + format().ending);
+    m_path->setText(path + u'.' + format().extension);
 }
 
-const Format& ExportDialog::format() const
+const FileFormat& ExportDialog::format() const
 {
-    return chosen().formats.at(static_cast<std::size_t>(m_format->currentIndex()));
+    return selectedOffer().formats.at(static_cast<std::size_t>(m_format->currentIndex()));
 }
 
 void ExportDialog::showOffer()
 {
-    const auto place = m_what->currentIndex().data(Qt::UserRole);
+    const auto place = m_offerList->currentIndex().data(Qt::UserRole);
     if (!place.isValid()) {
         return;
     }
@@ -195,46 +195,46 @@ void ExportDialog::showOffer()
     const QSignalBlocker quiet(m_format);
     const auto before = m_format->count() > 1 ? m_format->currentText() : QString();
     m_format->clear();
-    for (const auto& each : chosen().formats) {
+    for (const auto& each : selectedOffer().formats) {
         m_format->addItem(each.title);
     }
     m_format->setCurrentText(before);
-    m_text->setText(chosen().text);
+    m_text->setText(selectedOffer().text);
     m_form->setRowVisible(m_format, m_format->count() > 1);
-    m_form->setRowVisible(m_range, chosen().takesRange);
-    m_form->setRowVisible(m_filter, chosen().takesFilter);
-    m_form->setRowVisible(m_solutions, chosen().takesSolutions);
-    m_copy->setVisible(chosen().canBeCopied);
+    m_form->setRowVisible(m_range, selectedOffer().takesRange);
+    m_form->setRowVisible(m_filter, selectedOffer().takesFilter);
+    m_form->setRowVisible(m_solutions, selectedOffer().takesSolutions);
+    m_copy->setVisible(selectedOffer().canBeCopied);
     showFormat();
 }
 
 void ExportDialog::showFormat()
 {
     if (const QFileInfo info(m_path->text()); !m_path->text().isEmpty()) {
-        suggest(info.path() + u'/' + info.completeBaseName());
+        suggestFileName(info.path() + u'/' + info.completeBaseName());
     }
-    say({});
+    showError({});
     m_preview->invalidate();
 }
 
 void ExportDialog::browse()
 {
     const auto path = QFileDialog::getSaveFileName(this, tr("Export"), m_path->text(),
-                                                   QStringLiteral("*.") + format().ending, nullptr,
+                                                   QStringLiteral("*.") + format().extension, nullptr,
                                                    QFileDialog::DontConfirmOverwrite);
     if (!path.isEmpty()) {
         m_path->setText(path);
     }
 }
 
-Result<Choice> ExportDialog::choice() const
+Result<ExportOptions> ExportDialog::exportOptions() const
 {
     constexpr std::uint64_t around = 500;
     const auto& trace = m_run.trace();
     const auto range =
-        chosen().takesRange ? static_cast<Range>(m_range->currentIndex()) : Range::All;
-    Choice choice{format(), EventId(1), EventId(m_run.events()), range == Range::All};
-    choice.solutions = !chosen().takesSolutions || m_solutions->isChecked();
+        selectedOffer().takesRange ? static_cast<Range>(m_range->currentIndex()) : Range::All;
+    ExportOptions choice{format(), EventId(1), EventId(m_run.eventCount()), range == Range::All};
+    choice.solutions = !selectedOffer().takesSolutions || m_solutions->isChecked();
     auto times = range == Range::Visible ? m_visible : std::nullopt;
     if (const auto selected = m_run.selection().innerRange();
         selected && range == Range::Selected) {
@@ -248,10 +248,10 @@ Result<Choice> ExportDialog::choice() const
         choice.first = EventId(here > around ? here - around : 1);
         choice.last = std::min(choice.last, EventId(here + around));
     }
-    if (!trace || (chosen().takesRange && choice.first > choice.last)) {
+    if (!trace || (selectedOffer().takesRange && choice.first > choice.last)) {
         return fail(tr("There is no event in this range.").toStdString());
     }
-    choice.filter = chosen().takesFilter ? m_filter->text().trimmed().toStdString() : "";
+    choice.filter = selectedOffer().takesFilter ? m_filter->text().trimmed().toStdString() : "";
     if (!choice.filter.empty()) {
         const auto context =
             analysis::query::QueryContext::forRun(trace->about(), analysis::query::Scope::Events);
@@ -265,23 +265,23 @@ Result<Choice> ExportDialog::choice() const
     return choice;
 }
 
-Job ExportDialog::job(const QString& path) const
+ExportJob ExportDialog::makeJob(const QString& path) const
 {
-    auto made = choice();
+    auto made = exportOptions();
     if (!made) {
         return [error = made.error()](const Progress&) { return error; };
     }
     made->path = path.toStdString();
-    return chosen().prepare(*made);
+    return selectedOffer().prepare(*made);
 }
 
-void ExportDialog::say(const QString& sentence)
+void ExportDialog::showError(const QString& sentence)
 {
     m_error->setText(sentence);
     m_error->setVisible(!sentence.isEmpty());
 }
 
-bool ExportDialog::mayReplace(QWidget* parent, const QString& title, const QString& path)
+bool ExportDialog::confirmOverwrite(QWidget* parent, const QString& title, const QString& path)
 {
     if (!QFileInfo(path).isFile()) {
         return true;
@@ -299,49 +299,49 @@ void ExportDialog::write()
     if (path.startsWith(QStringLiteral("~/"))) {
         path.replace(0, 1, QDir::homePath());
     }
-    if (const auto made = choice(); !made || path.isEmpty()) {
-        say(made ? tr("Choose a file first.") : common::run::errorText(made.error()));
+    if (const auto made = exportOptions(); !made || path.isEmpty()) {
+        showError(made ? tr("Choose a file first.") : common::run::errorText(made.error()));
         return;
     }
-    if (!mayReplace(this, tr("Export"), path)) {
+    if (!confirmOverwrite(this, tr("Export"), path)) {
         return;
     }
-    if (const auto writeNow = chosen().write) {
+    if (const auto writeNow = selectedOffer().write) {
         const QPointer alive(this); // a long write lets the window work
         if (const auto result = writeNow(path); alive) {
             finish(result, path);
         }
         return;
     }
-    begin(job(path), [this, path](const Product& product) {
-        finish(writeProduct(product, m_theme, path), path, product.warning);
+    startJob(makeJob(path), [this, path](const ExportOutput& product) {
+        finish(writeExportOutput(product, m_theme, path), path, product.warning);
     });
 }
 
 void ExportDialog::copy()
 {
-    begin(painted(job(), m_theme), [this](const Product& product) {
+    startJob(withPreviewImage(makeJob(), m_theme), [this](const ExportOutput& product) {
         copyToClipboard(product);
         emit copied();
         close();
     });
 }
 
-void ExportDialog::begin(Job job, std::function<void(const Product&)> use)
+void ExportDialog::startJob(ExportJob job, std::function<void(const ExportOutput&)> use)
 {
-    say({});
+    showError({});
     setBusy(true);
     m_runningJob = new BackgroundJob(std::move(job), m_run, *this,
-                          [this, use = std::move(use)](const Result<Product>& product) {
+                          [this, use = std::move(use)](const Result<ExportOutput>& product) {
                               setBusy(false);
                               const bool isWritten = product && product->pages.empty()
                                   && product->text.empty() && product->image.isNull();
                               if (std::exchange(m_runningJob, nullptr)->isCancelled() && !isWritten) {
-                                  say(tr("Cancelled; nothing was written."));
+                                  showError(tr("Cancelled; nothing was written."));
                               } else if (product) {
                                   use(*product);
                               } else {
-                                  say(common::run::errorText(product.error()));
+                                  showError(common::run::errorText(product.error()));
                               }
                           });
 }
@@ -357,7 +357,7 @@ void ExportDialog::setBusy(bool busy)
 
 void ExportDialog::finish(const Result<void>& result, const QString& path, const QString& warning)
 {
-    say(result ? warning : common::run::errorText(result.error()));
+    showError(result ? warning : common::run::errorText(result.error()));
     if (result) {
         emit written(path);
     }

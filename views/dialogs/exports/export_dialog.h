@@ -20,7 +20,7 @@ class QListWidget;
 
 namespace lightcone::dialogs::exports {
 
-class Preview;
+class ExportPreview;
 
 /// Lists offers by their purpose, shows a preview of the chosen one, and writes or copies it.
 class ExportDialog final : public QDialog
@@ -30,20 +30,20 @@ class ExportDialog final : public QDialog
 public:
     /// `offers`: at least one. `visible`: the time that the timeline shows.
     ExportDialog(const common::theme::Theme& theme, common::run::RunView& run,
-                 std::vector<Offer> offers, std::optional<std::pair<Instant, Instant>> visible,
+                 std::vector<ExportOffer> offers, std::optional<std::pair<Instant, Instant>> visible,
                  QWidget* parent);
 
     /// Adds to the ends of their groups, and goes to the first that is suggested.
-    void offer(std::vector<Offer> offers);
+    void addOffers(std::vector<ExportOffer> offers);
     /// Goes to the offer with that title.
-    void choose(const QString& title);
+    void selectOffer(const QString& title);
 
     /// The suggested file name without its extension.
-    void suggest(const QString& path);
+    void suggestFileName(const QString& path);
     void suggestFilter(const QString& query) { m_filter->setText(query); }
 
     /// Asks, if the file exists.
-    static bool mayReplace(QWidget* parent, const QString& title, const QString& path);
+    static bool confirmOverwrite(QWidget* parent, const QString& title, const QString& path);
 
 signals:
     void written(const QString& path);
@@ -60,24 +60,24 @@ private:
     void write();
     void copy();
     /// `use` gets the product on this thread.
-    void begin(Job job, std::function<void(const Product&)> use);
+    void startJob(ExportJob job, std::function<void(const ExportOutput&)> use);
     void setBusy(bool busy);
     void finish(const Result<void>& result, const QString& path, const QString& warning = {});
-    [[nodiscard]] const Offer& chosen() const { return m_offers.at(m_chosen); }
-    [[nodiscard]] const Format& format() const;
-    [[nodiscard]] Result<Choice> choice() const;
+    [[nodiscard]] const ExportOffer& selectedOffer() const { return m_offers.at(m_chosen); }
+    [[nodiscard]] const FileFormat& format() const;
+    [[nodiscard]] Result<ExportOptions> exportOptions() const;
     /// It fails if the choice is wrong.
-    [[nodiscard]] Job job(const QString& path = {}) const;
-    void say(const QString& sentence);
+    [[nodiscard]] ExportJob makeJob(const QString& path = {}) const;
+    void showError(const QString& sentence);
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
-    std::vector<Offer> m_offers;
+    std::vector<ExportOffer> m_offers;
     std::size_t m_chosen = 0;
     std::optional<std::pair<Instant, Instant>> m_visible;
-    QListWidget* m_what;
+    QListWidget* m_offerList;
     QLabel* m_text;
-    Preview* m_preview;
+    ExportPreview* m_preview;
     QFormLayout* m_form;
     QComboBox* m_format;
     QComboBox* m_range;

@@ -13,16 +13,16 @@ namespace {
 using FigureList = std::vector<explain::episodes::Figure>;
 
 /// What a job keeps of the open run.
-struct KeptRun
+struct RunCapture
 {
-    explicit KeptRun(common::run::RunView& run)
+    explicit RunCapture(common::run::RunView& run)
         : trace(run.trace())
         , states(run.states())
-        , last(run.events())
+        , last(run.eventCount())
         , now(run.now())
         , scenario(scenarioOf(run))
     {
-        common::run::EventFormatter::translate(vocabulary, trace->about().card.id);
+        common::run::EventFormatter::translateVocabulary(vocabulary, trace->about().card.id);
     }
 
     [[nodiscard]] explain::episodes::FigureBuilder read(const Progress& progress) const
@@ -39,13 +39,13 @@ struct KeptRun
     render::Vocabulary vocabulary;
 };
 
-using FindFigures = std::function<Result<FigureList>(const KeptRun&, const Progress&)>;
+using FigureFinder = std::function<Result<FigureList>(const RunCapture&, const Progress&)>;
 
-Job figureJob(const common::theme::Theme& theme, const KeptRun& run, const Format& format,
-              const FindFigures& find)
+ExportJob figureJob(const common::theme::Theme& theme, const RunCapture& run, const FileFormat& format,
+              const FigureFinder& find)
 {
     return [=, measure = std::make_shared<common::theme::FontMeasure>(theme)](
-               const Progress& progress) -> Result<Product> {
+               const Progress& progress) -> Result<ExportOutput> {
         const auto figures = find(run, progress);
         if (progress.cancelled()) {
             return fail("cancelled");
@@ -55,48 +55,48 @@ Job figureJob(const common::theme::Theme& theme, const KeptRun& run, const Forma
         }
         const auto imprint =
             explain::episodes::provenanceOf(run.trace->about(), run.scenario, run.version, run.vocabulary);
-        if (format.ending != Offers::mermaid().ending) {
-            return Product{{explain::episodes::drawFigures(*figures, imprint, *measure)}};
+        if (format.extension != ExportOfferFactory::mermaidFormat().extension) {
+            return ExportOutput{{explain::episodes::drawFigures(*figures, imprint, *measure)}};
         }
-        Product product{.text = explain::episodes::mermaidOf(*figures, imprint)};
+        ExportOutput product{.text = explain::episodes::mermaidOf(*figures, imprint)};
         if (product.text.size() > trace::formats::maxMermaidCharacters) {
-            product.warning = Offers::tr(
+            product.warning = ExportOfferFactory::tr(
                 "Exported, but Mermaid may reject a diagram of this length. Try a shorter range.");
         }
         return product;
     };
 }
 
-Offer figureOffer(const QString& title, const QString& text)
+ExportOffer figureOffer(const QString& title, const QString& text)
 {
-    Offer offer{Purpose::Ticket, title, text, Offers::pictureFormats()};
-    offer.formats.push_back(Offers::mermaid());
+    ExportOffer offer{ExportCategory::Ticket, title, text, ExportOfferFactory::pictureFormats()};
+    offer.formats.push_back(ExportOfferFactory::mermaidFormat());
     offer.canBeCopied = true;
     return offer;
 }
 
 } // namespace
 
-Format Offers::mermaid()
+FileFormat ExportOfferFactory::mermaidFormat()
 {
     return {"Mermaid", "mmd"};
 }
 
-std::optional<Offer> Offers::selection() const
+std::optional<ExportOffer> ExportOfferFactory::selectionOffer() const
 {
-    FindFigures find;
+    FigureFinder find;
     const auto request = m_run.selection().request();
     if (const auto* shown = m_run.selection().figure();
-        shown != nullptr && (request || m_run.selection().isAlone())) {
-        find = [figure = *shown](const KeptRun&, const Progress&) { return FigureList{figure}; };
+        shown != nullptr && (request || m_run.selection().isIsolated())) {
+        find = [figure = *shown](const RunCapture&, const Progress&) { return FigureList{figure}; };
     } else if (const auto& selected = m_run.selection().episode()) {
-        find = [episode = *selected](KeptRun run, const Progress& progress) {
+        find = [episode = *selected](RunCapture run, const Progress& progress) {
             run.states = nullptr; // they only serve to find episodes, and are slow to read
             return FigureList{run.read(progress).figureFor(episode)};
         };
     } else if (const auto* incident = m_run.selection().incident();
                incident != nullptr && !incident->episodes.empty()) {
-        find = [story = m_run.episodeLog(), indices = incident->episodes](KeptRun run,
+        find = [story = m_run.episodeLog(), indices = incident->episodes](RunCapture run,
                                                                      const Progress& progress) {
             run.states = nullptr;
             const auto figures = run.read(progress);
@@ -115,24 +115,24 @@ std::optional<Offer> Offers::selection() const
                                           : tr("The selected incident"),
         tr("A summary and the messages, with long waits shortened and repeats collapsed."));
     offer.isSuggested = true;
-    offer.prepare = [*this, find, run = KeptRun(m_run)](const Choice& choice) {
+    offer.prepare = [*this, find, run = RunCapture(m_run)](const ExportOptions& choice) {
         return figureJob(m_theme, run, choice.format, find);
     };
     return offer;
 }
 
-Offer Offers::allEpisodes() const
+ExportOffer ExportOfferFactory::allEpisodesOffer() const
 {
     auto offer = figureOffer(
         tr("All episodes"),
         tr("One diagram per episode. To export only one, select an episode or a request first."));
     offer.takesRange = true;
-    offer.prepare = [*this](const Choice& choice) {
-        KeptRun kept(m_run);
+    offer.prepare = [*this](const ExportOptions& choice) {
+        RunCapture kept(m_run);
         kept.now = choice.last < kept.last ? m_run.timeOf(choice.last) : kept.now;
         kept.last = choice.last;
         return figureJob(m_theme, kept, choice.format,
-                         [first = choice.first](const KeptRun& run, const Progress& progress) {
+                         [first = choice.first](const RunCapture& run, const Progress& progress) {
                              const auto figures = run.read(progress);
                              FigureList all;
                              for (const auto& each : figures.episodesFrom(first)) {
@@ -149,10 +149,10 @@ Offer Offers::allEpisodes() const
     return offer;
 }
 
-Job Offers::named(const std::string& request, const std::string& episode) const
+ExportJob ExportOfferFactory::namedFigureJob(const std::string& request, const std::string& episode) const
 {
-    return figureJob(m_theme, KeptRun(m_run), {},
-                     [request, episode](const KeptRun& run, const Progress& progress) {
+    return figureJob(m_theme, RunCapture(m_run), {},
+                     [request, episode](const RunCapture& run, const Progress& progress) {
                          return run.read(progress).figuresByName(request, episode);
                      });
 }

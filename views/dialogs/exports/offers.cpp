@@ -13,13 +13,13 @@
 namespace lightcone::dialogs::exports {
 namespace {
 
-using Where = std::function<bool(EventId, const trace::Event&)>;
+using EventPredicate = std::function<bool(EventId, const trace::Event&)>;
 
 /// Whether an event matches the query; an empty function for an empty query.
-Result<Where> whereOf(const std::string& text, const trace::TracePtr& trace)
+Result<EventPredicate> predicateOf(const std::string& text, const trace::TracePtr& trace)
 {
     if (text.empty()) {
-        return Where();
+        return EventPredicate();
     }
     const auto context =
         analysis::query::QueryContext::forRun(trace->about(), analysis::query::Scope::Events);
@@ -42,7 +42,7 @@ Result<Where> whereOf(const std::string& text, const trace::TracePtr& trace)
     if (const auto& problem = checked->filter.problem()) {
         return *problem;
     }
-    return Where([checked](EventId id, const trace::Event&) {
+    return EventPredicate([checked](EventId id, const trace::Event&) {
         while (checked->answers.size() < id.value) {
             checked->answers.push_back(checked->filter.matchNext());
         }
@@ -50,12 +50,12 @@ Result<Where> whereOf(const std::string& text, const trace::TracePtr& trace)
     });
 }
 
-Job jobWith(Product product)
+ExportJob jobWith(ExportOutput product)
 {
     return [product = std::move(product)](const Progress&) { return product; };
 }
 
-Result<Product> beginningOf(const trace::formats::ExportFormat& format, trace::formats::ExportRange excerpt)
+Result<ExportOutput> beginningOf(const trace::formats::ExportFormat& format, trace::formats::ExportRange excerpt)
 {
     auto id = excerpt.first;
     for (int left = 60; id < excerpt.last && left > 0 && !excerpt.progress.cancelled();
@@ -67,14 +67,14 @@ Result<Product> beginningOf(const trace::formats::ExportFormat& format, trace::f
     if (const auto done = format.write(excerpt, out); !done) {
         return done.error();
     }
-    return Product{.text = out.str() + (goesOn ? "…" : "")};
+    return ExportOutput{.text = out.str() + (goesOn ? "…" : "")};
 }
 
-Result<Product> exportEvents(const trace::TracePtr& trace, const trace::StateSource* states,
-                             const Choice& choice, const Progress& progress)
+Result<ExportOutput> exportEvents(const trace::TracePtr& trace, const trace::StateSource* states,
+                             const ExportOptions& choice, const Progress& progress)
 {
     const auto& format = *trace::formats::findFormat(choice.format.title.toStdString());
-    const auto where = whereOf(choice.filter, trace);
+    const auto where = predicateOf(choice.filter, trace);
     if (!where) {
         return where.error();
     }
@@ -83,16 +83,16 @@ Result<Product> exportEvents(const trace::TracePtr& trace, const trace::StateSou
     if (choice.path.empty()) {
         return beginningOf(format, excerpt);
     }
-    Product product;
+    ExportOutput product;
     excerpt.onTooLong = [&](std::size_t written, std::size_t maximum) {
-        product.warning = Offers::tr("Exported, but the diagram has %1 characters, and %2 draws at "
+        product.warning = ExportOfferFactory::tr("Exported, but the diagram has %1 characters, and %2 draws at "
                                      "most %3 by default. Try a shorter range or a filter.")
-                              .arg(common::run::EventFormatter::count(written), choice.format.title,
-                                   common::run::EventFormatter::count(maximum));
+                              .arg(common::run::EventFormatter::countText(written), choice.format.title,
+                                   common::run::EventFormatter::countText(maximum));
     };
     auto out = OutputFile::open(choice.path);
     const auto done = out ? out->finish(format.write(excerpt, out->stream())) : out.error();
-    return done ? Result<Product>(product) : done.error();
+    return done ? Result<ExportOutput>(product) : done.error();
 }
 
 } // namespace
@@ -103,18 +103,18 @@ std::string scenarioOf(common::run::RunView& run)
     return repeated ? *repeated : run.trace()->about().scenario;
 }
 
-std::vector<Format> Offers::pictureFormats()
+std::vector<FileFormat> ExportOfferFactory::pictureFormats()
 {
     return {{"PNG", "png"}, {"SVG", "svg"}, {"PDF", "pdf"}};
 }
 
-Offer Offers::view(const View& shown) const
+ExportOffer ExportOfferFactory::viewOffer(const ExportableView& shown) const
 {
-    Offer offer{Purpose::Picture, shown.title, tr("As shown in the window."), pictureFormats()};
+    ExportOffer offer{ExportCategory::Picture, shown.title, tr("As shown in the window."), pictureFormats()};
     offer.takesRange = offer.takesFilter = shown.timeline.has_value();
     offer.canBeCopied = true;
     offer.prepare = [*this, shown,
-                     its = std::weak_ptr(m_run.trace())](const Choice& choice) -> Job {
+                     its = std::weak_ptr(m_run.trace())](const ExportOptions& choice) -> ExportJob {
         if (!shown.timeline) {
             return jobWith({{shown.draw()}});
         }
@@ -127,26 +127,26 @@ Offer Offers::view(const View& shown) const
         options.last = choice.last;
         return [options, measure = std::make_shared<common::theme::FontMeasure>(m_theme),
                 filter = choice.filter,
-                trace = m_run.trace()](const Progress&) mutable -> Result<Product> {
-            const auto where = whereOf(filter, trace);
-            options.where = where ? *where : Where();
+                trace = m_run.trace()](const Progress&) mutable -> Result<ExportOutput> {
+            const auto where = predicateOf(filter, trace);
+            options.where = where ? *where : EventPredicate();
             auto drawing = where ? timelinePicture(trace, options, *measure) : where.error();
-            return drawing ? Result<Product>(Product{{std::move(*drawing)}}) : drawing.error();
+            return drawing ? Result<ExportOutput>(ExportOutput{{std::move(*drawing)}}) : drawing.error();
         };
     };
     return offer;
 }
 
-Offer Offers::events() const
+ExportOffer ExportOfferFactory::eventsOffer() const
 {
-    Offer offer{Purpose::Data, tr("Events"),
+    ExportOffer offer{ExportCategory::Data, tr("Events"),
                 tr("Each event, for scripts (json), spreadsheets (csv), Perfetto (chrome), ShiViz "
                    "or Mermaid.")};
     for (const auto& format : trace::formats::formats()) {
         offer.formats.push_back({q(std::string(format.name)), q(std::string(format.extension))});
     }
     offer.takesRange = offer.takesFilter = true;
-    offer.prepare = [*this](const Choice& choice) -> Job {
+    offer.prepare = [*this](const ExportOptions& choice) -> ExportJob {
         return [choice, trace = m_run.trace(), states = m_run.states()](const Progress& progress) {
             return exportEvents(trace, states.get(), choice, progress);
         };
@@ -154,30 +154,30 @@ Offer Offers::events() const
     return offer;
 }
 
-Offer Offers::recording(Write write) const
+ExportOffer ExportOfferFactory::recordingOffer(Write write) const
 {
-    Offer offer{Purpose::Ticket,
+    ExportOffer offer{ExportCategory::Ticket,
                 tr("Trace (.lightcone)"),
                 tr("All events and states of this branch, in a file that Lightcone opens."),
                 {{"Lightcone", "lightcone"}}};
-    offer.prepare = [*this](const Choice&) {
+    offer.prepare = [*this](const ExportOptions&) {
         const auto size = tr("Nodes: %1 · Events: %2")
                               .arg(m_run.trace()->about().members.size())
-                              .arg(common::run::EventFormatter::count(m_run.events()));
+                              .arg(common::run::EventFormatter::countText(m_run.eventCount()));
         return jobWith({.text = size.toStdString() + "\n\n" + scenarioOf(m_run)});
     };
     offer.write = std::move(write);
     return offer;
 }
 
-Offer Offers::chart(const QString& title, std::function<QImage()> grab, Write write)
+ExportOffer ExportOfferFactory::chartOffer(const QString& title, std::function<QImage()> grab, Write write)
 {
-    Offer offer{Purpose::Picture, title, tr("The chart as shown in the window, or its data."),
+    ExportOffer offer{ExportCategory::Picture, title, tr("The chart as shown in the window, or its data."),
                 pictureFormats()};
     offer.formats.push_back({"CSV", "csv"});
-    offer.prepare = [grab = std::move(grab)](const Choice&) {
+    offer.prepare = [grab = std::move(grab)](const ExportOptions&) {
         const auto image = grab();
-        return image.isNull() ? Job() : jobWith({.image = image});
+        return image.isNull() ? ExportJob() : jobWith({.image = image});
     };
     offer.write = std::move(write);
     return offer;

@@ -11,18 +11,18 @@
 namespace lightcone::dialogs::exports {
 
 /// The groups of the dialog, in its order.
-enum class Purpose { Ticket, Picture, Teaching, Data };
+enum class ExportCategory { Ticket, Picture, Teaching, Data };
 
-struct Format
+struct FileFormat
 {
     QString title; ///< "PNG"
-    QString ending; ///< "png"
+    QString extension; ///< "png"
 };
 
 /// What the user has chosen for an offer.
-struct Choice
+struct ExportOptions
 {
-    Format format{};
+    FileFormat format{};
     EventId first{};
     EventId last{};
     bool isWhole = true; ///< the range is the whole run
@@ -32,12 +32,12 @@ struct Choice
 };
 
 /// One thing that can be exported.
-struct Offer
+struct ExportOffer
 {
-    Purpose purpose = Purpose::Picture;
+    ExportCategory purpose = ExportCategory::Picture;
     QString title{};
     QString text{}; ///< what people get
-    std::vector<Format> formats{};
+    std::vector<FileFormat> formats{};
     bool takesRange = false;
     bool takesFilter = false;
     bool takesSolutions = false;
@@ -45,13 +45,13 @@ struct Offer
     bool isSuggested = false; ///< the dialog goes to it when it is offered
 
     /// Reads the window, and returns the rest of the work. An empty job: ask again soon.
-    std::function<Job(const Choice&)> prepare{};
+    std::function<ExportJob(const ExportOptions&)> prepare{};
     /// For what only the window's thread can write. `prepare` then makes only the preview.
     std::function<Result<void>(const QString& path)> write{};
 };
 
 /// A view that can be exported as a picture.
-struct View
+struct ExportableView
 {
     QString title;
     std::function<render::Drawing()> draw;
@@ -60,38 +60,38 @@ struct View
 };
 
 /// Makes the offers for the open run. They may outlive this object.
-class Offers
+class ExportOfferFactory
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::dialogs::exports::Offers)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::dialogs::exports::ExportOfferFactory)
 
 public:
-    using Write = decltype(Offer::write);
+    using Write = decltype(ExportOffer::write);
 
-    Offers(const common::theme::Theme& theme, common::run::RunView& run)
+    ExportOfferFactory(const common::theme::Theme& theme, common::run::RunView& run)
         : m_theme(theme)
         , m_run(run)
     {
     }
 
     /// The request, episode or incident that is selected now; nothing without one.
-    [[nodiscard]] std::optional<Offer> selection() const;
-    [[nodiscard]] Offer allEpisodes() const;
+    [[nodiscard]] std::optional<ExportOffer> selectionOffer() const;
+    [[nodiscard]] ExportOffer allEpisodesOffer() const;
     /// The figure that the command line names with one of the two.
-    [[nodiscard]] Job named(const std::string& request, const std::string& episode) const;
+    [[nodiscard]] ExportJob namedFigureJob(const std::string& request, const std::string& episode) const;
 
-    [[nodiscard]] Offer view(const View& shown) const;
-    [[nodiscard]] Offer events() const;
-    [[nodiscard]] Offer recording(Write write) const;
+    [[nodiscard]] ExportOffer viewOffer(const ExportableView& shown) const;
+    [[nodiscard]] ExportOffer eventsOffer() const;
+    [[nodiscard]] ExportOffer recordingOffer(Write write) const;
 
     /// `grab` brings the chart into view. Its image is null until the run is measured.
-    static Offer chart(const QString& title, std::function<QImage()> grab, Write write);
+    static ExportOffer chartOffer(const QString& title, std::function<QImage()> grab, Write write);
 
     /// What the module `web` writes. `resources` is the folder with the player and the
     /// translations; `file` is that of the run, and may be empty.
-    [[nodiscard]] std::vector<Offer> pages(const QString& resources, const QString& file) const;
+    [[nodiscard]] std::vector<ExportOffer> webPageOffers(const QString& resources, const QString& file) const;
 
-    static std::vector<Format> pictureFormats();
-    static Format mermaid();
+    static std::vector<FileFormat> pictureFormats();
+    static FileFormat mermaidFormat();
 
 private:
     const common::theme::Theme& m_theme;

@@ -14,7 +14,7 @@
 namespace lightcone::dialogs::exports {
 namespace {
 
-enum class Written : std::uint8_t { Playable, Page, Report, Slides, Stage, Slide };
+enum class WebExportKind : std::uint8_t { Playable, Page, Report, Slides, Stage, Slide };
 
 /// A lesson is passed on as its author wrote it, and any other run with what was done to it.
 void makePlayable(web::ExportSource& source, common::run::RunView& run)
@@ -29,9 +29,9 @@ void makePlayable(web::ExportSource& source, common::run::RunView& run)
     }
 }
 
-web::ExportSource sourceFor(Written what, common::run::RunView& run, const Choice& choice)
+web::ExportSource sourceFor(WebExportKind what, common::run::RunView& run, const ExportOptions& choice)
 {
-    const bool isStill = what == Written::Stage || what == Written::Slide;
+    const bool isStill = what == WebExportKind::Stage || what == WebExportKind::Slide;
     web::ExportSource source;
     source.recording = {run.trace(), run.states()};
     source.first = choice.first;
@@ -47,52 +47,52 @@ web::ExportSource sourceFor(Written what, common::run::RunView& run, const Choic
         source.first = {};
         source.last = EventId(lesson.events);
     }
-    if (what == Written::Playable) {
+    if (what == WebExportKind::Playable) {
         makePlayable(source, run);
-    } else if (what == Written::Report) {
+    } else if (what == WebExportKind::Report) {
         source.scenario = scenarioOf(run);
     }
     return source;
 }
 
-Result<Product> makeWith(const web::Module& module, Written what, web::ExportSource source,
+Result<ExportOutput> makeWith(const web::Module& module, WebExportKind what, web::ExportSource source,
                          const render::TextMeasure& measure, const Progress& progress)
 {
     QString warning;
     source.warn = [&](const Error& failure) {
         if (warning.isEmpty()) {
             warning = failure.line == 0
-                ? Offers::tr("Exported as a replay, because a browser cannot run this protocol.")
-                : Offers::tr("Exported, but a line of the lesson failed: %1")
+                ? ExportOfferFactory::tr("Exported as a replay, because a browser cannot run this protocol.")
+                : ExportOfferFactory::tr("Exported, but a line of the lesson failed: %1")
                       .arg(common::run::errorMessage(failure));
         }
     };
-    if (what == Written::Slides) {
+    if (what == WebExportKind::Slides) {
         auto slides = module.slides(source, measure, progress);
-        return slides ? Result<Product>(Product{std::move(*slides), {}, warning}) : slides.error();
+        return slides ? Result<ExportOutput>(ExportOutput{std::move(*slides), {}, warning}) : slides.error();
     }
-    if (what == Written::Stage || what == Written::Slide) {
+    if (what == WebExportKind::Stage || what == WebExportKind::Slide) {
         auto still = module.still(
-            source, what == Written::Stage ? web::StillLayout::Stage : web::StillLayout::Slide, measure);
-        return still ? Result<Product>(Product{{std::move(*still)}}) : still.error();
+            source, what == WebExportKind::Stage ? web::StillLayout::Stage : web::StillLayout::Slide, measure);
+        return still ? Result<ExportOutput>(ExportOutput{{std::move(*still)}}) : still.error();
     }
-    auto page = (what == Written::Report ? module.report : module.page)(source, progress);
-    return page ? Result<Product>(Product{{}, std::move(*page), warning}) : page.error();
+    auto page = (what == WebExportKind::Report ? module.report : module.page)(source, progress);
+    return page ? Result<ExportOutput>(ExportOutput{{}, std::move(*page), warning}) : page.error();
 }
 
 } // namespace
 
-std::vector<Offer> Offers::pages(const QString& resources, const QString& file) const
+std::vector<ExportOffer> ExportOfferFactory::webPageOffers(const QString& resources, const QString& file) const
 {
     if (resources.isEmpty()) {
         return {};
     }
-    const auto prepare = [*this, resources, file](Written what, const Choice& choice) -> Job {
+    const auto prepare = [*this, resources, file](WebExportKind what, const ExportOptions& choice) -> ExportJob {
         // The window has no browser, so the preview of a page shows its pictures.
-        if (choice.path.empty() && what == Written::Report) {
-            return allEpisodes().prepare(choice);
+        if (choice.path.empty() && what == WebExportKind::Report) {
+            return allEpisodesOffer().prepare(choice);
         }
-        what = choice.path.empty() && what <= Written::Page ? Written::Slide : what;
+        what = choice.path.empty() && what <= WebExportKind::Page ? WebExportKind::Slide : what;
         auto source = sourceFor(what, m_run, choice);
         source.file = file.toStdString();
         source.resources = resources.toStdString();
@@ -107,39 +107,39 @@ std::vector<Offer> Offers::pages(const QString& resources, const QString& file) 
         scenario::parser::withoutSolutions(about.scenario).size() < about.scenario.size();
     const auto engine =
         session::webEngineFolder(resources.toStdString()) / (about.card.id + ".wasm");
-    const bool plays = m_run.can().repeat && QFileInfo::exists(q(engine.string()));
-    std::vector<Offer> all;
-    const auto add = [&](Written what, Offer offer) {
-        offer.canBeCopied = offer.purpose == Purpose::Picture;
-        offer.takesRange = !offer.canBeCopied && what != Written::Playable;
-        offer.takesSolutions = hasSolutions && what <= Written::Page;
-        offer.isSuggested = what == (plays ? Written::Playable : Written::Page);
-        offer.prepare = [prepare, what](const Choice& choice) { return prepare(what, choice); };
+    const bool plays = m_run.abilities().repeat && QFileInfo::exists(q(engine.string()));
+    std::vector<ExportOffer> all;
+    const auto add = [&](WebExportKind what, ExportOffer offer) {
+        offer.canBeCopied = offer.purpose == ExportCategory::Picture;
+        offer.takesRange = !offer.canBeCopied && what != WebExportKind::Playable;
+        offer.takesSolutions = hasSolutions && what <= WebExportKind::Page;
+        offer.isSuggested = what == (plays ? WebExportKind::Playable : WebExportKind::Page);
+        offer.prepare = [prepare, what](const ExportOptions& choice) { return prepare(what, choice); };
         all.push_back(std::move(offer));
     };
-    const std::vector html{Format{"HTML", "html"}};
-    add(Written::Report,
-        {Purpose::Ticket, tr("Report"),
+    const std::vector html{FileFormat{"HTML", "html"}};
+    add(WebExportKind::Report,
+        {ExportCategory::Ticket, tr("Report"),
          tr("One page with these episodes, the nodes, the checks, the version and the scenario."),
          html});
-    if (m_run.can().repeat) {
-        add(Written::Playable,
-            {Purpose::Teaching, tr("Playable page"),
+    if (m_run.abilities().repeat) {
+        add(WebExportKind::Playable,
+            {ExportCategory::Teaching, tr("Playable page"),
              tr("One file with an interactive simulation that runs in a browser."), html});
     }
-    add(Written::Page,
-        {Purpose::Teaching, tr("Web page"), tr("One file that replays this run in a browser."),
+    add(WebExportKind::Page,
+        {ExportCategory::Teaching, tr("Web page"), tr("One file that replays this run in a browser."),
          html});
-    add(Written::Slides,
-        {Purpose::Teaching,
+    add(WebExportKind::Slides,
+        {ExportCategory::Teaching,
          tr("Slides"),
          tr("The slides follow the steps of a lesson, or the episodes of any other run."),
          {{"PDF", "pdf"}}});
-    add(Written::Stage,
-        {Purpose::Picture, tr("Nodes and board"), tr("Their state at the cursor."),
+    add(WebExportKind::Stage,
+        {ExportCategory::Picture, tr("Nodes and board"), tr("Their state at the cursor."),
          pictureFormats()});
-    add(Written::Slide,
-        {Purpose::Picture, tr("One slide"),
+    add(WebExportKind::Slide,
+        {ExportCategory::Picture, tr("One slide"),
          tr("The nodes, their board and the messages before the cursor, in 16:9."),
          pictureFormats()});
     return all;

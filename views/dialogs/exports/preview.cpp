@@ -11,11 +11,11 @@
 
 namespace lightcone::dialogs::exports {
 
-Preview::Preview(const common::theme::Theme& theme, QObject& keeper, std::function<Job()> prepare,
+ExportPreview::ExportPreview(const common::theme::Theme& theme, QObject& keeper, std::function<ExportJob()> prepare,
                  QWidget* parent)
     : QStackedWidget(parent)
     , m_theme(theme)
-    , m_keeper(keeper)
+    , m_jobParent(keeper)
     , m_prepare(std::move(prepare))
     , m_scroll(new QScrollArea(this))
     , m_picture(new QLabel(this))
@@ -31,17 +31,17 @@ Preview::Preview(const common::theme::Theme& theme, QObject& keeper, std::functi
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_text->setReadOnly(true);
     m_text->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_text->setFont(theme.font(render::Typeface::Data, common::theme::Type::small));
+    m_text->setFont(theme.font(render::Typeface::Data, common::theme::FontSize::small));
     for (auto* page : std::initializer_list<QWidget*>{m_scroll, m_text}) {
         page->setAccessibleName(tr("Preview"));
         addWidget(page);
     }
-    m_rest.setSingleShot(true);
-    m_rest.setInterval(80);
-    connect(&m_rest, &QTimer::timeout, this, &Preview::begin);
+    m_debounceTimer.setSingleShot(true);
+    m_debounceTimer.setInterval(80);
+    connect(&m_debounceTimer, &QTimer::timeout, this, &ExportPreview::startJob);
 }
 
-void Preview::invalidate()
+void ExportPreview::invalidate()
 {
     if (m_runningJob != nullptr) {
         m_runningJob->cancel();
@@ -49,42 +49,42 @@ void Preview::invalidate()
     m_picture->setText(tr("Drawing the preview…"));
     m_text->clear();
     setCurrentWidget(m_scroll);
-    m_rest.start();
+    m_debounceTimer.start();
 }
 
-void Preview::resizeEvent(QResizeEvent* event)
+void ExportPreview::resizeEvent(QResizeEvent* event)
 {
     QStackedWidget::resizeEvent(event);
     if (event->size().width() != event->oldSize().width()) {
-        m_rest.start();
+        m_debounceTimer.start();
     }
 }
 
-int Preview::pixelsAcross() const
+int ExportPreview::widthInPixels() const
 {
     const int room = contentsRect().width() - m_scroll->verticalScrollBar()->sizeHint().width();
     return qRound(std::max(room, 1) * devicePixelRatioF());
 }
 
-void Preview::begin()
+void ExportPreview::startJob()
 {
     if (!isVisible()) {
         return;
     }
-    auto job = m_runningJob == nullptr ? m_prepare() : Job();
+    auto job = m_runningJob == nullptr ? m_prepare() : ExportJob();
     if (!job) {
-        m_rest.start();
+        m_debounceTimer.start();
         return;
     }
-    m_runningJob = new BackgroundJob(painted(std::move(job), m_theme, pixelsAcross()), m_keeper, *this,
-                          [this](const Result<Product>& product) {
+    m_runningJob = new BackgroundJob(withPreviewImage(std::move(job), m_theme, widthInPixels()), m_jobParent, *this,
+                          [this](const Result<ExportOutput>& product) {
                               if (!std::exchange(m_runningJob, nullptr)->isCancelled()) {
-                                  present(product);
+                                  showOutput(product);
                               }
                           });
 }
 
-void Preview::present(const Result<Product>& product)
+void ExportPreview::showOutput(const Result<ExportOutput>& product)
 {
     constexpr std::size_t maxShown = 20'000; // bytes
     if (!product) {
@@ -93,7 +93,7 @@ void Preview::present(const Result<Product>& product)
         m_text->setPlainText(q(product->text.substr(0, maxShown)));
         setCurrentWidget(m_text);
     } else {
-        auto image = product->image.scaledToWidth(std::min(pixelsAcross(), product->image.width()),
+        auto image = product->image.scaledToWidth(std::min(widthInPixels(), product->image.width()),
                                                   Qt::SmoothTransformation);
         image.setDevicePixelRatio(devicePixelRatioF());
         m_picture->setPixmap(QPixmap::fromImage(image));

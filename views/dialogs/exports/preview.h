@@ -12,34 +12,34 @@ class QScrollArea;
 namespace lightcone::dialogs::exports {
 
 /// Shows what a job makes: its picture, its text, or why it fails. One job runs at a time.
-class Preview final : public QStackedWidget
+class ExportPreview final : public QStackedWidget
 {
     Q_OBJECT
 
 public:
     /// `keeper` is the parent of its errands. `prepare`: see Offer.
-    Preview(const common::theme::Theme& theme, QObject& keeper, std::function<Job()> prepare,
+    ExportPreview(const common::theme::Theme& theme, QObject& keeper, std::function<ExportJob()> prepare,
             QWidget* parent);
 
     /// Forgets what it shows, and asks for a new job when the choice has come to rest.
     void invalidate();
-    [[nodiscard]] bool settled() const { return m_runningJob == nullptr && !m_rest.isActive(); }
+    [[nodiscard]] bool isUpToDate() const { return m_runningJob == nullptr && !m_debounceTimer.isActive(); }
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void begin();
-    void present(const Result<Product>& product);
-    [[nodiscard]] int pixelsAcross() const;
+    void startJob();
+    void showOutput(const Result<ExportOutput>& product);
+    [[nodiscard]] int widthInPixels() const;
 
     const common::theme::Theme& m_theme;
-    QObject& m_keeper;
-    std::function<Job()> m_prepare;
+    QObject& m_jobParent;
+    std::function<ExportJob()> m_prepare;
     QScrollArea* m_scroll;
     QLabel* m_picture;
     QPlainTextEdit* m_text;
-    QTimer m_rest;
+    QTimer m_debounceTimer;
     BackgroundJob* m_runningJob = nullptr;
 };
 

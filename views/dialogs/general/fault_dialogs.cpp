@@ -58,7 +58,7 @@ PartitionDialog::PartitionDialog(const trace::RunInfo& about, NodeId selected, Q
     auto* layout = new QVBoxLayout(this);
     layout->setSpacing(Space::small);
     layout->addWidget(new QLabel(tr("Nodes in different groups cannot reach each other."), this));
-    if (const auto cut = common::run::SystemFormatter::cut(about); !cut.isEmpty()) {
+    if (const auto cut = common::run::SystemFormatter::cutDescription(about); !cut.isEmpty()) {
         auto* label = new QLabel(cut, this);
         label->setWordWrap(true);
         layout->addWidget(label);
@@ -79,12 +79,12 @@ PartitionDialog::PartitionDialog(const trace::RunInfo& about, NodeId selected, Q
     layout->addLayout(form);
     layout->addWidget(m_preview);
     auto* buttons = buttonsOf(this, tr("Partition"));
-    m_go = acceptButtonOf(*buttons);
+    m_okButton = acceptButtonOf(*buttons);
     layout->addWidget(buttons);
     refresh();
 }
 
-std::string PartitionDialog::line() const
+std::string PartitionDialog::scenarioLine() const
 {
     std::string text = "partition";
     int groups = 0;
@@ -105,9 +105,9 @@ std::string PartitionDialog::line() const
 
 void PartitionDialog::refresh()
 {
-    const auto text = line();
+    const auto text = scenarioLine();
     m_preview->setText(text.empty() ? tr("Put nodes into at least two groups.") : q(text));
-    m_go->setEnabled(!text.empty());
+    m_okButton->setEnabled(!text.empty());
 }
 
 LinkDialog::LinkDialog(const trace::RunInfo& about, NodeId from, NodeId to, QWidget* parent)
@@ -165,14 +165,14 @@ LinkDialog::LinkDialog(const trace::RunInfo& about, NodeId from, NodeId to, QWid
     refresh();
 }
 
-void LinkDialog::offerOnly(const std::function<bool(const std::string& line)>& isPossible)
+void LinkDialog::disableImpossibleFaults(const std::function<bool(const std::string& line)>& isPossible)
 {
     m_loss->setEnabled(isPossible("network loss=1%"));
     m_duplicate->setEnabled(isPossible("network duplicate=1%"));
     m_reorder->setEnabled(isPossible("network reorder=1%"));
 }
 
-std::string LinkDialog::line() const
+std::string LinkDialog::scenarioLine() const
 {
     auto text = m_from->currentIndex() == 0 ? std::string("network")
                                             : "link " + m_from->currentText().toStdString()
@@ -198,7 +198,7 @@ void LinkDialog::refresh()
     const bool all = m_from->currentIndex() == 0;
     m_to->setEnabled(!all);
     m_oneWay->setEnabled(!all);
-    m_preview->setText(q(line()));
+    m_preview->setText(q(scenarioLine()));
     const auto latency = m_latency->text().trimmed().toStdString();
     const auto error = latency.empty()
         ? std::nullopt

@@ -26,7 +26,7 @@ public:
     PartitionDialog(const trace::RunInfo& about, NodeId selected, QWidget* parent);
 
     /// "partition {n1 n2} {n3 n4 n5}"; empty while there is only one group.
-    [[nodiscard]] std::string line() const;
+    [[nodiscard]] std::string scenarioLine() const;
 
 private:
     void refresh();
@@ -34,7 +34,7 @@ private:
     std::vector<std::string> m_names;
     std::vector<QComboBox*> m_groups;
     QLabel* m_preview;
-    QPushButton* m_go = nullptr;
+    QPushButton* m_okButton = nullptr;
 };
 
 /// The settings of a link for a `link` or `network` line.
@@ -46,10 +46,10 @@ public:
     LinkDialog(const trace::RunInfo& about, NodeId from, NodeId to, QWidget* parent);
 
     /// Disables the faults that a real link cannot have.
-    void offerOnly(const std::function<bool(const std::string& line)>& isPossible);
+    void disableImpossibleFaults(const std::function<bool(const std::string& line)>& isPossible);
 
     /// "link n1 n2 latency=50ms loss=5%".
-    [[nodiscard]] std::string line() const;
+    [[nodiscard]] std::string scenarioLine() const;
 
 private:
     void refresh();

@@ -19,14 +19,14 @@ namespace lightcone::dialogs::general {
 using common::run::EventFormatter;
 using common::theme::Space;
 
-FindDialog::FindDialog(const common::theme::Theme& theme, common::run::RunView& run, Instant now,
+FindRunDialog::FindRunDialog(const common::theme::Theme& theme, common::run::RunView& run, Instant now,
                        QWidget* parent)
     : QDialog(parent)
     , m_trace(run.trace())
     , m_scenario(run.session().toScenarioText())
     , m_now(now)
     , m_question(new QLineEdit(this))
-    , m_fromNow(new QCheckBox(tr("Change nothing before %1").arg(EventFormatter::at(now)), this))
+    , m_fromNow(new QCheckBox(tr("Change nothing before %1").arg(EventFormatter::instantText(now)), this))
     , m_bar(new QProgressBar(this))
     , m_outcome(
           new QLabel(tr("Your own faults and requests stay in every run that is tried."), this))
@@ -34,10 +34,10 @@ FindDialog::FindDialog(const common::theme::Theme& theme, common::run::RunView& 
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Find a run"));
     m_question->setObjectName("question");
-    m_question->setFont(theme.font(render::Typeface::Data, common::theme::Type::body));
+    m_question->setFont(theme.font(render::Typeface::Data, common::theme::FontSize::body));
     m_question->setPlaceholderText(tr("any invariant is violated"));
     m_question->setAccessibleName(tr("Query"));
-    new common::run::WordCompleter(*m_question, run, analysis::query::Scope::Both);
+    new common::run::QueryCompleter(*m_question, run, analysis::query::Scope::Both);
     m_bar->setTextVisible(false);
     m_outcome->setObjectName("outcome");
     m_outcome->setTextFormat(Qt::PlainText);
@@ -67,14 +67,14 @@ FindDialog::FindDialog(const common::theme::Theme& theme, common::run::RunView& 
     column->addWidget(buttons);
     m_question->setFocus();
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_start, &QPushButton::clicked, this, &FindDialog::startOrStop);
+    connect(m_start, &QPushButton::clicked, this, &FindRunDialog::startOrStop);
     connect(m_watch, &QPushButton::clicked, this,
             [this] { emit runRequested(q(m_findings->list.front().scenario)); });
     connect(&m_tick, &QTimer::timeout, this,
             [this] { m_bar->setValue(static_cast<int>(m_share * 100)); });
 }
 
-FindDialog::~FindDialog()
+FindRunDialog::~FindRunDialog()
 {
     m_cancelled = true;
     if (m_thread) {
@@ -82,7 +82,7 @@ FindDialog::~FindDialog()
     }
 }
 
-QComboBox* FindDialog::makeAnomaly()
+QComboBox* FindRunDialog::makeAnomaly()
 {
     m_anomaly = new QComboBox(this);
     m_anomaly->setObjectName("anomaly");
@@ -100,7 +100,7 @@ QComboBox* FindDialog::makeAnomaly()
     return m_anomaly;
 }
 
-QLayout* FindDialog::makeRecovery()
+QLayout* FindRunDialog::makeRecovery()
 {
     m_recovers = new QCheckBox(
         tr("Instead: after all faults are repaired, the query does not hold within"), this);
@@ -124,7 +124,7 @@ QLayout* FindDialog::makeRecovery()
     return row;
 }
 
-QLayout* FindDialog::makeStrategy()
+QLayout* FindRunDialog::makeStrategy()
 {
     m_strategy = new QComboBox(this);
     m_strategy->setAccessibleName(tr("Strategy:"));
@@ -150,14 +150,14 @@ QLayout* FindDialog::makeStrategy()
     return row;
 }
 
-QString FindDialog::coverageText() const
+QString FindRunDialog::coverageText() const
 {
     const auto& coverage = m_findings->coverage;
     if (coverage.whole && !m_findings->unreached) {
         return tr("No such run exists within this budget up to %1: all states were explored (%2). "
                   "This assumes this seed's random choices, such as timeouts, and that messages "
                   "arrive immediately unless a fault delays them.")
-            .arg(EventFormatter::at(coverage.until), EventFormatter::count(coverage.states));
+            .arg(EventFormatter::instantText(coverage.until), EventFormatter::countText(coverage.states));
     }
     auto text = tr("Nothing was found, but such a run may still exist.");
     if (coverage.deviations) {
@@ -168,13 +168,13 @@ QString FindDialog::coverageText() const
     if (m_findings->unfinished > 0) {
         text += u' '
             + tr("Runs stopped at the limit of %1 steps: %2.")
-                  .arg(EventFormatter::count(search::find::maxStepsPerRun),
-                       EventFormatter::count(m_findings->unfinished));
+                  .arg(EventFormatter::countText(search::find::maxStepsPerRun),
+                       EventFormatter::countText(m_findings->unfinished));
     }
     if (m_findings->unchecked > 0) {
         text += u' '
             + tr("Histories that could not be checked: %1.")
-                  .arg(EventFormatter::count(m_findings->unchecked));
+                  .arg(EventFormatter::countText(m_findings->unchecked));
     }
     if (coverage.lackedMemory) {
         text += u' ' + tr("There was not enough memory for more states.");
@@ -183,7 +183,7 @@ QString FindDialog::coverageText() const
 }
 
 /// What the search has changed or could not do.
-QStringList FindDialog::remarks() const
+QStringList FindRunDialog::remarks() const
 {
     const auto& about = m_trace->about();
     const auto& needs = m_findings->needs;
@@ -214,7 +214,7 @@ QStringList FindDialog::remarks() const
     return lines;
 }
 
-QLayout* FindDialog::makeBudget()
+QLayout* FindRunDialog::makeBudget()
 {
     const QHash<QString, QString> labels{{"crashes", tr("Crashes")},
                                          {"restarts", tr("Restarts")},
@@ -255,7 +255,7 @@ QLayout* FindDialog::makeBudget()
     return grid;
 }
 
-void FindDialog::startOrStop()
+void FindRunDialog::startOrStop()
 {
     m_cancelled = m_thread != nullptr;
     if (m_thread) {
@@ -293,7 +293,7 @@ void FindDialog::startOrStop()
             ? modules::loaded<search::find::Module>().search(*plan, search, progress, {})
             : plan.error();
     }));
-    connect(m_thread.get(), &QThread::finished, this, &FindDialog::finish);
+    connect(m_thread.get(), &QThread::finished, this, &FindRunDialog::finish);
     m_watch->setEnabled(false);
     m_start->setText(tr("Stop"));
     m_outcome->setText(tr("Searching…"));
@@ -301,7 +301,7 @@ void FindDialog::startOrStop()
     m_thread->start();
 }
 
-void FindDialog::finish()
+void FindRunDialog::finish()
 {
     m_thread->wait();
     m_thread.reset();
@@ -334,16 +334,16 @@ void FindDialog::finish()
             ? tr("Found a run: %1").arg(EventFormatter::protocolText(about, violation.details))
             : violation.afterRepairs
             ? tr("Found a run where the query still does not hold at %1.")
-                  .arg(EventFormatter::at(violation.at))
-            : tr("Found a run where the query holds at %1.").arg(EventFormatter::at(violation.at));
+                  .arg(EventFormatter::instantText(violation.at))
+            : tr("Found a run where the query holds at %1.").arg(EventFormatter::instantText(violation.at));
         m_watch->setEnabled(true);
         m_watch->setFocus();
     }
     m_outcome->setText((QStringList{verdict} + remarks()).join(u'\n') + u'\n'
                        + tr("Runs: %1 · steps: %2 · distinct states: %3")
-                             .arg(EventFormatter::count(m_findings->runs),
-                                  EventFormatter::count(m_findings->steps),
-                                  EventFormatter::count(m_findings->states)));
+                             .arg(EventFormatter::countText(m_findings->runs),
+                                  EventFormatter::countText(m_findings->steps),
+                                  EventFormatter::countText(m_findings->states)));
 }
 
 } // namespace lightcone::dialogs::general

@@ -23,15 +23,15 @@ namespace lightcone::dialogs::general {
 
 /// Searches for a run in which a promise breaks or a condition holds. The search begins with the
 /// open run and the user's actions in it, as they are when the dialog opens.
-class FindDialog final : public QDialog
+class FindRunDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
     /// `now` is the moment at the cursor.
-    FindDialog(const common::theme::Theme& theme, common::run::RunView& run, Instant now,
+    FindRunDialog(const common::theme::Theme& theme, common::run::RunView& run, Instant now,
                QWidget* parent);
-    ~FindDialog() override;
+    ~FindRunDialog() override;
 
 signals:
     /// The user wants to watch the shrunk run.

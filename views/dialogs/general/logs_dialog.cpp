@@ -46,9 +46,9 @@ LogsDialog::LogsDialog(const QString& list, QString folder, QWidget* parent)
         return button;
     };
     addTool(tr("&Add files…"),
-            [this] { add(QFileDialog::getOpenFileNames(this, windowTitle(), m_folder)); });
+            [this] { addPaths(QFileDialog::getOpenFileNames(this, windowTitle(), m_folder)); });
     addTool(tr("Add a fol&der…"),
-            [this] { add({QFileDialog::getExistingDirectory(this, windowTitle(), m_folder)}); });
+            [this] { addPaths({QFileDialog::getExistingDirectory(this, windowTitle(), m_folder)}); });
     tools->addStretch();
     m_save = addTool(tr("&Save the list…"), [this] { save(); });
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
@@ -69,14 +69,14 @@ LogsDialog::LogsDialog(const QString& list, QString folder, QWidget* parent)
     validate();
 }
 
-void LogsDialog::add(const QStringList& paths)
+void LogsDialog::addPaths(const QStringList& paths)
 {
     for (const auto& path : paths) {
         if (path.contains(u'\n') || QTextDocument(path).toPlainText() != path) {
             // The rest of such a name could be read as a command.
             m_problem->setText(tr("The file name %1 cannot be added, because it contains a line "
                                   "break or a special character.")
-                                   .arg(spelledOut(path.toStdString())));
+                                   .arg(quotedWithEscapes(path.toStdString())));
         } else if (!path.isEmpty()) {
             m_list->appendPlainText(path);
         }
@@ -85,11 +85,11 @@ void LogsDialog::add(const QStringList& paths)
 
 void LogsDialog::validate()
 {
-    const auto plan = modules::loaded<real::logs::Module>().parseFollowPlan(list().toStdString(),
+    const auto plan = modules::loaded<real::logs::Module>().parseFollowPlan(sourceList().toStdString(),
                                                                             m_folder.toStdString());
     m_plan = plan ? *plan : real::logs::FollowPlan{};
     m_problem->clear();
-    if (!plan && !list().trimmed().isEmpty()) {
+    if (!plan && !sourceList().trimmed().isEmpty()) {
         const auto why = common::run::errorMessage(plan.error());
         const auto line = plan.error().line;
         m_problem->setText(line == 0 ? why : tr("Line %1: %2").arg(line).arg(why));
@@ -102,27 +102,27 @@ void LogsDialog::validate()
 void LogsDialog::save()
 {
     const auto path =
-        exports::askWhere(this, windowTitle(), m_folder + QStringLiteral("/logs.follow"),
+        exports::askSavePath(this, windowTitle(), m_folder + QStringLiteral("/logs.follow"),
                           tr("Lists of logs (*.follow)"));
     if (!path.isEmpty()) {
-        const auto written = writeFile(path.toStdString(), list().toStdString() + '\n');
+        const auto written = writeFile(path.toStdString(), sourceList().toStdString() + '\n');
         m_problem->setText(written ? QString() : common::run::errorText(written.error()));
     }
 }
 
-bool LogsDialog::allows(const QString& file, const real::logs::FollowPlan& plan, QWidget* parent)
+bool LogsDialog::confirmCommands(const QString& file, const real::logs::FollowPlan& plan, QWidget* parent)
 {
     QStringList lines;
     for (const auto& command : plan.commands) {
-        QStringList words{spelledOut(command.node) + u':',
-                          spelledOut(command.program.file.string())};
+        QStringList words{quotedWithEscapes(command.node) + u':',
+                          quotedWithEscapes(command.program.file.string())};
         for (const auto& argument : command.program.arguments) {
-            words << spelledOut(argument);
+            words << quotedWithEscapes(argument);
         }
         lines << words.join(u' ');
     }
     const auto wish = tr("%1 wants to start a program for each log (%2), in its own folder.")
-                          .arg(spelledOut(file.toStdString()), QString::number(lines.size()));
+                          .arg(quotedWithEscapes(file.toStdString()), QString::number(lines.size()));
     return lines.isEmpty() || ConsentDialog(wish, lines.join(u'\n'), parent).exec() == Accepted;
 }
 

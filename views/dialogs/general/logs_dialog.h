@@ -16,17 +16,17 @@ class LogsDialog final : public QDialog
 
 public:
     /// Results of exec(), besides Rejected.
-    enum Choice { ReadOnce = Accepted, Follow };
+    enum OpenMode { ReadOnce = Accepted, Follow };
 
     /// list: as in a .follow file in that folder.
     LogsDialog(const QString& list, QString folder, QWidget* parent);
 
-    void add(const QStringList& paths);
-    [[nodiscard]] QString list() const { return m_list->toPlainText(); }
+    void addPaths(const QStringList& paths);
+    [[nodiscard]] QString sourceList() const { return m_list->toPlainText(); }
     [[nodiscard]] const real::logs::FollowPlan& plan() const { return m_plan; }
 
     /// Shows the commands that a file wants to start. Returns whether the user allows them.
-    static bool allows(const QString& file, const real::logs::FollowPlan& plan, QWidget* parent);
+    static bool confirmCommands(const QString& file, const real::logs::FollowPlan& plan, QWidget* parent);
 
 private:
     void validate();

@@ -62,7 +62,7 @@ QString meaningLabel(const real::logs::Module& module, std::string_view name)
 {
     const auto all = module.meanings();
     const auto known = std::ranges::find(all, name, &real::logs::Meaning::name);
-    return known != all.end() ? common::run::Glossary::text({}, std::string(known->text))
+    return known != all.end() ? common::run::ProtocolTranslations::text({}, std::string(known->text))
                               : q(std::string(name));
 }
 
@@ -123,10 +123,10 @@ MappingDialog::MappingDialog(const common::theme::Theme& theme, const real::logs
     fillMeanings();
     m_source->setPlainText(mapping);
     m_typing.setSingleShot(true);
-    connect(&m_typing, &QTimer::timeout, this, &MappingDialog::apply);
+    connect(&m_typing, &QTimer::timeout, this, &MappingDialog::applyMapping);
     connect(m_source, &QPlainTextEdit::textChanged, this, [this] { m_typing.start(typingPause); });
     resize(QSize(1160, 740).boundedTo(screen()->availableSize() - QSize(40, 60)));
-    apply();
+    applyMapping();
 }
 
 MappingDialog::~MappingDialog()
@@ -144,7 +144,7 @@ QWidget* MappingDialog::makeSamples()
     m_lines->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_lines->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_lines->setContextMenuPolicy(Qt::NoContextMenu);
-    m_lines->setFont(m_theme.font(render::Typeface::Data, common::theme::Type::body));
+    m_lines->setFont(m_theme.font(render::Typeface::Data, common::theme::FontSize::body));
     m_lines->installEventFilter(this);
     m_lines->viewport()->installEventFilter(this);
     m_key = mappingCaption({}, "small", part);
@@ -169,7 +169,7 @@ QWidget* MappingDialog::makeSource()
     m_source->setAccessibleName(tr("The mapping"));
     m_source->setTabChangesFocus(true);
     m_source->setWordWrapMode(QTextOption::WrapAnywhere);
-    m_source->setFont(m_theme.font(render::Typeface::Data, common::theme::Type::small));
+    m_source->setFont(m_theme.font(render::Typeface::Data, common::theme::FontSize::small));
     auto* row = new QHBoxLayout;
     const auto button = [&](const char* id, const QString& text) {
         auto* made = new QPushButton(text, part);
@@ -183,7 +183,7 @@ QWidget* MappingDialog::makeSource()
     connect(m_source, &QPlainTextEdit::undoAvailable, undo, &QWidget::setEnabled);
     connect(undo, &QPushButton::clicked, this, [this] {
         m_source->undo();
-        apply();
+        applyMapping();
     });
     auto* presets = new QMenu(this);
     presets->setObjectName(QStringLiteral("presets"));
@@ -193,7 +193,7 @@ QWidget* MappingDialog::makeSource()
     presets->addAction(tr("Suggested mapping"), this,
                        [this, begin] { begin(m_module.proposeMapping(*m_inputs)); });
     for (const auto& preset : m_module.presets()) {
-        presets->addAction(plainEntry(common::run::Glossary::text({}, preset.name)), this,
+        presets->addAction(escapeMnemonics(common::run::ProtocolTranslations::text({}, preset.name)), this,
                            [begin, preset] { begin(preset); });
     }
     button("begin", tr("Presets"))->setMenu(presets);
@@ -235,7 +235,7 @@ void MappingDialog::fillMeanings()
         const std::string name(meaning.name);
         (usual.contains(q(name)) ? m_meanings : rest)
             ->addAction(tr("This is %1").arg(meaningLabel(m_module, name)), this,
-                        [this, name] { mark(name); })
+                        [this, name] { assignMeaning(name); })
             ->setObjectName(q(name));
     }
     m_meanings->addSeparator();
@@ -244,7 +244,7 @@ void MappingDialog::fillMeanings()
         const auto name =
             QInputDialog::getText(this, tr("State field"), tr("Field name:")).trimmed();
         if (!name.isEmpty()) {
-            mark(name.toStdString());
+            assignMeaning(name.toStdString());
         }
     });
 }
@@ -258,12 +258,12 @@ bool MappingDialog::eventFilter(QObject* watched, QEvent* event)
         : 0;
     const bool asks = key == Qt::Key_Return || key == Qt::Key_Menu;
     if (clicks || asks) {
-        offerMeanings(m_lines->viewport()->mapToGlobal(m_lines->cursorRect().bottomLeft()));
+        showMeaningsMenu(m_lines->viewport()->mapToGlobal(m_lines->cursorRect().bottomLeft()));
     }
     return asks || QDialog::eventFilter(watched, event);
 }
 
-void MappingDialog::offerMeanings(const QPoint& at)
+void MappingDialog::showMeaningsMenu(const QPoint& at)
 {
     if (auto cursor = m_lines->textCursor(); !cursor.hasSelection()) {
         selectSampleWord(cursor);
@@ -289,7 +289,7 @@ std::optional<std::pair<std::size_t, real::logs::WordMeaning>> MappingDialog::se
         row, real::logs::WordMeaning{{}, bytes(cursor.selectionStart()), bytes(cursor.selectionEnd())});
 }
 
-void MappingDialog::mark(const std::string& meaning)
+void MappingDialog::assignMeaning(const std::string& meaning)
 {
     auto selected = selection();
     if (!selected || !m_mapping) {
@@ -299,10 +299,10 @@ void MappingDialog::mark(const std::string& meaning)
     const auto marked =
         m_module.assignWordMeaning(*m_mapping, m_samples[selected->first].text, selected->second);
     if (marked) {
-        m_lookedAt = {m_samples[selected->first].file, m_samples[selected->first].line};
+        m_lastMarkedLine = {m_samples[selected->first].file, m_samples[selected->first].line};
         replaceText(q(m_module.mappingText(*marked)));
     } else {
-        say(common::run::errorText(marked.error()), "bad");
+        showStatus(common::run::errorText(marked.error()), "bad");
     }
 }
 
@@ -312,10 +312,10 @@ void MappingDialog::replaceText(const QString& text)
     QTextCursor all(m_source->document());
     all.select(QTextCursor::Document);
     all.insertText(text);
-    apply();
+    applyMapping();
 }
 
-void MappingDialog::apply()
+void MappingDialog::applyMapping()
 {
     m_typing.stop();
     auto mapping = m_module.parseMapping(text().toStdString(), {});
@@ -324,7 +324,7 @@ void MappingDialog::apply()
     m_open->setEnabled(false);
     if (!samples) {
         m_mapping.reset();
-        say(common::run::errorText(samples.error()), "bad");
+        showStatus(common::run::errorText(samples.error()), "bad");
         return;
     }
     m_mapping = std::move(*mapping);
@@ -354,7 +354,7 @@ void MappingDialog::showSamples()
             return marks.back().format;
         };
         if (!sample.understood) {
-            part(0, sample.text.size()).setForeground(m_theme.colour(ColorRole::Faint));
+            part(0, sample.text.size()).setForeground(m_theme.colorOf(ColorRole::Faint));
         }
         for (const auto& word : sample.words) {
             if (word.meaning == "text") {
@@ -365,7 +365,7 @@ void MappingDialog::showSamples()
             if (place == meanings.size()) {
                 meanings.push_back(word.meaning);
             }
-            const auto colour = m_theme.colour(
+            const auto colour = m_theme.colorOf(
                 static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0) + place % render::ownerColorCount),
                 0.35);
             part(word.begin, word.end).setBackground(colour);
@@ -394,7 +394,7 @@ void MappingDialog::showPreview()
     if (!run) {
         m_preview.open(nullptr);
         m_canvas->setEnabled(false);
-        say(common::run::errorText(run.error()), "bad");
+        showStatus(common::run::errorText(run.error()), "bad");
         return;
     }
     m_preview.open(session::recordedSession({run->trace, run->states}));
@@ -406,20 +406,20 @@ void MappingDialog::showPreview()
             [&](EventId id, const trace::Event& event) {
                 arrows += event.kind == trace::Kind::Send ? 1 : 0;
                 const auto logged = shown ? std::nullopt : trace::logSourceOf(event);
-                shown = logged && std::pair(logged->file, logged->line) == m_lookedAt ? id : shown;
+                shown = logged && std::pair(logged->file, logged->line) == m_lastMarkedLine ? id : shown;
             });
     shown = shown ? shown : EventId(1);
     m_preview.cursor().setEvent(shown, (*run->trace)[shown].at);
     m_canvas->showStepsAround(shown);
     const auto& report = run->report;
-    say(tr("Lines previewed: %1 · parsed: %2 · with protocol fields: %5 · nodes: %3 · messages: %4")
-            .arg(EventFormatter::count(report.lines), EventFormatter::count(report.lines - report.notUnderstood),
-                 EventFormatter::count(run->trace->about().members.size()), EventFormatter::count(arrows),
-                 EventFormatter::count(report.withFacts.value_or(0))),
+    showStatus(tr("Lines previewed: %1 · parsed: %2 · with protocol fields: %5 · nodes: %3 · messages: %4")
+            .arg(EventFormatter::countText(report.lines), EventFormatter::countText(report.lines - report.notUnderstood),
+                 EventFormatter::countText(run->trace->about().members.size()), EventFormatter::countText(arrows),
+                 EventFormatter::countText(report.withFacts.value_or(0))),
         "muted");
 }
 
-void MappingDialog::say(const QString& text, const char* kind)
+void MappingDialog::showStatus(const QString& text, const char* kind)
 {
     m_status->setText(text);
     m_status->setProperty("kind", kind);
@@ -430,7 +430,7 @@ void MappingDialog::say(const QString& text, const char* kind)
 void MappingDialog::accept()
 {
     if (m_typing.isActive()) {
-        apply();
+        applyMapping();
     }
     if (m_open->isEnabled()) {
         QDialog::accept();
@@ -449,20 +449,20 @@ void MappingDialog::load()
         m_file = path;
         replaceText(q(m_module.mappingText(*mapping)));
     } else {
-        say(common::run::errorText(mapping.error()), "bad");
+        showStatus(common::run::errorText(mapping.error()), "bad");
     }
 }
 
 void MappingDialog::save()
 {
     const auto path =
-        exports::askWhere(this, tr("Save the mapping"), m_file, tr("Mappings (*.mapping)"));
+        exports::askSavePath(this, tr("Save the mapping"), m_file, tr("Mappings (*.mapping)"));
     if (path.isEmpty()) {
         return;
     }
     m_file = path;
     const auto written = writeFile(m_file.toStdString(), text().toStdString());
-    say(written ? tr("Saved as %1.").arg(m_file) : common::run::errorText(written.error()),
+    showStatus(written ? tr("Saved as %1.").arg(m_file) : common::run::errorText(written.error()),
         written ? "good" : "bad");
 }
 

@@ -47,14 +47,14 @@ private:
     QWidget* makeSource();
     QLayout* makeButtons();
     void fillMeanings();
-    void offerMeanings(const QPoint& at);
+    void showMeaningsMenu(const QPoint& at);
     [[nodiscard]] std::optional<std::pair<std::size_t, real::logs::WordMeaning>> selection() const;
-    void mark(const std::string& meaning);
+    void assignMeaning(const std::string& meaning);
     void replaceText(const QString& text);
-    void apply();
+    void applyMapping();
     void showSamples();
     void showPreview();
-    void say(const QString& text, const char* kind);
+    void showStatus(const QString& text, const char* kind);
     void load();
     void save();
 
@@ -64,7 +64,7 @@ private:
     QString m_file;
     std::optional<real::logs::Mapping> m_mapping; ///< nothing while the text has an error
     std::vector<real::logs::SampleLine> m_samples; ///< one for each row of m_lines
-    std::pair<std::string, std::uint64_t> m_lookedAt; ///< the file and line that was marked last
+    std::pair<std::string, std::uint64_t> m_lastMarkedLine; ///< the file and line that was marked last
     common::run::RunView m_preview;
     QTimer m_typing;
     panels::timeline::Canvas* m_canvas = nullptr;

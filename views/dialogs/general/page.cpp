@@ -72,7 +72,7 @@ ManualViewer::ManualViewer(QString folder, QWidget& window)
     m_text->setOpenLinks(false);
     // A scroll bar that comes and goes would wrap the lines anew, and move the heading away.
     m_text->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
-    connect(m_text, &QTextBrowser::anchorClicked, this, &ManualViewer::follow);
+    connect(m_text, &QTextBrowser::anchorClicked, this, &ManualViewer::followLink);
 
     m_back->setObjectName(QStringLiteral("back"));
     m_back->setShortcut(Qt::ALT | Qt::Key_Left);
@@ -97,25 +97,25 @@ ManualViewer::ManualViewer(QString folder, QWidget& window)
 bool ManualViewer::showPage(const QString& page)
 {
     show(); // the place of a heading depends on the width
-    return follow(QUrl::fromLocalFile(m_folder + u'/').resolved(QUrl(page)));
+    return followLink(QUrl::fromLocalFile(m_folder + u'/').resolved(QUrl(page)));
 }
 
-bool ManualViewer::follow(const QUrl& link)
+bool ManualViewer::followLink(const QUrl& link)
 {
     const auto place = link.isRelative() ? m_url.resolved(link) : link;
     if (!place.isLocalFile()) {
         return place.scheme() == QStringLiteral("https") && QDesktopServices::openUrl(place);
     }
     if (!m_url.isEmpty()) {
-        m_visits.push_back({m_url, m_text->verticalScrollBar()->value()});
+        m_history.push_back({m_url, m_text->verticalScrollBar()->value()});
     }
     return load(place) && (!place.hasFragment() || scrollToHeading(place.fragment()));
 }
 
 void ManualViewer::goBack()
 {
-    const auto visit = m_visits.back();
-    m_visits.pop_back();
+    const auto visit = m_history.back();
+    m_history.pop_back();
     load(visit.url);
     scrollTo(visit.scrolled);
 }
@@ -123,7 +123,7 @@ void ManualViewer::goBack()
 bool ManualViewer::load(const QUrl& place)
 {
     m_url = place;
-    m_back->setEnabled(!m_visits.empty());
+    m_back->setEnabled(!m_history.empty());
     QFile file(place.toLocalFile());
     const bool readable = file.open(QIODevice::ReadOnly);
     auto* page = m_text->document();

@@ -23,13 +23,13 @@ public:
     bool showPage(const QString& page);
 
 private:
-    struct Visit
+    struct HistoryEntry
     {
         QUrl url;
         int scrolled = 0;
     };
 
-    bool follow(const QUrl& link);
+    bool followLink(const QUrl& link);
     void goBack();
     bool load(const QUrl& place);
     bool scrollToHeading(const QString& anchor);
@@ -39,7 +39,7 @@ private:
     QTextBrowser* m_text;
     QPushButton* m_back;
     QUrl m_url;
-    std::vector<Visit> m_visits; ///< the way back
+    std::vector<HistoryEntry> m_history; ///< the way back
 };
 
 /// Shows a page of the manual in `folder`, beside the window. A window has one viewer.

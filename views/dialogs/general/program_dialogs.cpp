@@ -52,7 +52,7 @@ QString sampleFor(const real::programs::Challenge& challenge)
 
 } // namespace
 
-QString spelledOut(const std::string& text)
+QString quotedWithEscapes(const std::string& text)
 {
     QString shown;
     for (const char32_t point : q(describe::quoted(text)).toUcs4()) {
@@ -67,7 +67,7 @@ QString spelledOut(const std::string& text)
 ConsentDialog::ConsentDialog(const QString& file, const real::programs::ProgramPlan& plan,
                              QWidget* parent)
     : ConsentDialog(tr("%1 wants to start this program for each of its nodes (%2).")
-                        .arg(spelledOut(file.toStdString()), QString::number(plan.nodes)),
+                        .arg(quotedWithEscapes(file.toStdString()), QString::number(plan.nodes)),
                     describe(plan), parent)
 {
 }
@@ -98,13 +98,13 @@ ConsentDialog::ConsentDialog(const QString& request, const QString& programs, QW
 
 QString ConsentDialog::describe(const real::programs::ProgramPlan& plan)
 {
-    QStringList lines{tr("Program: %1").arg(spelledOut(plan.file)),
-                      tr("Folder: %1").arg(spelledOut(plan.folder))};
+    QStringList lines{tr("Program: %1").arg(quotedWithEscapes(plan.file)),
+                      tr("Folder: %1").arg(quotedWithEscapes(plan.folder))};
     for (std::size_t i = 0; i < plan.arguments.size(); ++i) {
         lines << tr("Argument %1 of %2: %3")
                      .arg(i + 1)
                      .arg(plan.arguments.size())
-                     .arg(spelledOut(plan.arguments[i]));
+                     .arg(quotedWithEscapes(plan.arguments[i]));
     }
     return lines.join(QLatin1Char('\n'));
 }
@@ -147,9 +147,9 @@ ProgramDialog::ProgramDialog(const QString& last, const QString& samples, QWidge
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(buttons, &QDialogButtonBox::helpRequested, this, &ProgramDialog::helpRequested);
-    fillIn(QStringLiteral("cluster program command=\"python3 broadcast_once.py\" "
+    loadClusterLine(QStringLiteral("cluster program command=\"python3 broadcast_once.py\" "
                           "workload=broadcast nodes=5 rate=4 time=2m latency=50ms seed=1"));
-    fillIn(last);
+    loadClusterLine(last);
     // The sample of another challenge would not understand the requests.
     if (challenge != nullptr && m_folder->text() == samples
         && !last.contains(QStringLiteral(" challenge=") + QLatin1Char(challenge->id.front()))) {
@@ -170,7 +170,7 @@ ProgramDialog::ProgramDialog(const QString& last, const QString& samples, QWidge
 QLayout* ProgramDialog::makeTask()
 {
     const auto message = [](const std::string& text) {
-        return common::run::Glossary::text("program", text);
+        return common::run::ProtocolTranslations::text("program", text);
     };
     setWindowTitle(tr("Challenge %1: %2").arg(q(m_challenge->id), message(m_challenge->title)));
     auto* title = paragraphOf(message(m_challenge->text), this);
@@ -206,7 +206,7 @@ QLayout* ProgramDialog::makeForm()
     command->addWidget(choose);
     for (const auto& each : modules::loaded<real::programs::Module>().workloadCards()) {
         m_workload->addItem(QStringLiteral("%1: %2").arg(
-                                q(each.name), common::run::Glossary::text(each.name, each.text)),
+                                q(each.name), common::run::ProtocolTranslations::text(each.name, each.text)),
                             q(each.name));
     }
     m_workload->setObjectName(QStringLiteral("workload"));
@@ -252,7 +252,7 @@ bool ProgramDialog::hasModel() const
         && m_workload->currentData().toString().startsWith(QLatin1String("txn-"));
 }
 
-void ProgramDialog::fillIn(const QString& line)
+void ProgramDialog::loadClusterLine(const QString& line)
 {
     const auto read = scenario::parser::parseScenario(line.toStdString());
     if (!read) {
@@ -279,7 +279,7 @@ void ProgramDialog::fillIn(const QString& line)
     }
 }
 
-QString ProgramDialog::line() const
+QString ProgramDialog::clusterLine() const
 {
     scenario::parser::ClusterLine cluster{"program"};
     cluster.settings = {{"command", m_command->text().toStdString()},
@@ -323,7 +323,7 @@ void ProgramDialog::refresh()
 {
     const auto read = m_challenge != nullptr && m_command->text().isEmpty()
         ? fail(tr("Type the command of your node, or choose its file.").toStdString())
-        : scenario::parser::parseScenario(line().toStdString());
+        : scenario::parser::parseScenario(clusterLine().toStdString());
     const auto plan =
         read ? modules::loaded<real::programs::Module>().planPrograms(*read) : read.error();
     m_plan = plan ? std::optional(*plan) : std::nullopt;

@@ -15,7 +15,7 @@
 namespace lightcone::dialogs::general {
 
 /// In quotes, with codes for characters that show nothing or turn the text around.
-QString spelledOut(const std::string& text);
+QString quotedWithEscapes(const std::string& text);
 
 /// Asks whether a file may start its program. The answer is not remembered.
 class ConsentDialog final : public QDialog
@@ -42,10 +42,10 @@ public:
                   const real::programs::Challenge* challenge = nullptr);
 
     /// Whether the run is to start again when the program changes.
-    [[nodiscard]] bool watches() const { return m_challenge != nullptr && m_watch->isChecked(); }
+    [[nodiscard]] bool restartsOnChange() const { return m_challenge != nullptr && m_watch->isChecked(); }
 
     /// The choices as the first line of a scenario.
-    [[nodiscard]] QString line() const;
+    [[nodiscard]] QString clusterLine() const;
 
     /// What the dialog shows; nothing while that cannot run.
     [[nodiscard]] const std::optional<real::programs::ProgramPlan>& plan() const { return m_plan; }
@@ -57,7 +57,7 @@ private:
     QLayout* makeForm();
     QLayout* makeTask();
     [[nodiscard]] bool hasModel() const;
-    void fillIn(const QString& line);
+    void loadClusterLine(const QString& line);
     void chooseFile();
     void refresh();
 

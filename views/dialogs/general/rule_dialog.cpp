@@ -12,7 +12,7 @@
 
 namespace lightcone::dialogs::general {
 
-RuleDialog::RuleDialog(const common::run::RunView& run, QWidget* parent)
+MessageRuleDialog::MessageRuleDialog(const common::run::RunView& run, QWidget* parent)
     : QDialog(parent)
     , m_run(run)
     , m_type(new QComboBox(this))
@@ -36,23 +36,23 @@ RuleDialog::RuleDialog(const common::run::RunView& run, QWidget* parent)
     m_add = buttons->addButton(tr("Add the message rule"), QDialogButtonBox::AcceptRole);
     column->addWidget(buttons);
     m_add->setDefault(true);
-    if (m_run.session().whyNot(line().toStdString())) {
+    if (m_run.session().whyNot(scenarioLine().toStdString())) {
         m_effect->setCurrentIndex(Delay); // a stream cannot lose a message
     }
     listRules();
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     for (auto* box : {m_type, m_from, m_to, m_effect}) {
-        connect(box, &QComboBox::currentIndexChanged, this, &RuleDialog::refresh);
+        connect(box, &QComboBox::currentIndexChanged, this, &MessageRuleDialog::refresh);
     }
     connect(m_effect, &QComboBox::currentIndexChanged, this,
             [this](int outcome) { m_share->setValue(outcome == Reorder ? 50 : 100); });
-    connect(m_delay, &QLineEdit::textChanged, this, &RuleDialog::refresh);
-    connect(m_share, &QSpinBox::valueChanged, this, &RuleDialog::refresh);
+    connect(m_delay, &QLineEdit::textChanged, this, &MessageRuleDialog::refresh);
+    connect(m_share, &QSpinBox::valueChanged, this, &MessageRuleDialog::refresh);
     refresh();
 }
 
-QLayout* RuleDialog::makeForm()
+QLayout* MessageRuleDialog::makeForm()
 {
     const auto& about = m_run.trace()->about();
     for (const auto& shape : {about.card.message, about.card.request, about.card.reply}) {
@@ -89,7 +89,7 @@ QLayout* RuleDialog::makeForm()
     return form;
 }
 
-void RuleDialog::listRules()
+void MessageRuleDialog::listRules()
 {
     if (!m_run.state() || m_run.state()->rules.empty()) {
         return;
@@ -113,7 +113,7 @@ void RuleDialog::listRules()
     layout()->addWidget(end);
 }
 
-QString RuleDialog::line() const
+QString MessageRuleDialog::scenarioLine() const
 {
     if (m_ended > 0) {
         return QStringLiteral("unrule %1").arg(m_ended);
@@ -136,19 +136,19 @@ QString RuleDialog::line() const
     return words.join(QLatin1Char(' '));
 }
 
-void RuleDialog::refresh()
+void MessageRuleDialog::refresh()
 {
     const auto outcome = m_effect->currentIndex();
     m_delay->setEnabled(outcome == Delay || outcome == Reorder);
     m_share->setEnabled(outcome != HoldOne && outcome != HoldAll);
-    const auto why = m_run.session().whyNot(line().toStdString());
+    const auto why = m_run.session().whyNot(scenarioLine().toStdString());
     const auto message =
         why ? common::run::errorMessage(fail(*why), m_run.trace()->about().card.id) : QString();
     // The delay is the only free text in the line, so a syntax error is in that field.
     const bool isInDelay =
-        why && m_delay->isEnabled() && !scenario::parser::parseLine(line().toStdString());
+        why && m_delay->isEnabled() && !scenario::parser::parseLine(scenarioLine().toStdString());
     common::run::setFieldError(*m_delay, isInDelay ? message : QString());
-    m_preview->setText(why && !isInDelay ? message : line());
+    m_preview->setText(why && !isInDelay ? message : scenarioLine());
     m_add->setEnabled(!why);
 }
 

@@ -13,15 +13,15 @@
 namespace lightcone::dialogs::general {
 
 /// Asks what happens to the messages of a type, or which rule is to end.
-class RuleDialog final : public QDialog
+class MessageRuleDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
-    RuleDialog(const common::run::RunView& run, QWidget* parent);
+    MessageRuleDialog(const common::run::RunView& run, QWidget* parent);
 
     /// The answer as a line of a scenario.
-    [[nodiscard]] QString line() const;
+    [[nodiscard]] QString scenarioLine() const;
 
 private:
     enum RuleEffect : std::uint8_t { Lose, Delay, Duplicate, Reorder, HoldOne, HoldAll };

@@ -92,13 +92,13 @@ void fitToScreen(QDialog& dialog)
 
 } // namespace
 
-ScreenFit::ScreenFit(QObject* parent)
+DialogScreenFitter::DialogScreenFitter(QObject* parent)
     : QObject(parent)
 {
     QCoreApplication::instance()->installEventFilter(this);
 }
 
-bool ScreenFit::eventFilter(QObject* watched, QEvent* event)
+bool DialogScreenFitter::eventFilter(QObject* watched, QEvent* event)
 {
     const bool appears = event->type() == QEvent::Show;
     auto* dialog =

@@ -25,7 +25,7 @@ public:
     {
         QStringList files;
         for (const auto& file : plan.files) {
-            files << spelledOut(file);
+            files << quotedWithEscapes(file);
         }
         const auto starts = tr("Lightcone will start %n nodes on this computer, using %1", nullptr,
                                static_cast<int>(plan.nodes))

@@ -22,10 +22,10 @@
 namespace lightcone::dialogs::general {
 
 using common::theme::Space;
-using common::theme::Type;
+using common::theme::FontSize;
 using render::Typeface;
 
-UntilDialog::UntilDialog(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+RunUntilDialog::RunUntilDialog(const common::theme::Theme& theme, common::theme::Cursor& cursor,
                          common::run::RunView& run, const QStringList& history,
                          const QString& question, QWidget* parent)
     : QDialog(parent)
@@ -42,7 +42,7 @@ UntilDialog::UntilDialog(const common::theme::Theme& theme, common::theme::Curso
     layout->setSpacing(Space::small);
     auto* label = new QLabel(tr("Run until this query holds:"), this);
     layout->addWidget(label);
-    const auto data = theme.font(Typeface::Data, Type::body);
+    const auto data = theme.font(Typeface::Data, FontSize::body);
     m_field->setEditable(true);
     m_field->setInsertPolicy(QComboBox::NoInsert);
     m_field->addItems(history);
@@ -52,9 +52,9 @@ UntilDialog::UntilDialog(const common::theme::Theme& theme, common::theme::Curso
     m_field->setMinimumWidth(460);
     m_field->setAccessibleName(tr("Query"));
     const auto examples =
-        run.trace() ? common::run::Examples(run.trace()->about()) : common::run::Examples();
+        run.trace() ? common::run::ExampleQueries(run.trace()->about()) : common::run::ExampleQueries();
     m_field->setCompleter(nullptr);
-    new common::run::WordCompleter(*m_field->lineEdit(), run, analysis::query::Scope::Both);
+    new common::run::QueryCompleter(*m_field->lineEdit(), run, analysis::query::Scope::Both);
     m_field->lineEdit()->setPlaceholderText(examples.count);
     layout->addWidget(m_field);
     m_error->setFont(data);
@@ -75,33 +75,33 @@ UntilDialog::UntilDialog(const common::theme::Theme& theme, common::theme::Curso
     auto* watches =
         buttons->addButton(tr("&Watch below the timeline"), QDialogButtonBox::ActionRole);
     watches->setObjectName("watch");
-    connect(watches, &QPushButton::clicked, this, &UntilDialog::watch);
+    connect(watches, &QPushButton::clicked, this, &RunUntilDialog::requestWatch);
     layout->addWidget(buttons);
-    connect(buttons, &QDialogButtonBox::accepted, this, &UntilDialog::start);
+    connect(buttons, &QDialogButtonBox::accepted, this, &RunUntilDialog::start);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     m_field->setFocus();
 }
 
-QLayout* UntilDialog::makeSearchRow()
+QLayout* RunUntilDialog::makeSearchRow()
 {
     auto* row = new QHBoxLayout;
     row->addWidget(new QLabel(tr("When did the query hold?"), this), 1);
-    const auto add = [&](const char* name, const QString& text, Search which) {
+    const auto add = [&](const char* name, const QString& text, SearchDirection which) {
         auto* button = new QPushButton(text, this);
         button->setObjectName(name);
         button->setAutoDefault(false);
         connect(button, &QPushButton::clicked, this, [this, which] { search(which); });
         row->addWidget(button);
     };
-    add("first", tr("&First"), Search::First);
-    add("previous", tr("&Previous"), Search::Previous);
-    add("next", tr("&Next"), Search::Next);
+    add("first", tr("&First"), SearchDirection::First);
+    add("previous", tr("&Previous"), SearchDirection::Previous);
+    add("next", tr("&Next"), SearchDirection::Next);
     m_answer->setObjectName("moment");
     m_answer->setTextFormat(Qt::RichText);
     m_answer->setWordWrap(true);
     m_answer->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     connect(m_answer, &QLabel::linkActivated, this,
-            [this] { emit reached(m_field->currentText().trimmed(), *m_found); });
+            [this] { emit eventChosen(m_field->currentText().trimmed(), *m_found); });
     const auto forget = [this] {
         *m_found = {};
         m_answer->clear();
@@ -112,7 +112,7 @@ QLayout* UntilDialog::makeSearchRow()
     return row;
 }
 
-Result<std::optional<EventId>> UntilDialog::moment(Search which, EventId from)
+Result<std::optional<EventId>> RunUntilDialog::findOccurrence(SearchDirection which, EventId from)
 {
     const auto question = analysis::query::Query::parse(
         m_field->currentText().trimmed().toStdString(),
@@ -121,66 +121,66 @@ Result<std::optional<EventId>> UntilDialog::moment(Search which, EventId from)
         return question.error();
     }
     const auto states = m_run.states();
-    const analysis::query::RecordedRun past{m_run.trace(), states.get(), EventId(m_run.events())};
+    const analysis::query::RecordedRun past{m_run.trace(), states.get(), EventId(m_run.eventCount())};
     Result<std::optional<EventId>> found;
     const QScopedValueRollback searching(m_searching, true);
     ProgressTask(this, tr("Searching the trace…")).run([&](const Progress& progress) {
-        found = which == Search::Previous
+        found = which == SearchDirection::Previous
             ? findPreviousMatch(*question, past, from, progress)
-            : findNextMatch(*question, past, which == Search::First ? EventId{} : from, progress);
+            : findNextMatch(*question, past, which == SearchDirection::First ? EventId{} : from, progress);
     });
     return found;
 }
 
 /// Moves neither the run nor the cursor.
-void UntilDialog::search(Search which)
+void RunUntilDialog::search(SearchDirection which)
 {
     const auto trace = m_run.trace();
-    const auto found = moment(which, *m_found ? *m_found : m_cursor.event());
-    mark(found.has_error() ? std::optional(found.error()) : std::nullopt);
+    const auto found = findOccurrence(which, *m_found ? *m_found : m_cursor.event());
+    showError(found.has_error() ? std::optional(found.error()) : std::nullopt);
     if (!found) {
         return;
     }
     if (!*found) {
-        m_answer->setText(which == Search::First      ? tr("The query never holds in this trace.")
-                              : which == Search::Next ? tr("There is no later match.")
+        m_answer->setText(which == SearchDirection::First      ? tr("The query never holds in this trace.")
+                              : which == SearchDirection::Next ? tr("There is no later match.")
                                                       : tr("There is no earlier match."));
         return;
     }
     using common::run::EventFormatter;
-    if (!m_found.take(trace, **found)) {
+    if (!m_found.setIfCurrent(trace, **found)) {
         return;
     }
     const auto place = tr("Event %1, at %2")
-                           .arg(EventFormatter::count(m_found->value),
-                                common::run::timeIn(*trace, (*trace)[*m_found].at));
+                           .arg(EventFormatter::countText(m_found->value),
+                                common::run::runTimeText(*trace, (*trace)[*m_found].at));
     m_answer->setText(QStringLiteral("<a href=\"go\">%1</a> · %2")
                           .arg(place, EventFormatter::sentence(*trace, *m_found).toHtmlEscaped()));
 }
 
-void UntilDialog::watch()
+void RunUntilDialog::requestWatch()
 {
     const auto question = m_field->currentText().trimmed();
     const auto parsed = analysis::query::Query::parse(
         question.toStdString(),
         analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Both));
     if (!parsed) {
-        mark(parsed.error());
+        showError(parsed.error());
         return;
     }
-    emit watched(question);
+    emit watchRequested(question);
     accept();
 }
 
 /// A search processes events, and the dialog must outlive it.
-void UntilDialog::done(int result)
+void RunUntilDialog::done(int result)
 {
     if (!m_searching) {
         QDialog::done(result);
     }
 }
 
-void UntilDialog::mark(const std::optional<Error>& error)
+void RunUntilDialog::showError(const std::optional<Error>& error)
 {
     m_field->lineEdit()->setProperty("wrong", error.has_value());
     style()->unpolish(m_field->lineEdit());
@@ -196,31 +196,31 @@ void UntilDialog::mark(const std::optional<Error>& error)
 }
 
 /// The recorded events after the cursor come first. Only then does the run go on.
-void UntilDialog::start()
+void RunUntilDialog::start()
 {
     const auto question = m_field->currentText().trimmed();
-    if (!m_cursor.followsEnd() && m_cursor.event().value < m_run.events()) {
+    if (!m_cursor.followsEnd() && m_cursor.event().value < m_run.eventCount()) {
         const auto trace = m_run.trace();
-        const auto found = moment(Search::Next, m_cursor.event());
+        const auto found = findOccurrence(SearchDirection::Next, m_cursor.event());
         if (trace != m_run.trace()) {
             return;
         }
         if (!found) {
-            mark(found.error());
+            showError(found.error());
             return;
         }
         if (*found) {
-            emit reached(question, **found);
+            emit eventChosen(question, **found);
             accept();
             return;
         }
     }
     if (const auto done = m_run.session().runUntil(question.toStdString()); !done) {
-        mark(done.error());
+        showError(done.error());
         return;
     }
     emit started(question);
-    m_run.soon();
+    m_run.pollSoon();
     accept();
 }
 

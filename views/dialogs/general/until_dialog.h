@@ -15,12 +15,12 @@ namespace lightcone::dialogs::general {
 
 /// Asks for a condition and runs until it holds, or finds in the recorded part when it began to
 /// hold. An error is marked at its column.
-class UntilDialog final : public QDialog
+class RunUntilDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
-    UntilDialog(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+    RunUntilDialog(const common::theme::Theme& theme, common::theme::Cursor& cursor,
                 common::run::RunView& run, const QStringList& history, const QString& question,
                 QWidget* parent);
 
@@ -30,19 +30,19 @@ signals:
     /// The run continues until this condition holds.
     void started(const QString& question);
     /// The user wants to see this recorded event, at which the condition began to hold.
-    void reached(const QString& question, lightcone::EventId event);
+    void eventChosen(const QString& question, lightcone::EventId event);
     /// The user wants this condition as a row below the timeline.
-    void watched(const QString& question);
+    void watchRequested(const QString& question);
 
 private:
-    enum class Search : std::uint8_t { First, Previous, Next };
+    enum class SearchDirection : std::uint8_t { First, Previous, Next };
 
     QLayout* makeSearchRow();
     void start();
-    void watch();
-    void search(Search which);
-    [[nodiscard]] Result<std::optional<EventId>> moment(Search which, EventId from);
-    void mark(const std::optional<Error>& error);
+    void requestWatch();
+    void search(SearchDirection which);
+    [[nodiscard]] Result<std::optional<EventId>> findOccurrence(SearchDirection which, EventId from);
+    void showError(const std::optional<Error>& error);
 
     common::theme::Cursor& m_cursor;
     common::run::RunView& m_run;
@@ -50,7 +50,7 @@ private:
     QLabel* m_error;
     QLabel* m_answer;
     /// The moment that is shown; the next search begins there.
-    common::run::OfTrace<EventId> m_found{m_run};
+    common::run::TraceScoped<EventId> m_found{m_run};
     bool m_searching = false;
 };
 

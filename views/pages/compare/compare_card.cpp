@@ -43,8 +43,8 @@ void CompareCard::paintEvent(QPaintEvent* /*event*/)
     constexpr double radius = 10;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(m_theme.colour(ColorRole::Line));
-    painter.setBrush(m_theme.colour(ColorRole::Panel));
+    painter.setPen(m_theme.colorOf(ColorRole::Line));
+    painter.setBrush(m_theme.colorOf(ColorRole::Panel));
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
 }
 

@@ -14,12 +14,12 @@ public:
     CompareCard(const common::theme::Theme& theme, const QString& title, const QString& subtitle,
                 QWidget* parent);
 
-    [[nodiscard]] QHBoxLayout& head() { return *m_head; }
+    [[nodiscard]] QHBoxLayout& headerLayout() { return *m_head; }
 
 protected:
     void paintEvent(QPaintEvent* event) override;
 
-    [[nodiscard]] QHBoxLayout& body() { return *m_body; }
+    [[nodiscard]] QHBoxLayout& bodyLayout() { return *m_body; }
     [[nodiscard]] const common::theme::Theme& theme() const { return m_theme; }
 
 private:

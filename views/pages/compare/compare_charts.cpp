@@ -18,8 +18,8 @@ namespace lightcone::pages::compare {
 using analysis::metrics::Chart;
 using common::run::EventFormatter;
 using common::theme::Space;
-using panels::charts::Panel;
-using panels::charts::Topic;
+using panels::charts::ChartFrame;
+using panels::charts::ChartTopic;
 
 namespace {
 
@@ -29,7 +29,7 @@ constexpr int panelHeight = 200;
 } // namespace
 
 CompareCharts::CompareCharts(const common::theme::Theme& theme,
-                             std::shared_ptr<const Compared> compared,
+                             std::shared_ptr<const ComparedRuns> compared,
                              const std::array<common::run::RunView*, 2>& runs, QWidget* parent)
     : CompareCard(
         theme, tr("Both runs"),
@@ -46,7 +46,7 @@ CompareCharts::CompareCharts(const common::theme::Theme& theme,
     m_log->setText(tr("Log"));
     m_log->setCheckable(true);
     m_log->setToolTip(tr("Uses a logarithmic scale (L)"));
-    head().addWidget(m_log);
+    headerLayout().addWidget(m_log);
     auto* grid = new QGridLayout(m_grid);
     grid->setContentsMargins(Space::small, 0, Space::small, 0);
     grid->setSpacing(Space::medium);
@@ -55,26 +55,26 @@ CompareCharts::CompareCharts(const common::theme::Theme& theme,
     scroll->setWidgetResizable(true);
     m_grid->setAutoFillBackground(false);
     scroll->viewport()->setAutoFillBackground(false);
-    body().addWidget(scroll);
+    bodyLayout().addWidget(scroll);
     addTable();
     for (auto* run : runs) {
         connect(run, &common::run::RunView::stateChanged, this, &CompareCharts::showDifferences);
     }
 }
 
-void CompareCharts::addPanel(const Topic& topic)
+void CompareCharts::addPanel(const ChartTopic& topic)
 {
-    auto* panel = m_panels.emplace_back(new Panel(theme(), topic, m_grid));
+    auto* panel = m_panels.emplace_back(new ChartFrame(theme(), topic, m_grid));
     panel->setMinimumHeight(panelHeight);
     panel->setMoment(m_runs[0]->cursor().instant());
-    connect(m_log, &QToolButton::toggled, panel, &Panel::setLog);
-    connect(panel, &Panel::picked, this, &CompareCharts::picked);
-    connect(panel, &Panel::statusReported, this, &CompareCharts::statusReported);
-    connect(panel, &Panel::exportRequested, this, [this, panel] { emit exportRequested(panel); });
-    connect(panel, &Panel::closed, this, [this, panel] {
+    connect(m_log, &QToolButton::toggled, panel, &ChartFrame::setLogScale);
+    connect(panel, &ChartFrame::momentPicked, this, &CompareCharts::momentPicked);
+    connect(panel, &ChartFrame::statusReported, this, &CompareCharts::statusReported);
+    connect(panel, &ChartFrame::exportRequested, this, [this, panel] { emit exportRequested(panel); });
+    connect(panel, &ChartFrame::closed, this, [this, panel] {
         std::erase(m_panels, panel);
         panel->deleteLater();
-        layPanels();
+        layOutPanels();
     });
 }
 
@@ -93,31 +93,31 @@ void CompareCharts::addTable()
 }
 
 /// Lists the topics for which both runs have values.
-std::vector<Topic> CompareCharts::topics() const
+std::vector<ChartTopic> CompareCharts::topics() const
 {
-    std::vector<Topic> all{{Topic::Kind::Plot, Chart::Latency, {}},
-                           {Topic::Kind::Plot, Chart::Throughput, {}}};
+    std::vector<ChartTopic> all{{ChartTopic::Kind::Plot, Chart::Latency, {}},
+                           {ChartTopic::Kind::Plot, Chart::Throughput, {}}};
     std::size_t gauges = 0;
     if (m_compared->runs.aligned.sameProtocol()) {
         const auto& card = m_compared->run(0).trace().about().card;
-        for (const auto& topic : panels::charts::usualTopics(card.state, card.id)) {
-            if (topic.kind == Topic::Kind::Gauge && gauges++ == 0) {
+        for (const auto& topic : panels::charts::defaultTopics(card.state, card.id)) {
+            if (topic.kind == ChartTopic::Kind::Gauge && gauges++ == 0) {
                 all.push_back(topic);
             }
         }
     }
     if (gauges == 0) {
-        all.push_back({Topic::Kind::Plot, Chart::Waiting, {}});
+        all.push_back({ChartTopic::Kind::Plot, Chart::Waiting, {}});
     }
-    all.push_back({Topic::Kind::Distribution, Chart::Latency, {}});
-    all.push_back({Topic::Kind::Plot, Chart::Messages, {}});
-    all.push_back({Topic::Kind::Plot, Chart::Writes, {}});
-    all.push_back({Topic::Kind::Share, Chart::Latency, {}});
+    all.push_back({ChartTopic::Kind::Distribution, Chart::Latency, {}});
+    all.push_back({ChartTopic::Kind::Plot, Chart::Messages, {}});
+    all.push_back({ChartTopic::Kind::Plot, Chart::Writes, {}});
+    all.push_back({ChartTopic::Kind::Share, Chart::Latency, {}});
     return all;
 }
 
 /// Arranges the charts in as many columns as fit. The table comes right below their first row.
-void CompareCharts::layPanels()
+void CompareCharts::layOutPanels()
 {
     constexpr int maxColumns = 4;
     auto* grid = static_cast<QGridLayout*>(m_grid->layout());
@@ -145,7 +145,7 @@ void CompareCharts::showEvent(QShowEvent* /*event*/)
 
 void CompareCharts::resizeEvent(QResizeEvent* /*event*/)
 {
-    layPanels();
+    layOutPanels();
 }
 
 void CompareCharts::startMeasuring()
@@ -153,43 +153,43 @@ void CompareCharts::startMeasuring()
     for (const auto& topic : topics()) {
         addPanel(topic);
     }
-    layPanels();
+    layOutPanels();
     const auto& aligned = m_compared->runs.aligned;
     for (std::size_t i = 0; i < 2; ++i) {
         const auto& run = m_compared->run(i);
         m_measurers.at(i) = std::make_unique<panels::charts::Measurer>();
-        connect(m_measurers.at(i).get(), &panels::charts::Measurer::surveyed, this,
-                [this, i](const panels::charts::MeasurementsPtr& survey) { receive(i, survey); });
-        m_measurers.at(i)->order(
+        connect(m_measurers.at(i).get(), &panels::charts::Measurer::measurementsReady, this,
+                [this, i](const panels::charts::MeasurementsPtr& survey) { receiveMeasurements(i, survey); });
+        m_measurers.at(i)->submit(
             {.trace = run.recording.trace,
              .events = run.last().value,
              .states = run.recording.states,
              .window = analysis::metrics::TimeWindow{aligned.from, aligned.to + Duration(1)},
              .topics = topics()});
     }
-    m_stateWorker.order(m_compared);
+    m_stateWorker.submit(m_compared);
 }
 
 /// Runs on the worker's thread.
-bool CompareCharts::measureStates(const Compared& compared)
+bool CompareCharts::measureStates(const ComparedRuns& compared)
 {
-    const Progress progress{.cancelled = [this] { return m_stateWorker.isStale(); }};
-    const StateFigures figures{explain::compare::measureStates(compared.runs.aligned, 0, progress),
+    const Progress progress{.cancelled = [this] { return m_stateWorker.isSuperseded(); }};
+    const StateMetrics figures{explain::compare::measureStates(compared.runs.aligned, 0, progress),
                                explain::compare::measureStates(compared.runs.aligned, 1, progress)};
     const auto take = [this, figures] {
-        m_ofStates = figures;
+        m_stateMetrics = figures;
         showDifferences();
     };
     QMetaObject::invokeMethod(this, take, Qt::QueuedConnection);
     return false;
 }
 
-void CompareCharts::receive(std::size_t side, const panels::charts::MeasurementsPtr& survey)
+void CompareCharts::receiveMeasurements(std::size_t side, const panels::charts::MeasurementsPtr& survey)
 {
-    m_surveys.at(side) = survey;
-    if (m_surveys[0] && m_surveys[1]) {
+    m_measurements.at(side) = survey;
+    if (m_measurements[0] && m_measurements[1]) {
         for (auto* panel : m_panels) {
-            panel->show(m_surveys[0], m_surveys[1]);
+            panel->setMeasurements(m_measurements[0], m_measurements[1]);
         }
     }
 }
@@ -201,10 +201,10 @@ void CompareCharts::setMoment(Instant moment)
     }
 }
 
-bool CompareCharts::settled() const
+bool CompareCharts::isUpToDate() const
 {
     const auto complete = [](const auto& survey) { return survey && survey->complete; };
-    return !m_measurers[0] || (m_ofStates && std::ranges::all_of(m_surveys, complete));
+    return !m_measurers[0] || (m_stateMetrics && std::ranges::all_of(m_measurements, complete));
 }
 
 void CompareCharts::showDifferences()
@@ -213,24 +213,24 @@ void CompareCharts::showDifferences()
         return;
     }
     const auto& runs = m_compared->runs;
-    std::vector<DifferencesModel::Row> others;
+    std::vector<DifferencesModel::DifferenceRow> others;
     if (const auto event = runs.firstDifference) {
         others.push_back({tr("first different event"),
-                          CompareFormatter::event(m_compared->run(0).trace(), *event),
-                          CompareFormatter::event(m_compared->run(1).trace(), *event),
-                          QStringLiteral("#") + EventFormatter::count(event->value)});
+                          CompareFormatter::eventText(m_compared->run(0).trace(), *event),
+                          CompareFormatter::eventText(m_compared->run(1).trace(), *event),
+                          QStringLiteral("#") + EventFormatter::countText(event->value)});
     }
     addNodes(others);
     std::array totals{runs.sides[0].totals, runs.sides[1].totals};
-    for (std::size_t i = 0; i < 2 && m_ofStates; ++i) {
-        totals.at(i).stateMetrics = m_ofStates->at(i);
+    for (std::size_t i = 0; i < 2 && m_stateMetrics; ++i) {
+        totals.at(i).stateMetrics = m_stateMetrics->at(i);
     }
-    m_model->show(analysis::metrics::compareTotals(totals[0], totals[1]), std::move(others),
+    m_model->setRows(analysis::metrics::compareTotals(totals[0], totals[1]), std::move(others),
                   m_compared->run(0).trace().about().card.id);
 }
 
 /// Differences between the nodes' states: by field; for lists and maps only their number.
-void CompareCharts::addNodes(std::vector<DifferencesModel::Row>& rows) const
+void CompareCharts::addNodes(std::vector<DifferencesModel::DifferenceRow>& rows) const
 {
     const auto& one = m_runs[0]->state();
     const auto& other = m_runs[1]->state();
@@ -245,7 +245,7 @@ void CompareCharts::addNodes(std::vector<DifferencesModel::Row>& rows) const
     for (const auto& diff : diffOf(*one, *other)) {
         const auto name = q(about.nameOf(diff.node));
         if (diff.one != diff.other) {
-            rows.push_back({name, EventFormatter::life(diff.one), EventFormatter::life(diff.other), {}});
+            rows.push_back({name, EventFormatter::lifeText(diff.one), EventFormatter::lifeText(diff.other), {}});
         }
         std::map<std::string, std::uint64_t> inside;
         for (const auto& change : diff.changes) {

@@ -25,53 +25,53 @@ class CompareCharts final : public CompareCard
 
 public:
     /// The runs give the states at the moment that is shown.
-    CompareCharts(const common::theme::Theme& theme, std::shared_ptr<const Compared> compared,
+    CompareCharts(const common::theme::Theme& theme, std::shared_ptr<const ComparedRuns> compared,
                   const std::array<common::run::RunView*, 2>& runs, QWidget* parent);
 
     void setMoment(Instant moment);
-    void toggleLog() { m_log->toggle(); }
+    void toggleLogScale() { m_log->toggle(); }
 
     [[nodiscard]] const DifferencesModel& differences() const { return *m_model; }
-    [[nodiscard]] const std::vector<panels::charts::Panel*>& panels() const { return m_panels; }
+    [[nodiscard]] const std::vector<panels::charts::ChartFrame*>& panels() const { return m_panels; }
 
     /// Whether everything has been measured, if it is shown.
-    [[nodiscard]] bool settled() const;
+    [[nodiscard]] bool isUpToDate() const;
 
 signals:
-    void picked(lightcone::Instant moment);
+    void momentPicked(lightcone::Instant moment);
 
     /// The result of a chart's command.
     void statusReported(const QString& sentence);
-    void exportRequested(lightcone::panels::charts::Panel* chart);
+    void exportRequested(lightcone::panels::charts::ChartFrame* chart);
 
 protected:
     void showEvent(QShowEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    using StateFigures = std::array<analysis::metrics::StateMetrics, 2>;
+    using StateMetrics = std::array<analysis::metrics::StateMetrics, 2>;
 
-    [[nodiscard]] std::vector<panels::charts::Topic> topics() const;
-    void addPanel(const panels::charts::Topic& topic);
+    [[nodiscard]] std::vector<panels::charts::ChartTopic> topics() const;
+    void addPanel(const panels::charts::ChartTopic& topic);
     void addTable();
-    void layPanels();
+    void layOutPanels();
     void startMeasuring();
-    bool measureStates(const Compared& compared);
-    void receive(std::size_t side, const panels::charts::MeasurementsPtr& survey);
+    bool measureStates(const ComparedRuns& compared);
+    void receiveMeasurements(std::size_t side, const panels::charts::MeasurementsPtr& survey);
     void showDifferences();
-    void addNodes(std::vector<DifferencesModel::Row>& rows) const;
+    void addNodes(std::vector<DifferencesModel::DifferenceRow>& rows) const;
 
-    std::shared_ptr<const Compared> m_compared;
+    std::shared_ptr<const ComparedRuns> m_compared;
     std::array<common::run::RunView*, 2> m_runs;
     DifferencesModel* m_model;
     QWidget* m_grid;
     QTableView* m_table;
     QToolButton* m_log;
-    std::vector<panels::charts::Panel*> m_panels;
-    std::array<panels::charts::MeasurementsPtr, 2> m_surveys;
-    std::optional<StateFigures> m_ofStates;
+    std::vector<panels::charts::ChartFrame*> m_panels;
+    std::array<panels::charts::MeasurementsPtr, 2> m_measurements;
+    std::optional<StateMetrics> m_stateMetrics;
     std::array<std::unique_ptr<panels::charts::Measurer>, 2> m_measurers;
-    common::run::Worker<std::shared_ptr<const Compared>> m_stateWorker;
+    common::run::Worker<std::shared_ptr<const ComparedRuns>> m_stateWorker;
 };
 
 } // namespace lightcone::pages::compare

@@ -21,9 +21,9 @@ constexpr int choiceRole = Qt::UserRole + 1;
 
 } // namespace
 
-CompareChoice::CompareChoice(const common::theme::Theme& theme, const common::run::RunView& run,
+CompareDialog::CompareDialog(const common::theme::Theme& theme, const common::run::RunView& run,
                              const QString& path,
-                             const std::vector<panels::library::ProtocolGroup>& shelves,
+                             const std::vector<panels::library::LessonGroup>& shelves,
                              QWidget* parent)
     : QDialog(parent)
     , m_search(new QLineEdit(this))
@@ -38,7 +38,7 @@ CompareChoice::CompareChoice(const common::theme::Theme& theme, const common::ru
     m_search->setAccessibleName(m_search->placeholderText());
     m_search->setClearButtonEnabled(true);
     m_settings->setPlaceholderText(QStringLiteral("seed=7 nodes=5"));
-    m_settings->setFont(theme.font(render::Typeface::Data, common::theme::Type::small));
+    m_settings->setFont(theme.font(render::Typeface::Data, common::theme::FontSize::small));
     m_settings->setToolTip(
         tr("Settings of the scenario's cluster line; all others stay unchanged"));
     m_settingsLabel->setBuddy(m_settings);
@@ -46,22 +46,22 @@ CompareChoice::CompareChoice(const common::theme::Theme& theme, const common::ru
     for (const auto& branch : snapshot.branches) {
         if (branch.id != snapshot.current) {
             const auto name = QString::fromStdString(branch.name);
-            add(tr("Branch: %1").arg(name), {}, {branch.id, {}, name, {}});
+            addTarget(tr("Branch: %1").arg(name), {}, {branch.id, {}, name, {}});
         }
     }
     auto title = QFileInfo(path).completeBaseName();
     for (const auto& shelf : shelves) {
-        const auto found = std::ranges::find(shelf.items, path, &panels::library::Item::path);
+        const auto found = std::ranges::find(shelf.items, path, &panels::library::LibraryItem::path);
         title = found != shelf.items.end() ? found->title : title;
     }
     if (path.endsWith(QStringLiteral(".scenario"))) {
-        m_same = path;
-        add(tr("The same scenario with other settings"), path, {{}, path, title, {}});
+        m_openScenario = path;
+        addTarget(tr("The same scenario with other settings"), path, {{}, path, title, {}});
     }
-    for (const auto& shelf : panels::library::inOrder(shelves)) {
+    for (const auto& shelf : panels::library::sortedByFamily(shelves)) {
         for (const auto& item : shelf.items) {
             if (item.path != path && !item.borrowed) {
-                add(shelf.title + QStringLiteral(" · ") + item.title, item.path,
+                addTarget(shelf.title + QStringLiteral(" · ") + item.title, item.path,
                     {{}, item.path, item.title, {}});
             }
         }
@@ -82,25 +82,25 @@ CompareChoice::CompareChoice(const common::theme::Theme& theme, const common::ru
     column->addLayout(row);
     column->addWidget(m_buttons);
     m_search->installEventFilter(this);
-    connect(m_settings, &QLineEdit::textChanged, this, &CompareChoice::refresh);
-    connect(m_search, &QLineEdit::textChanged, this, &CompareChoice::narrow);
-    connect(m_list, &QListWidget::currentRowChanged, this, &CompareChoice::refresh);
-    connect(m_list, &QListWidget::itemActivated, this, &CompareChoice::take);
-    connect(file, &QPushButton::clicked, this, &CompareChoice::askFile);
-    connect(m_buttons, &QDialogButtonBox::accepted, this, &CompareChoice::take);
+    connect(m_settings, &QLineEdit::textChanged, this, &CompareDialog::refresh);
+    connect(m_search, &QLineEdit::textChanged, this, &CompareDialog::setFilterText);
+    connect(m_list, &QListWidget::currentRowChanged, this, &CompareDialog::refresh);
+    connect(m_list, &QListWidget::itemActivated, this, &CompareDialog::acceptSelection);
+    connect(file, &QPushButton::clicked, this, &CompareDialog::askFile);
+    connect(m_buttons, &QDialogButtonBox::accepted, this, &CompareDialog::acceptSelection);
     connect(m_buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     refresh();
 }
 
-void CompareChoice::add(const QString& text, const QString& hint, const Choice& choice)
+void CompareDialog::addTarget(const QString& text, const QString& hint, const CompareTarget& choice)
 {
     auto* item = new QListWidgetItem(text, m_list);
-    item->setToolTip(plainTip(hint));
-    item->setData(choiceRole, static_cast<int>(m_choices.size()));
-    m_choices.push_back(choice);
+    item->setToolTip(plainTooltip(hint));
+    item->setData(choiceRole, static_cast<int>(m_targets.size()));
+    m_targets.push_back(choice);
 }
 
-void CompareChoice::narrow(const QString& words)
+void CompareDialog::setFilterText(const QString& words)
 {
     QListWidgetItem* first = nullptr;
     for (int i = 0; i < m_list->count(); ++i) {
@@ -115,53 +115,53 @@ void CompareChoice::narrow(const QString& words)
     m_list->setCurrentItem(first);
 }
 
-CompareChoice::Choice CompareChoice::choice() const
+CompareDialog::CompareTarget CompareDialog::selectedTarget() const
 {
     const auto* item = m_list->currentItem();
     if (item == nullptr) {
         return {};
     }
-    auto choice = m_choices[static_cast<std::size_t>(item->data(choiceRole).toInt())];
+    auto choice = m_targets[static_cast<std::size_t>(item->data(choiceRole).toInt())];
     if (m_settings->isEnabled()) {
         choice.settings = m_settings->text().trimmed();
     }
     return choice;
 }
 
-void CompareChoice::askFile()
+void CompareDialog::askFile()
 {
     const auto path = QFileDialog::getOpenFileName(
         this, tr("Compare with"), {}, tr("Runs (*.scenario *.lightcone);;All files (*)"));
     if (!path.isEmpty()) {
         m_search->clear();
-        add(path, path, {{}, path, QFileInfo(path).completeBaseName(), {}});
+        addTarget(path, path, {{}, path, QFileInfo(path).completeBaseName(), {}});
         m_list->setCurrentRow(m_list->count() - 1);
     }
 }
 
-void CompareChoice::refresh()
+void CompareDialog::refresh()
 {
     const auto chosen = m_list->currentItem() != nullptr;
-    const auto scenario = chosen && choice().path.endsWith(QStringLiteral(".scenario"));
+    const auto scenario = chosen && selectedTarget().path.endsWith(QStringLiteral(".scenario"));
     m_settings->setEnabled(scenario);
     m_settingsLabel->setEnabled(scenario);
-    m_buttons->button(QDialogButtonBox::Ok)->setEnabled(chosen && !isItself());
+    m_buttons->button(QDialogButtonBox::Ok)->setEnabled(chosen && !isOpenRunSelected());
 }
 
 /// Comparing the scenario with itself would show no difference.
-bool CompareChoice::isItself() const
+bool CompareDialog::isOpenRunSelected() const
 {
-    const auto chosen = choice();
-    return !chosen.branch && !m_same.isEmpty() && chosen.path == m_same
+    const auto chosen = selectedTarget();
+    return !chosen.branch && !m_openScenario.isEmpty() && chosen.path == m_openScenario
         && chosen.settings.isEmpty();
 }
 
-void CompareChoice::take()
+void CompareDialog::acceptSelection()
 {
     if (m_list->currentItem() == nullptr) {
         return;
     }
-    if (isItself()) {
+    if (isOpenRunSelected()) {
         m_settings->setFocus();
         return;
     }
@@ -169,7 +169,7 @@ void CompareChoice::take()
 }
 
 /// The arrow keys move through the list while the user types.
-bool CompareChoice::eventFilter(QObject* watched, QEvent* event)
+bool CompareDialog::eventFilter(QObject* watched, QEvent* event)
 {
     if (watched == m_search && event->type() == QEvent::KeyPress) {
         const int key = static_cast<QKeyEvent*>(event)->key();

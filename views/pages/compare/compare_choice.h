@@ -16,12 +16,12 @@ namespace lightcone::pages::compare {
 
 /// Asks for a run to compare with: another branch, the same scenario with other settings, a
 /// scenario of the library, or a file.
-class CompareChoice final : public QDialog
+class CompareDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
-    struct Choice
+    struct CompareTarget
     {
         session::BranchId branch{}; ///< if set; otherwise `path` is used
         QString path{};
@@ -30,28 +30,28 @@ public:
     };
 
     /// path: the file of the open run; empty if it has none.
-    CompareChoice(const common::theme::Theme& theme, const common::run::RunView& run,
-                  const QString& path, const std::vector<panels::library::ProtocolGroup>& shelves,
+    CompareDialog(const common::theme::Theme& theme, const common::run::RunView& run,
+                  const QString& path, const std::vector<panels::library::LessonGroup>& shelves,
                   QWidget* parent);
 
-    [[nodiscard]] Choice choice() const;
+    [[nodiscard]] CompareTarget selectedTarget() const;
 
     /// Shows only entries that contain these words.
-    void narrow(const QString& words);
+    void setFilterText(const QString& words);
     [[nodiscard]] QListWidget& list() { return *m_list; }
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void add(const QString& text, const QString& hint, const Choice& choice);
+    void addTarget(const QString& text, const QString& hint, const CompareTarget& choice);
     void askFile();
     void refresh();
-    void take();
-    [[nodiscard]] bool isItself() const;
+    void acceptSelection();
+    [[nodiscard]] bool isOpenRunSelected() const;
 
-    std::vector<Choice> m_choices;
-    QString m_same; ///< the scenario of the open run
+    std::vector<CompareTarget> m_targets;
+    QString m_openScenario; ///< the scenario of the open run
     QLineEdit* m_search;
     QListWidget* m_list;
     QLabel* m_settingsLabel;

@@ -49,7 +49,7 @@ int rating(double first, double second, analysis::metrics::BetterDirection bette
 } // namespace
 
 CompareColumn::CompareColumn(const common::theme::Theme& theme,
-                             std::shared_ptr<const Compared> compared, QWidget* parent)
+                             std::shared_ptr<const ComparedRuns> compared, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
     , m_compared(std::move(compared))
@@ -60,7 +60,7 @@ CompareColumn::CompareColumn(const common::theme::Theme& theme,
     setProperty("kind", "column");
     setFixedWidth(compareColumnWidth);
     for (std::size_t i = 0; i < 2; ++i) {
-        EventFormatter::translate(m_vocabularies.at(i), m_compared->run(i).trace().about().card.id);
+        EventFormatter::translateVocabulary(m_vocabularies.at(i), m_compared->run(i).trace().about().card.id);
     }
     auto* page = new QWidget(this);
     auto* texts = new QVBoxLayout(page);
@@ -73,8 +73,8 @@ CompareColumn::CompareColumn(const common::theme::Theme& theme,
             texts->addWidget(label);
         }
     };
-    const auto cluster = CompareFormatter::cluster(m_compared->run(0).recording);
-    if (cluster == CompareFormatter::cluster(m_compared->run(1).recording)) {
+    const auto cluster = CompareFormatter::clusterText(m_compared->run(0).recording);
+    if (cluster == CompareFormatter::clusterText(m_compared->run(1).recording)) {
         add(cluster, "muted", "cluster");
     }
     add(m_compared->heading, "lessonTitle", "heading");
@@ -89,7 +89,7 @@ CompareColumn::CompareColumn(const common::theme::Theme& theme,
         verdict->setObjectName("verdict");
         m_list->addWidget(verdict);
     }
-    addFigures();
+    addMetrics();
     addEpisodes();
     addDivergences();
 
@@ -132,7 +132,7 @@ void CompareColumn::addSection(const QString& title)
     m_list->addWidget(columnLabel(title, "section", m_results));
 }
 
-void CompareColumn::addFigures()
+void CompareColumn::addMetrics()
 {
     using analysis::metrics::BetterDirection;
     using panels::charts::MetricFormatter;
@@ -142,16 +142,16 @@ void CompareColumn::addFigures()
     addSection(aligned.fork || m_compared->whatIf ? tr("%1 FROM THE FORK").arg(span)
                    : !aligned.overlap             ? tr("EACH RUN AS A WHOLE")
                    : aligned.lastEventBeforeRange(0) || aligned.lastEventBeforeRange(1)
-                   ? tr("FROM %1, FOR %2").arg(EventFormatter::at(aligned.from), span)
+                   ? tr("FROM %1, FOR %2").arg(EventFormatter::instantText(aligned.from), span)
                    : tr("FIRST %1").arg(span));
     auto* grid = new QGridLayout;
     grid->setVerticalSpacing(Space::small);
     grid->setHorizontalSpacing(Space::small);
     m_list->addLayout(grid);
-    addFigure(*grid, {}, m_compared->names, 0);
+    addMetric(*grid, {}, m_compared->names, 0);
     const auto count = [&](const QString& name, std::uint64_t one, std::uint64_t other,
                            BetterDirection good) {
-        addFigure(*grid, name, {EventFormatter::count(one), EventFormatter::count(other)},
+        addMetric(*grid, name, {EventFormatter::countText(one), EventFormatter::countText(other)},
                   good == BetterDirection::Neither
                       ? 0
                       : rating(static_cast<double>(one), static_cast<double>(other), good));
@@ -160,7 +160,7 @@ void CompareColumn::addFigures()
         if (timeText(one, 0).isEmpty() || timeText(other, 1).isEmpty()) {
             return; // a run without times
         }
-        addFigure(*grid, name, {timeText(one, 0), timeText(other, 1)},
+        addMetric(*grid, name, {timeText(one, 0), timeText(other, 1)},
                   rating(static_cast<double>(one.count()), static_cast<double>(other.count()),
                          BetterDirection::Less));
     };
@@ -185,7 +185,7 @@ void CompareColumn::addFigures()
     if (left.elections + right.elections > 0) {
         count(tr("elections won"), left.elections, right.elections, BetterDirection::Neither);
     }
-    addFigure(*grid, tr("checks"), {}, 0);
+    addMetric(*grid, tr("checks"), {}, 0);
     for (const int side : {0, 1}) {
         const auto which = static_cast<std::size_t>(side);
         m_checks.at(which) =
@@ -205,11 +205,11 @@ void CompareColumn::addFigures()
 }
 
 /// Without a name, the row is the table's head.
-void CompareColumn::addFigure(QGridLayout& grid, const QString& name,
+void CompareColumn::addMetric(QGridLayout& grid, const QString& name,
                               const std::array<QString, 2>& values, int better)
 {
     // A broken run is often the faster one, which is no reason to prefer it.
-    if (!m_compared->broken(better > 0 ? 1 : 0).empty()) {
+    if (!m_compared->violatedChecks(better > 0 ? 1 : 0).empty()) {
         better = 0;
     }
     const int row = name.isEmpty() ? 0 : grid.rowCount();
@@ -246,8 +246,8 @@ void CompareColumn::setLinearizability(std::size_t side, const session::Lineariz
                      : suspect > 0 ? tr("%1 suspect").arg(suspect)
                      : held > 0    ? tr("%n hold", nullptr, static_cast<int>(held))
                                    : tr("not checked"));
-    cell.setToolTip(plainTip(CompareFormatter::violationText(*m_compared, side)));
-    lesson::setStyled(cell, "kind", broken > 0 ? QStringLiteral("bad") : QString());
+    cell.setToolTip(plainTooltip(CompareFormatter::violationText(*m_compared, side)));
+    lesson::setStyleProperty(cell, "kind", broken > 0 ? QStringLiteral("bad") : QString());
 }
 
 void CompareColumn::addEpisodes()
@@ -318,7 +318,7 @@ void CompareColumn::addSkipped()
     }
     if (skipped.size() > maxListed) {
         m_list->addWidget(
-            columnLabel(tr("and %1 more").arg(EventFormatter::count(skipped.size() - maxListed)), "muted",
+            columnLabel(tr("and %1 more").arg(EventFormatter::countText(skipped.size() - maxListed)), "muted",
                         m_results));
     }
 }
@@ -330,15 +330,15 @@ void CompareColumn::addDivergences()
         addSection(tr("WHERE THE RUNS DIVERGE"));
     }
     for (const auto& found : all) {
-        auto* link = new QPushButton(CompareFormatter::name(found.kind), m_results);
+        auto* link = new QPushButton(CompareFormatter::divergenceName(found.kind), m_results);
         link->setObjectName("divergence");
         link->setProperty("link", true);
         link->setFocusPolicy(Qt::TabFocus); // Space still plays after a click
         link->setCursor(Qt::PointingHandCursor);
-        link->setToolTip(m_compared->names[0] + ": " + CompareFormatter::side(*m_compared, found, 0)
+        link->setToolTip(m_compared->names[0] + ": " + CompareFormatter::divergenceText(*m_compared, found, 0)
                          + "\n" + m_compared->names[1] + ": "
-                         + CompareFormatter::side(*m_compared, found, 1));
-        link->setToolTip(plainTip(link->toolTip()));
+                         + CompareFormatter::divergenceText(*m_compared, found, 1));
+        link->setToolTip(plainTooltip(link->toolTip()));
         connect(link, &QPushButton::clicked, this, [this, found] { emit divergenceChosen(found); });
         m_list->addWidget(link, 0, Qt::AlignLeft);
     }
@@ -357,7 +357,7 @@ QWidget* CompareColumn::addEntry(describe::Tone tone, const QString& title, cons
     auto* dot = new QLabel(QStringLiteral("●"), entry);
     dot->setFixedWidth(dotMargin);
     const auto colour = [this, dot, tone] {
-        dot->setStyleSheet("color: " + m_theme.colour(render::colorOf(tone)).name());
+        dot->setStyleSheet("color: " + m_theme.colorOf(render::colorOf(tone)).name());
     };
     colour();
     connect(&m_theme, &common::theme::Theme::changed, dot, colour);

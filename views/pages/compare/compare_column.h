@@ -22,11 +22,11 @@ class CompareColumn final : public QFrame
     Q_OBJECT
 
 public:
-    CompareColumn(const common::theme::Theme& theme, std::shared_ptr<const Compared> compared,
+    CompareColumn(const common::theme::Theme& theme, std::shared_ptr<const ComparedRuns> compared,
                   QWidget* parent);
 
     /// Room for buttons, below the texts.
-    [[nodiscard]] QVBoxLayout& foot() { return *m_foot; }
+    [[nodiscard]] QVBoxLayout& footerLayout() { return *m_foot; }
 
     /// A story tells nothing before it has happened.
     void setResultsShown(bool shown) { m_results->setVisible(shown); }
@@ -42,8 +42,8 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void addFigures();
-    void addFigure(QGridLayout& grid, const QString& name, const std::array<QString, 2>& values,
+    void addMetrics();
+    void addMetric(QGridLayout& grid, const QString& name, const std::array<QString, 2>& values,
                    int better);
     void addSkipped();
     void addEpisodes();
@@ -57,7 +57,7 @@ private:
     [[nodiscard]] QString timeText(Duration time, std::size_t side) const;
 
     const common::theme::Theme& m_theme;
-    std::shared_ptr<const Compared> m_compared;
+    std::shared_ptr<const ComparedRuns> m_compared;
     std::array<render::Vocabulary, 2> m_vocabularies;
     QWidget* m_results;
     QVBoxLayout* m_list; ///< of m_results

@@ -14,7 +14,7 @@
 
 namespace lightcone::pages::compare {
 
-CompareOverview::CompareOverview(const common::theme::Theme& theme, const Compared& compared,
+CompareOverview::CompareOverview(const common::theme::Theme& theme, const ComparedRuns& compared,
                                  std::size_t which, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
@@ -24,7 +24,7 @@ CompareOverview::CompareOverview(const common::theme::Theme& theme, const Compar
 {
     const auto& aligned = compared.runs.aligned;
     const auto& about = compared.run(which).trace().about();
-    common::run::EventFormatter::translate(m_options.vocabulary, about.card.id);
+    common::run::EventFormatter::translateVocabulary(m_options.vocabulary, about.card.id);
     m_options.peer = m_peer.get();
     m_options.now = compared.run(which).end;
     m_options.fork = aligned.fork ? std::optional(aligned.from) : std::nullopt;
@@ -82,7 +82,7 @@ void CompareOverview::paintEvent(QPaintEvent* /*event*/)
     if (m_image.isNull() || m_image.devicePixelRatio() != devicePixelRatioF()) {
         m_image = QImage(size() * devicePixelRatioF(), QImage::Format_RGB32);
         m_image.setDevicePixelRatio(devicePixelRatioF());
-        m_image.fill(m_theme.colour(render::ColorRole::Panel));
+        m_image.fill(m_theme.colorOf(render::ColorRole::Panel));
         QPainter onImage(&m_image);
         common::theme::Painter(m_theme).paint(onImage, drawing());
     }
@@ -91,7 +91,7 @@ void CompareOverview::paintEvent(QPaintEvent* /*event*/)
     const auto shown = scale();
     if (const double x = shown.x(m_moment); m_moment != m_options.fork && x >= shown.gutter) {
         constexpr double belowRuler = 22;
-        painter.setPen(m_theme.colour(render::ColorRole::Muted));
+        painter.setPen(m_theme.colorOf(render::ColorRole::Muted));
         painter.drawLine(QPointF(x, belowRuler), QPointF(x, height()));
     }
 }
@@ -118,7 +118,7 @@ void CompareOverview::wheelEvent(QWheelEvent* event)
 void CompareOverview::mousePressEvent(QMouseEvent* event)
 {
     if (event->buttons().testFlag(Qt::LeftButton)) {
-        emit picked(std::clamp(scale().at(event->position().x()), m_span.from, m_span.to));
+        emit momentPicked(std::clamp(scale().at(event->position().x()), m_span.from, m_span.to));
     }
 }
 
@@ -132,7 +132,7 @@ bool CompareOverview::event(QEvent* event)
     const auto subject = drawing().hitTest({at.x(), at.y()});
     const bool known = subject.kind != render::HitTarget::Kind::None && subject.count < m_tips.size();
     QToolTip::showText(help->globalPos(),
-                       known ? plainTip(q(m_tips[subject.count]))
+                       known ? plainTooltip(q(m_tips[subject.count]))
                              : tr("Double-click to show the messages. Scroll to zoom both runs."),
                        this);
     return true;

@@ -21,7 +21,7 @@ class CompareOverview final : public QWidget
     Q_OBJECT
 
 public:
-    CompareOverview(const common::theme::Theme& theme, const Compared& compared, std::size_t which,
+    CompareOverview(const common::theme::Theme& theme, const ComparedRuns& compared, std::size_t which,
                     QWidget* parent);
 
     void setSpan(Instant from, Instant to);
@@ -33,10 +33,10 @@ public:
     [[nodiscard]] QSize minimumSizeHint() const override { return {320, 120}; }
 
 signals:
-    void picked(lightcone::Instant moment);
+    void momentPicked(lightcone::Instant moment);
 
     /// The user wants the messages at the moment that was picked.
-    void opened();
+    void messagesRequested();
 
     /// The user has zoomed or scrolled.
     void spanRequested(lightcone::Instant from, lightcone::Instant to);
@@ -48,7 +48,7 @@ protected:
     void wheelEvent(QWheelEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override { mousePressEvent(event); }
-    void mouseDoubleClickEvent(QMouseEvent* /*event*/) override { emit opened(); }
+    void mouseDoubleClickEvent(QMouseEvent* /*event*/) override { emit messagesRequested(); }
 
 private:
     void invalidate();

@@ -15,25 +15,25 @@ namespace lightcone::pages::compare {
 
 using common::theme::Space;
 
-ComparePage::ComparePage(const common::theme::Theme& theme, Compared compared, QWidget* parent)
+ComparePage::ComparePage(const common::theme::Theme& theme, ComparedRuns compared, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
-    , m_compared(std::make_shared<Compared>(std::move(compared)))
+    , m_compared(std::make_shared<ComparedRuns>(std::move(compared)))
     , m_column(new CompareColumn(theme, m_compared, this))
     , m_sides{new CompareSide(theme, *m_compared, 0, this),
               new CompareSide(theme, *m_compared, 1, this)}
     , m_charts(new CompareCharts(theme, m_compared, {&m_sides[0]->run(), &m_sides[1]->run()}, this))
-    , m_pace(common::run::Transport::defaultPace)
+    , m_pace(common::run::PlaybackController::defaultPace)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setAccessibleName(m_compared->heading);
     addViewButtons();
     addLeaveButtons();
-    addTransport();
+    addPlaybackControls();
     layOut();
     connectSides();
     setFocusPolicy(Qt::StrongFocus);
-    begin();
+    showInitialView();
 }
 
 void ComparePage::layOut()
@@ -72,7 +72,7 @@ void ComparePage::addViewButtons()
         row->addWidget(button);
     }
     connect(m_views, &QButtonGroup::idClicked, this,
-            [this](int id) { setView(static_cast<CompareView>(id)); });
+            [this](int id) { setView(static_cast<CompareMode>(id)); });
 }
 
 void ComparePage::addLeaveButtons()
@@ -82,7 +82,7 @@ void ComparePage::addLeaveButtons()
         auto* seeds = new QPushButton(tr("Try both with many seeds"), m_column);
         seeds->setObjectName("seeds");
         connect(seeds, &QPushButton::clicked, this, &ComparePage::seedsRequested);
-        m_column->foot().addWidget(seeds);
+        m_column->footerLayout().addWidget(seeds);
         auto* keep = new QPushButton(tr("Keep the what-if"), m_column);
         keep->setObjectName("keep");
         keep->setToolTip(tr("Saves the what-if as a branch of this run, and switches to it"));
@@ -94,46 +94,46 @@ void ComparePage::addLeaveButtons()
     back->setObjectName("back");
     connect(back, &QPushButton::clicked, this, &QWidget::close);
     row->addWidget(back);
-    m_column->foot().addLayout(row);
+    m_column->footerLayout().addLayout(row);
 }
 
 void ComparePage::connectSides()
 {
     for (std::size_t i = 0; i < 2; ++i) {
         auto* side = m_sides.at(i);
-        connect(side, &CompareSide::moved, this, [this, i](Instant moment) { follow(i, moment); });
-        connect(&side->overview(), &CompareOverview::picked, this, &ComparePage::choose);
-        connect(&side->overview(), &CompareOverview::opened, this,
-                [this] { setView(CompareView::Messages); });
+        connect(side, &CompareSide::momentChanged, this, [this, i](Instant moment) { followSide(i, moment); });
+        connect(&side->overview(), &CompareOverview::momentPicked, this, &ComparePage::selectMoment);
+        connect(&side->overview(), &CompareOverview::messagesRequested, this,
+                [this] { setView(CompareMode::Messages); });
         for (auto* each : m_sides) {
             connect(&side->overview(), &CompareOverview::spanRequested, &each->overview(),
                     &CompareOverview::setSpan);
         }
-        connect(&side->timeline(), &panels::timeline::Canvas::shownChanged, this,
+        connect(&side->timeline(), &panels::timeline::Canvas::viewChanged, this,
                 &ComparePage::matchScales);
         connect(&side->run(), &common::run::RunView::linearizabilityChanged, this, [this, i, side] {
             m_column->setLinearizability(i, side->run().linearizability());
         });
     }
-    connect(m_column, &CompareColumn::momentChosen, this, &ComparePage::choose);
+    connect(m_column, &CompareColumn::momentChosen, this, &ComparePage::selectMoment);
     connect(m_column, &CompareColumn::divergenceChosen, this, [this](const auto& found) {
-        setView(CompareView::Nodes);
+        setView(CompareMode::Nodes);
         goTo(found);
     });
-    connect(m_charts, &CompareCharts::picked, this, &ComparePage::choose);
+    connect(m_charts, &CompareCharts::momentPicked, this, &ComparePage::selectMoment);
     connect(m_charts, &CompareCharts::statusReported, m_status, &QLabel::setText);
     connect(m_charts, &CompareCharts::exportRequested, this, &ComparePage::exportRequested);
     connect(&m_theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
 }
 
-void ComparePage::begin()
+void ComparePage::showInitialView()
 {
     const auto& runs = m_compared->runs;
     if (m_compared->lesson.isEmpty()) {
         for (auto* side : m_sides) {
             side->timeline().chooseSteps(false); // steps have no common scale
         }
-        setView(CompareView::Overview);
+        setView(CompareMode::Overview);
         goTo(runs.aligned.fork || m_compared->whatIf ? runs.aligned.from : end());
         if (!runs.aligned.fork && !m_compared->whatIf && !runs.divergences.empty()) {
             goTo(runs.divergences.front());
@@ -144,11 +144,11 @@ void ComparePage::begin()
     // are seen. Of a real run and its twin, the real one sets the pace.
     const std::size_t paced = runs.aligned.sameProtocol() ? 1 : 0;
     const auto& trace = m_compared->run(paced).recording.trace;
-    const auto broken = m_compared->broken(paced);
+    const auto broken = m_compared->violatedChecks(paced);
     m_lessonPacing.emplace(trace, EventId{},
                     broken.empty() ? trace::eventAt(*trace, runs.aligned.endedAt.at(paced))
                                    : broken.front().recorded);
-    setView(CompareView::Nodes);
+    setView(CompareMode::Nodes);
     goTo(playbackEnd());
     for (auto* side : m_sides) {
         side->timeline().setLesson(true); // what has just happened, and nothing that will
@@ -158,25 +158,25 @@ void ComparePage::begin()
     }
 }
 
-void ComparePage::setView(CompareView view)
+void ComparePage::setView(CompareMode view)
 {
-    const bool charts = view == CompareView::Charts;
+    const bool charts = view == CompareMode::Charts;
     m_views->button(static_cast<int>(view))->setChecked(true);
     for (auto* side : m_sides) {
         side->setView(view);
         side->setVisible(!charts);
     }
     m_charts->setVisible(charts);
-    (charts ? m_charts->head() : m_sides[0]->head()).addWidget(m_viewBar);
+    (charts ? m_charts->headerLayout() : m_sides[0]->headerLayout()).addWidget(m_viewBar);
     m_viewBar->show();
-    m_momentBar->setVisible(view != CompareView::Overview);
-    if (view != CompareView::Overview && !m_lessonPacing) {
-        QTimer::singleShot(0, this, &ComparePage::frameMessages); // when they have their size
+    m_momentBar->setVisible(view != CompareMode::Overview);
+    if (view != CompareMode::Overview && !m_lessonPacing) {
+        QTimer::singleShot(0, this, &ComparePage::zoomToMessages); // when they have their size
     }
 }
 
 /// Shows as much around the moment as leaves single messages visible in both runs.
-void ComparePage::frameMessages()
+void ComparePage::zoomToMessages()
 {
     constexpr std::uint64_t eventsAround = 120;
     auto reach = std::max<Duration>(end() - Instant{}, std::chrono::milliseconds(1));
@@ -191,7 +191,7 @@ void ComparePage::frameMessages()
     }
     const auto first = std::max(Instant{}, std::min(m_moment - reach / 3, end() - reach));
     for (auto* side : m_sides) {
-        side->timeline().show(first, first + reach);
+        side->timeline().showInterval(first, first + reach);
     }
 }
 
@@ -215,7 +215,7 @@ void ComparePage::matchScales()
 /// Each run shows its own event, although they happen at different times.
 void ComparePage::goTo(const analysis::metrics::Divergence& found)
 {
-    choose(found.at);
+    selectMoment(found.at);
     if (found.events[0] && found.events[1]) {
         m_sides[0]->goTo(found.events[0]);
         m_sides[1]->goTo(found.events[1]);
@@ -224,14 +224,14 @@ void ComparePage::goTo(const analysis::metrics::Divergence& found)
     QStringList sides;
     for (std::size_t i = 0; i < 2; ++i) {
         sides << tr("%1: %2").arg(m_compared->names.at(i),
-                                  CompareFormatter::side(*m_compared, found, i));
+                                  CompareFormatter::divergenceText(*m_compared, found, i));
     }
     m_status->setText(sides.join(QLatin1Char('\n')));
 }
 
 void ComparePage::paintEvent(QPaintEvent* /*event*/)
 {
-    QPainter(this).fillRect(rect(), m_theme.colour(render::ColorRole::Background));
+    QPainter(this).fillRect(rect(), m_theme.colorOf(render::ColorRole::Background));
 }
 
 } // namespace lightcone::pages::compare

@@ -27,13 +27,13 @@ class ComparePage final : public QWidget
     Q_OBJECT
 
 public:
-    enum class Align : std::uint8_t { Time, Event };
+    enum class AlignBy : std::uint8_t { Time, Event };
 
     /// With a lesson, it plays both runs up to the promise that the second one breaks.
-    ComparePage(const common::theme::Theme& theme, Compared compared, QWidget* parent = nullptr);
+    ComparePage(const common::theme::Theme& theme, ComparedRuns compared, QWidget* parent = nullptr);
 
-    void setView(CompareView view);
-    void setAlign(Align align);
+    void setView(CompareMode view);
+    void setAlign(AlignBy align);
     void goTo(Instant moment);
     void goTo(EventId event);
 
@@ -43,20 +43,20 @@ public:
     [[nodiscard]] bool isPlaying() const { return m_frames.isActive(); }
 
     /// Goes on as if that much time had passed on the wall clock.
-    void pass(Duration wall);
+    void advancePlayback(Duration wall);
 
-    [[nodiscard]] const Compared& compared() const { return *m_compared; }
+    [[nodiscard]] const ComparedRuns& compared() const { return *m_compared; }
     [[nodiscard]] CompareSide& side(std::size_t which) { return *m_sides.at(which); }
     [[nodiscard]] CompareCharts& charts() { return *m_charts; }
 
     /// Whether the charts are complete, if they are shown.
-    [[nodiscard]] bool settled() const { return m_charts->settled(); }
+    [[nodiscard]] bool isUpToDate() const { return m_charts->isUpToDate(); }
 
 signals:
     /// The user wants the what-if as a branch.
     void keepBranchRequested();
     void seedsRequested();
-    void exportRequested(lightcone::panels::charts::Panel* chart);
+    void exportRequested(lightcone::panels::charts::ChartFrame* chart);
 
 protected:
     bool event(QEvent* event) override;
@@ -67,27 +67,27 @@ private:
     void addViewButtons();
     void addLeaveButtons();
     void connectSides();
-    void begin();
-    void frameMessages();
+    void showInitialView();
+    void zoomToMessages();
     void matchScales();
     void goTo(const analysis::metrics::Divergence& found);
 
     // The moment: compare_play.cpp
-    void addTransport();
+    void addPlaybackControls();
     QWidget* makeMomentBar();
     void showPlaying();
-    void choose(Instant moment);
-    void follow(std::size_t side, Instant moment);
-    void move(int place);
+    void selectMoment(Instant moment);
+    void followSide(std::size_t side, Instant moment);
+    void seekToSlider(int place);
     void step(int by);
     void refresh();
     [[nodiscard]] std::function<void()> commandOf(const QKeyEvent& key);
     [[nodiscard]] Instant playbackEnd() const;
     [[nodiscard]] Instant end() const { return m_compared->runs.aligned.to; }
-    [[nodiscard]] std::uint64_t events() const;
+    [[nodiscard]] std::uint64_t maxEventCount() const;
 
     const common::theme::Theme& m_theme;
-    std::shared_ptr<Compared> m_compared;
+    std::shared_ptr<ComparedRuns> m_compared;
     CompareColumn* m_column;
     std::array<CompareSide*, 2> m_sides;
     CompareCharts* m_charts;
@@ -99,7 +99,7 @@ private:
     QLabel* m_status = nullptr;
     QPushButton* m_play = nullptr;
     int m_pace = 0; ///< a place of Transport
-    Align m_alignment = Align::Time;
+    AlignBy m_alignment = AlignBy::Time;
     Instant m_moment{};
     EventId m_event{};
     std::pair<Instant, double> m_sharedScale{}; ///< of the messages: their start, and their zoom

@@ -23,7 +23,7 @@ constexpr int comparisonFrame = 16; ///< in milliseconds
 
 } // namespace
 
-void ComparePage::addTransport()
+void ComparePage::addPlaybackControls()
 {
     auto* row = new QHBoxLayout;
     const auto addStep = [&](const QString& name, const char* icon, int by) {
@@ -48,8 +48,8 @@ void ComparePage::addTransport()
     auto* speed = new QPushButton(tr("Speed"), m_column);
     auto* menu = new QMenu(speed);
     auto* paces = new QActionGroup(menu);
-    for (int place = 0; place + 1 < common::run::Transport::paceCount; ++place) {
-        auto* pace = menu->addAction(common::run::Transport::paceText(place), this,
+    for (int place = 0; place + 1 < common::run::PlaybackController::paceCount; ++place) {
+        auto* pace = menu->addAction(common::run::PlaybackController::paceText(place), this,
                                      [this, place] { m_pace = place; });
         pace->setCheckable(true);
         pace->setChecked(place == m_pace);
@@ -59,7 +59,7 @@ void ComparePage::addTransport()
         menu->popup(speed->mapToGlobal(QPoint(0, -menu->sizeHint().height())));
     });
     row->addWidget(speed);
-    m_column->foot().addLayout(row);
+    m_column->footerLayout().addLayout(row);
 
     connect(m_play, &QPushButton::clicked, this, [this] { isPlaying() ? pause() : play(); });
     m_frames.setTimerType(Qt::PreciseTimer);
@@ -67,7 +67,7 @@ void ComparePage::addTransport()
     connect(&m_frames, &QTimer::timeout, this, [this] {
         const Duration wall(m_sinceFrame.nsecsElapsed());
         m_sinceFrame.restart();
-        pass(wall);
+        advancePlayback(wall);
     });
     connect(&m_theme, &common::theme::Theme::changed, this, &ComparePage::showPlaying);
     showPlaying();
@@ -97,8 +97,8 @@ QWidget* ComparePage::makeMomentBar()
     row->addWidget(m_align);
     bar->setFixedHeight(2 * Space::wide); // two lines of the status
     connect(m_align, &QComboBox::currentIndexChanged, this,
-            [this](int index) { setAlign(index == 0 ? Align::Time : Align::Event); });
-    connect(m_slider, &QSlider::valueChanged, this, &ComparePage::move);
+            [this](int index) { setAlign(index == 0 ? AlignBy::Time : AlignBy::Event); });
+    connect(m_slider, &QSlider::valueChanged, this, &ComparePage::seekToSlider);
     return bar;
 }
 
@@ -114,14 +114,14 @@ Instant ComparePage::playbackEnd() const
     return m_lessonPacing ? m_lessonPacing->instantAt(m_lessonPacing->length()) : end();
 }
 
-std::uint64_t ComparePage::events() const
+std::uint64_t ComparePage::maxEventCount() const
 {
     return std::max(m_sides[0]->trace()->size(), m_sides[1]->trace()->size());
 }
 
 void ComparePage::play()
 {
-    setAlign(Align::Time);
+    setAlign(AlignBy::Time);
     if (m_moment == playbackEnd() || m_moment == end()) {
         goTo(m_compared->runs.aligned.from);
     }
@@ -140,46 +140,46 @@ void ComparePage::pause()
     }
 }
 
-void ComparePage::pass(Duration wall)
+void ComparePage::advancePlayback(Duration wall)
 {
     const bool inStory = m_lessonPacing && m_moment < playbackEnd();
     const auto goal = inStory ? playbackEnd() : end();
     // A story takes seconds however long its run is.
-    goTo(inStory && m_pace == common::run::Transport::defaultPace
+    goTo(inStory && m_pace == common::run::PlaybackController::defaultPace
                ? std::max(m_lessonPacing->instantAt(m_lessonPacing->elapsedAt(m_moment) + wall),
                           m_moment + Duration(1))
-               : common::run::Transport::replayed(
+               : common::run::PlaybackController::replayedInstant(
                    m_pace, {m_sides[0]->trace(), m_sides[1]->trace()}, m_moment, goal, wall));
     if (m_moment >= goal) {
         pause();
     }
 }
 
-void ComparePage::choose(Instant moment)
+void ComparePage::selectMoment(Instant moment)
 {
     pause();
-    setAlign(Align::Time);
+    setAlign(AlignBy::Time);
     goTo(moment);
     if (!m_lessonPacing && m_sides[0]->timeline().isVisible()) {
-        frameMessages();
+        zoomToMessages();
     }
 }
 
 /// The side keeps the event that was chosen in it, although others may have the same instant.
-void ComparePage::follow(std::size_t side, Instant moment)
+void ComparePage::followSide(std::size_t side, Instant moment)
 {
     pause();
-    if (m_alignment == Align::Event) {
-        goTo(m_sides.at(side)->at());
+    if (m_alignment == AlignBy::Event) {
+        goTo(m_sides.at(side)->currentEvent());
         return;
     }
     m_moment = std::clamp(moment, Instant{}, end());
     m_sides.at(1 - side)->goTo(m_moment);
-    m_event = m_sides[0]->at();
+    m_event = m_sides[0]->currentEvent();
     refresh();
 }
 
-void ComparePage::setAlign(Align align)
+void ComparePage::setAlign(AlignBy align)
 {
     if (m_alignment == align) {
         return;
@@ -187,11 +187,11 @@ void ComparePage::setAlign(Align align)
     pause();
     m_alignment = align;
     const QSignalBlocker quiet(m_align);
-    m_align->setCurrentIndex(align == Align::Time ? 0 : 1);
-    if (align == Align::Time) {
+    m_align->setCurrentIndex(align == AlignBy::Time ? 0 : 1);
+    if (align == AlignBy::Time) {
         goTo(m_moment);
     } else {
-        goTo(m_sides[0]->at());
+        goTo(m_sides[0]->currentEvent());
     }
 }
 
@@ -201,13 +201,13 @@ void ComparePage::goTo(Instant moment)
     for (auto* side : m_sides) {
         side->goTo(m_moment);
     }
-    m_event = m_sides[0]->at();
+    m_event = m_sides[0]->currentEvent();
     refresh();
 }
 
 void ComparePage::goTo(EventId event)
 {
-    m_event = std::min(event, EventId(events()));
+    m_event = std::min(event, EventId(maxEventCount()));
     for (auto* side : m_sides) {
         side->goTo(m_event);
     }
@@ -215,15 +215,15 @@ void ComparePage::goTo(EventId event)
     refresh();
 }
 
-void ComparePage::move(int place)
+void ComparePage::seekToSlider(int place)
 {
     pause();
     const auto share = static_cast<double>(place) / sliderSteps;
-    if (m_alignment == Align::Time) {
+    if (m_alignment == AlignBy::Time) {
         const auto all = static_cast<double>(end().time_since_epoch().count());
         goTo(Instant(Duration(static_cast<std::int64_t>(all * share))));
     } else {
-        goTo(EventId(static_cast<std::uint64_t>(static_cast<double>(events()) * share)));
+        goTo(EventId(static_cast<std::uint64_t>(static_cast<double>(maxEventCount()) * share)));
     }
 }
 
@@ -232,7 +232,7 @@ void ComparePage::move(int place)
 void ComparePage::step(int by)
 {
     pause();
-    if (m_alignment == Align::Event) {
+    if (m_alignment == AlignBy::Event) {
         goTo(EventId(by > 0 ? m_event.value + 1 : std::max<std::uint64_t>(m_event.value, 1) - 1));
         return;
     }
@@ -251,18 +251,18 @@ void ComparePage::step(int by)
 void ComparePage::refresh()
 {
     const QSignalBlocker quiet(m_slider);
-    const auto share = m_alignment == Align::Time
+    const auto share = m_alignment == AlignBy::Time
         ? static_cast<double>(m_moment.time_since_epoch().count())
             / std::max(1.0, static_cast<double>(end().time_since_epoch().count()))
-        : static_cast<double>(m_event.value) / std::max(1.0, static_cast<double>(events()));
+        : static_cast<double>(m_event.value) / std::max(1.0, static_cast<double>(maxEventCount()));
     m_slider->setValue(static_cast<int>(share * sliderSteps));
     m_charts->setMoment(m_moment);
     for (auto* side : m_sides) {
         side->overview().setMoment(m_moment);
     }
-    m_status->setText(m_alignment == Align::Time
-                          ? tr("Both runs at %1").arg(EventFormatter::at(m_moment))
-                          : tr("Both runs after event %1").arg(EventFormatter::count(m_event.value)));
+    m_status->setText(m_alignment == AlignBy::Time
+                          ? tr("Both runs at %1").arg(EventFormatter::instantText(m_moment))
+                          : tr("Both runs after event %1").arg(EventFormatter::countText(m_event.value)));
     m_column->setResultsShown(!m_lessonPacing || !isPlaying() || m_moment >= playbackEnd());
 }
 
@@ -286,11 +286,11 @@ std::function<void()> ComparePage::commandOf(const QKeyEvent& key)
     case Qt::Key_F8:
         return [this] { step(1); };
     case Qt::Key_Home:
-        return [this] { move(0); };
+        return [this] { seekToSlider(0); };
     case Qt::Key_End:
-        return [this] { move(sliderSteps); };
+        return [this] { seekToSlider(sliderSteps); };
     case Qt::Key_L:
-        return [this] { m_charts->toggleLog(); };
+        return [this] { m_charts->toggleLogScale(); };
     case Qt::Key_Escape:
         return [this] { close(); };
     default:

@@ -9,15 +9,15 @@ namespace lightcone::pages::compare {
 namespace {
 
 /// The column names the cluster if both runs have the same.
-QString subtitleOfSide(const Compared& compared, std::size_t which)
+QString subtitleOfSide(const ComparedRuns& compared, std::size_t which)
 {
-    const auto own = CompareFormatter::cluster(compared.run(which).recording);
-    return own == CompareFormatter::cluster(compared.run(1 - which).recording) ? QString() : own;
+    const auto own = CompareFormatter::clusterText(compared.run(which).recording);
+    return own == CompareFormatter::clusterText(compared.run(1 - which).recording) ? QString() : own;
 }
 
 } // namespace
 
-CompareSide::CompareSide(const common::theme::Theme& theme, Compared& compared, std::size_t which,
+CompareSide::CompareSide(const common::theme::Theme& theme, ComparedRuns& compared, std::size_t which,
                          QWidget* parent)
     : CompareCard(theme, compared.names.at(which), subtitleOfSide(compared, which), parent)
     , m_overview(new CompareOverview(theme, compared, which, this))
@@ -34,23 +34,23 @@ CompareSide::CompareSide(const common::theme::Theme& theme, Compared& compared, 
         // Both sides divide their room alike, whatever their pictures would like to have.
         picture->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
         picture->setMinimumSize(picture->minimumSizeHint());
-        body().addWidget(picture, picture == m_topology ? 3 : 2);
+        bodyLayout().addWidget(picture, picture == m_topology ? 3 : 2);
     }
     connect(&m_run.cursor(), &common::theme::Cursor::changed, this, [this] {
         if (std::exchange(m_requestedMoment, m_run.cursor().instant()) != m_run.cursor().instant()) {
-            emit moved(m_requestedMoment);
+            emit momentChanged(m_requestedMoment);
         }
     });
 }
 
-void CompareSide::setView(CompareView view)
+void CompareSide::setView(CompareMode view)
 {
     constexpr int wideCard = 1400;
     m_view = view;
-    m_overview->setVisible(view == CompareView::Overview);
-    m_topology->setVisible(view == CompareView::Nodes);
-    m_timeline->setVisible(view == CompareView::Messages
-                           || (view == CompareView::Nodes && width() >= wideCard));
+    m_overview->setVisible(view == CompareMode::Overview);
+    m_topology->setVisible(view == CompareMode::Nodes);
+    m_timeline->setVisible(view == CompareMode::Messages
+                           || (view == CompareMode::Nodes && width() >= wideCard));
 }
 
 void CompareSide::resizeEvent(QResizeEvent* /*event*/)

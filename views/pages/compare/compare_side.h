@@ -10,7 +10,7 @@
 namespace lightcone::pages::compare {
 
 /// What the stage of a comparison shows.
-enum class CompareView : std::uint8_t { Overview, Nodes, Messages, Charts };
+enum class CompareMode : std::uint8_t { Overview, Nodes, Messages, Charts };
 
 /// One run of a comparison: its overview, its nodes and board, or its messages.
 class CompareSide final : public CompareCard
@@ -19,17 +19,17 @@ class CompareSide final : public CompareCard
 
 public:
     /// Takes the session of that run.
-    CompareSide(const common::theme::Theme& theme, Compared& compared, std::size_t which,
+    CompareSide(const common::theme::Theme& theme, ComparedRuns& compared, std::size_t which,
                 QWidget* parent);
 
     [[nodiscard]] const trace::TracePtr& trace() const { return m_run.trace(); }
     [[nodiscard]] common::run::RunView& run() { return m_run; }
-    [[nodiscard]] EventId at() const { return m_run.cursor().event(); }
+    [[nodiscard]] EventId currentEvent() const { return m_run.cursor().event(); }
     [[nodiscard]] CompareOverview& overview() { return *m_overview; }
     [[nodiscard]] panels::timeline::Canvas& timeline() { return *m_timeline; }
 
     /// A wide card shows the messages beside the nodes.
-    void setView(CompareView view);
+    void setView(CompareMode view);
 
     /// Shows the cluster after the last event at or before that instant.
     void goTo(Instant moment);
@@ -39,7 +39,7 @@ public:
 
 signals:
     /// The user has chosen another moment in this side's nodes or messages.
-    void moved(lightcone::Instant moment);
+    void momentChanged(lightcone::Instant moment);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -49,7 +49,7 @@ private:
     CompareOverview* m_overview;
     panels::topology::Topology* m_topology;
     panels::timeline::Canvas* m_timeline;
-    CompareView m_view = CompareView::Overview;
+    CompareMode m_view = CompareMode::Overview;
     Instant m_requestedMoment{}; ///< the moment that lookAt() has set
 };
 

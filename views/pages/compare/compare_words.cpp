@@ -8,7 +8,7 @@ namespace lightcone::pages::compare {
 
 using common::run::EventFormatter;
 
-QString CompareFormatter::question(const scenario::parser::Act& omitted)
+QString CompareFormatter::whatIfQuestion(const scenario::parser::Act& omitted)
 {
     if (const auto* act = std::get_if<scenario::parser::NodeAction>(&omitted)) {
         const auto node = q(toText(act->node));
@@ -33,7 +33,7 @@ QString CompareFormatter::question(const scenario::parser::Act& omitted)
         : tr("What if you had left out “%1”?").arg(q(toText(omitted)));
 }
 
-QString CompareFormatter::cluster(const session::Recording& recording)
+QString CompareFormatter::clusterText(const session::Recording& recording)
 {
     const auto& about = recording.trace->about();
     QStringList parts{EventFormatter::protocolText(about, about.card.title),
@@ -46,7 +46,7 @@ QString CompareFormatter::cluster(const session::Recording& recording)
     return parts.join(QStringLiteral(" · "));
 }
 
-QStringList CompareFormatter::remarks(const Compared& compared)
+QStringList CompareFormatter::remarks(const ComparedRuns& compared)
 {
     const auto& aligned = compared.runs.aligned;
     QStringList remarks;
@@ -72,19 +72,19 @@ QStringList CompareFormatter::remarks(const Compared& compared)
         const auto ended = aligned.endedAt.at(i);
         if (ended < aligned.to) {
             remarks << tr("“%1” ended at %2, so its simulation was extended to %3.")
-                           .arg(compared.names.at(i), EventFormatter::at(ended), EventFormatter::at(aligned.to));
+                           .arg(compared.names.at(i), EventFormatter::instantText(ended), EventFormatter::instantText(aligned.to));
         } else if (ended > aligned.to) {
             remarks << tr("“%1” cannot be extended beyond %2, so the rest of “%3” is left out.")
-                           .arg(compared.names.at(1 - i), EventFormatter::at(aligned.to),
+                           .arg(compared.names.at(1 - i), EventFormatter::instantText(aligned.to),
                                 compared.names.at(i));
         }
     }
     return remarks;
 }
 
-QString CompareFormatter::violationText(const Compared& compared, std::size_t side)
+QString CompareFormatter::violationText(const ComparedRuns& compared, std::size_t side)
 {
-    const auto broken = compared.broken(side);
+    const auto broken = compared.violatedChecks(side);
     if (broken.empty()) {
         return {};
     }
@@ -96,7 +96,7 @@ QString CompareFormatter::violationText(const Compared& compared, std::size_t si
             .arg(EventFormatter::protocolText(about, first.card.name), EventFormatter::protocolText(about, first.card.text),
                  q(first.card.source)),
         tr("What happened at %1: %2")
-            .arg(EventFormatter::at(trace[first.recorded].at), EventFormatter::protocolText(about, first.verdict.text))};
+            .arg(EventFormatter::instantText(trace[first.recorded].at), EventFormatter::protocolText(about, first.verdict.text))};
     // Later violations are only named. Their descriptions would fill the column.
     QStringList later;
     for (std::size_t i = 1; i < broken.size(); ++i) {
@@ -108,36 +108,36 @@ QString CompareFormatter::violationText(const Compared& compared, std::size_t si
     return lines.join(QLatin1Char('\n'));
 }
 
-QString CompareFormatter::event(const trace::Trace& trace, EventId id)
+QString CompareFormatter::eventText(const trace::Trace& trace, EventId id)
 {
     return id.value > trace.size()
         ? tr("no further event")
-        : EventFormatter::at(trace[id].at) + QLatin1Char(' ') + EventFormatter::sentence(trace, id);
+        : EventFormatter::instantText(trace[id].at) + QLatin1Char(' ') + EventFormatter::sentence(trace, id);
 }
 
-QString CompareFormatter::name(analysis::metrics::Divergence::Kind kind)
+QString CompareFormatter::divergenceName(analysis::metrics::Divergence::Kind kind)
 {
     const std::array names{tr("First different leader"), tr("First different response"),
                            tr("First different outcome"), tr("First violation")};
     return names.at(static_cast<std::size_t>(kind));
 }
 
-QString CompareFormatter::side(const Compared& compared, const analysis::metrics::Divergence& found,
+QString CompareFormatter::divergenceText(const ComparedRuns& compared, const analysis::metrics::Divergence& found,
                            std::size_t side)
 {
     const auto id = found.events.at(side);
     const auto& run = compared.run(side);
     const auto& trace = run.trace();
     if (!id) {
-        return tr("has not happened by %1").arg(EventFormatter::at(run.end));
+        return tr("has not happened by %1").arg(EventFormatter::instantText(run.end));
     }
     if (found.role.empty()) {
-        return event(trace, id);
+        return eventText(trace, id);
     }
     render::Vocabulary vocabulary;
-    EventFormatter::translate(vocabulary, trace.about().card.id);
+    EventFormatter::translateVocabulary(vocabulary, trace.about().card.id);
     return tr("%1 %2 becomes %3")
-        .arg(EventFormatter::at(trace[id].at), q(trace.about().nameOf(trace[id].node)),
+        .arg(EventFormatter::instantText(trace[id].at), q(trace.about().nameOf(trace[id].node)),
              q(vocabulary.displayName(found.role)));
 }
 

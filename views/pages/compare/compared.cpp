@@ -7,7 +7,7 @@
 
 namespace lightcone::pages::compare {
 
-Result<void> Compared::read(session::RunPrefix first, session::RunPrefix second,
+Result<void> ComparedRuns::analyse(session::RunPrefix first, session::RunPrefix second,
                             const Progress& progress)
 {
     const explain::compare::ComparisonOptions options{
@@ -31,7 +31,7 @@ Result<void> Compared::read(session::RunPrefix first, session::RunPrefix second,
     return {};
 }
 
-std::vector<analysis::checkers::Check> Compared::broken(std::size_t side) const
+std::vector<analysis::checkers::Check> ComparedRuns::violatedChecks(std::size_t side) const
 {
     auto checks = runs.sides.at(side).checks;
     std::erase_if(checks,

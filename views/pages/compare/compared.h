@@ -13,7 +13,7 @@
 namespace lightcone::pages::compare {
 
 /// All that a comparison shows.
-struct Compared
+struct ComparedRuns
 {
     explain::compare::RunComparison runs{};
     std::array<std::shared_ptr<const render::OverviewIndex>, 2> indexes{};
@@ -25,7 +25,7 @@ struct Compared
 
     /// Fills `runs`, `indexes` and `sessions`. Slow, so not for the window's thread. The error says
     /// that this was cancelled.
-    Result<void> read(session::RunPrefix first, session::RunPrefix second, const Progress& = {});
+    Result<void> analyse(session::RunPrefix first, session::RunPrefix second, const Progress& = {});
 
     [[nodiscard]] const session::RunPrefix& run(std::size_t side) const
     {
@@ -33,7 +33,7 @@ struct Compared
     }
 
     /// The checks that a run breaks, earliest first.
-    [[nodiscard]] std::vector<analysis::checkers::Check> broken(std::size_t side) const;
+    [[nodiscard]] std::vector<analysis::checkers::Check> violatedChecks(std::size_t side) const;
 };
 
 } // namespace lightcone::pages::compare

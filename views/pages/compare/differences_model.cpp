@@ -8,7 +8,7 @@
 
 namespace lightcone::pages::compare {
 
-using common::theme::Type;
+using common::theme::FontSize;
 using panels::charts::MetricFormatter;
 using render::ColorRole;
 using render::Typeface;
@@ -29,8 +29,8 @@ void DifferencesModel::setTitles(const QString& left, const QString& right)
     emit headerDataChanged(Qt::Horizontal, 1, 2);
 }
 
-void DifferencesModel::show(const std::vector<analysis::metrics::ComparedRow>& numbers,
-                            std::vector<Row> others, const std::string& protocol)
+void DifferencesModel::setRows(const std::vector<analysis::metrics::ComparedRow>& numbers,
+                            std::vector<DifferenceRow> others, const std::string& protocol)
 {
     beginResetModel();
     m_rows.clear();
@@ -69,11 +69,11 @@ QVariant DifferencesModel::data(const QModelIndex& index, int role) const
     case Qt::DisplayRole:
         return *cells.at(static_cast<std::size_t>(index.column()));
     case Qt::ToolTipRole:
-        return plainTip(*cells.at(static_cast<std::size_t>(index.column())));
+        return plainTooltip(*cells.at(static_cast<std::size_t>(index.column())));
     case Qt::FontRole:
-        return m_theme.font(index.column() == 0 ? Typeface::Ui : Typeface::Data, Type::small);
+        return m_theme.font(index.column() == 0 ? Typeface::Ui : Typeface::Data, FontSize::small);
     case Qt::ForegroundRole:
-        return m_theme.colour(index.column() == 0                     ? ColorRole::Muted
+        return m_theme.colorOf(index.column() == 0                     ? ColorRole::Muted
                                   : index.column() < 3 || !row.better ? ColorRole::Text
                                   : row.better > 0                    ? ColorRole::Good
                                                                       : ColorRole::Bad);

@@ -18,7 +18,7 @@ class DifferencesModel final : public QAbstractTableModel
     Q_OBJECT
 
 public:
-    struct Row
+    struct DifferenceRow
     {
         QString name;
         QString left;
@@ -32,10 +32,10 @@ public:
     void setTitles(const QString& left, const QString& right);
 
     /// Shows the numbers, followed by the other rows. The protocol names its fields.
-    void show(const std::vector<analysis::metrics::ComparedRow>& numbers, std::vector<Row> others,
+    void setRows(const std::vector<analysis::metrics::ComparedRow>& numbers, std::vector<DifferenceRow> others,
               const std::string& protocol = {});
 
-    [[nodiscard]] const std::vector<Row>& rows() const { return m_rows; }
+    [[nodiscard]] const std::vector<DifferenceRow>& rows() const { return m_rows; }
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
@@ -46,7 +46,7 @@ public:
 private:
     const common::theme::Theme& m_theme;
     std::array<QString, 2> m_titles;
-    std::vector<Row> m_rows;
+    std::vector<DifferenceRow> m_rows;
     bool m_measured = false;
 };
 

@@ -11,11 +11,11 @@ namespace lightcone::pages::experiment {
 using ResultsPtr = std::shared_ptr<const search::experiment::ExperimentResults>;
 
 /// What the parts of the page share.
-struct Context
+struct ExperimentContext
 {
     const common::theme::Theme& theme;
     const search::experiment::Module& engine;
-    search::experiment::TextTranslator say;
+    search::experiment::TextTranslator language;
 };
 
 inline QLabel* plainLabel(const char* kind, const QString& text = {})

@@ -68,7 +68,7 @@ bool isAtFork(const search::experiment::ExperimentDesign& design, std::size_t li
 
 } // namespace
 
-DesignForm::DesignForm(const Context& context, search::experiment::ExperimentDesign design,
+DesignForm::DesignForm(const ExperimentContext& context, search::experiment::ExperimentDesign design,
                        scenario::parser::PlanPtr cluster)
     : m_context(context)
     , m_design(std::move(design))
@@ -85,7 +85,7 @@ DesignForm::DesignForm(const Context& context, search::experiment::ExperimentDes
     addLines();
     if (m_design.variations.empty() && m_design.measure.name.empty()) {
         m_rows[0].setting->setCurrentIndex(1);
-        propose(0);
+        proposeValues(0);
     }
     refresh();
 }
@@ -97,13 +97,13 @@ void DesignForm::addSection(const QString& title)
     layout()->addWidget(label);
 }
 
-void DesignForm::watch(QLineEdit& field)
+void DesignForm::addWatchedField(QLineEdit& field)
 {
     layout()->addWidget(&field);
     connect(&field, &QLineEdit::editingFinished, this, [this, &field] {
         if (field.isModified()) {
             field.setModified(false);
-            change();
+            markEdited();
         }
     });
 }
@@ -129,8 +129,8 @@ void DesignForm::addRow(std::size_t which)
         if (std::exchange(hadWords, !card.words.empty()) && card.words.empty()) {
             box.insertSeparator(box.count());
         }
-        box.addItem(q(card.words.empty() ? card.name : m_context.say(card.words)), q(card.name));
-        box.setItemData(box.count() - 1, plainTip(q(m_context.say(each.text))), Qt::ToolTipRole);
+        box.addItem(q(card.words.empty() ? card.name : m_context.language(card.words)), q(card.name));
+        box.setItemData(box.count() - 1, plainTooltip(q(m_context.language(each.text))), Qt::ToolTipRole);
     }
     values.setObjectName(QStringLiteral("values"));
     values.setAccessibleName(tr("Comma-separated values"));
@@ -141,10 +141,10 @@ void DesignForm::addRow(std::size_t which)
         values.setCursorPosition(0);
     }
     layout()->addWidget(&box);
-    watch(values);
+    addWatchedField(values);
     connect(&box, &QComboBox::activated, this, [this, which] {
-        propose(which);
-        change();
+        proposeValues(which);
+        markEdited();
     });
 }
 
@@ -155,7 +155,7 @@ void DesignForm::addMeasure()
     fitToColumn(*m_measure, tr("Measure"));
     for (const auto& card : m_context.engine.measureCards()) {
         if (m_context.engine.checkMeasure(card, *m_cluster)) {
-            m_measure->addItem(q(m_context.say(card.label)), q(std::string(card.name)));
+            m_measure->addItem(q(m_context.language(card.label)), q(std::string(card.name)));
             m_measure->setItemData(m_measure->count() - 1,
                                    card.needs == search::experiment::MeasureCard::Needs::Query,
                                    takesQueryRole);
@@ -167,11 +167,11 @@ void DesignForm::addMeasure()
     m_query->setAccessibleName(tr("A query, such as all(up)"));
     m_query->setPlaceholderText(m_query->accessibleName());
     layout()->addWidget(m_measure);
-    watch(*m_query);
+    addWatchedField(*m_query);
     connect(m_measure, &QComboBox::activated, this, [this] {
         m_keepsMeasure = true;
         m_design.measure.takesMean = false;
-        change();
+        markEdited();
     });
 }
 
@@ -191,12 +191,12 @@ void DesignForm::addLines()
     connect(m_proposal, &QCheckBox::clicked, this, [this](bool on) {
         m_design.takesProposal = on;
         m_keepsProposal = true;
-        change();
+        markEdited();
     });
 }
 
 /// Fills in values for a row's setting, and chooses what it changes most.
-void DesignForm::propose(std::size_t which)
+void DesignForm::proposeValues(std::size_t which)
 {
     const auto& row = m_rows.at(which);
     auto requested = m_design;
@@ -223,7 +223,7 @@ void DesignForm::propose(std::size_t which)
 }
 
 /// What a file says of its result belongs to its own question.
-void DesignForm::change()
+void DesignForm::markEdited()
 {
     m_design.title.clear();
     m_design.summary.clear();
@@ -241,7 +241,7 @@ QString DesignForm::measureLine() const
              m_query->isHidden() ? QString() : m_query->text());
 }
 
-QString DesignForm::varyLine(const Row& row)
+QString DesignForm::varyLine(const VariationRow& row)
 {
     return QStringLiteral("vary %1=%2")
         .arg(row.setting->currentData().toString(), row.values->text().replace(u'，', u','));
@@ -296,7 +296,7 @@ QString DesignForm::targetText(const std::string& target) const
 {
     const bool isRole = std::ranges::count(m_context.engine.targetsOf(*m_cluster), target) > 0
         && !m_cluster->about.names().find(target);
-    return isRole ? tr("the %1").arg(q(m_context.say.protocol.displayName(target))) : q(target);
+    return isRole ? tr("the %1").arg(q(m_context.language.protocol.displayName(target))) : q(target);
 }
 
 /// An act as markup, with a link for each node. The first use of a `let` shows what that means.
@@ -311,7 +311,7 @@ QString DesignForm::actText(std::size_t line, std::map<std::string, std::size_t>
         return QStringLiteral("<a href='%1 %2' style='text-decoration:none;color:%3'>%4&nbsp;▾</a>")
             .arg(at)
             .arg(target)
-            .arg(m_context.theme.colour(render::ColorRole::Calm).name(),
+            .arg(m_context.theme.colorOf(render::ColorRole::Calm).name(),
                  targetText(faults::actions::toText(who)).toHtmlEscaped());
     };
     QStringList parts;
@@ -402,9 +402,9 @@ void DesignForm::askTarget(const QString& link)
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     for (const auto& target : m_context.engine.targetsOf(*m_cluster)) {
-        menu->addAction(plainEntry(targetText(target)), this, [this, who, target] {
+        menu->addAction(escapeMnemonics(targetText(target)), this, [this, who, target] {
             *who = {{target}};
-            change();
+            markEdited();
         });
     }
     menu->popup(m_lines->underMouse() ? QCursor::pos()

@@ -15,7 +15,7 @@ class DesignForm final : public QWidget
 
 public:
     /// A design that neither varies nor measures anything gets the protocol's first variable.
-    DesignForm(const Context& context, search::experiment::ExperimentDesign design,
+    DesignForm(const ExperimentContext& context, search::experiment::ExperimentDesign design,
                scenario::parser::PlanPtr cluster);
 
     /// The error is about what people have typed.
@@ -26,7 +26,7 @@ signals:
     void changed();
 
 private:
-    struct Row
+    struct VariationRow
     {
         QComboBox* setting = new QComboBox;
         QLineEdit* values = new QLineEdit;
@@ -36,12 +36,12 @@ private:
     void addMeasure();
     void addLines();
     void addSection(const QString& title);
-    void watch(QLineEdit& field);
-    void propose(std::size_t which);
-    void change();
+    void addWatchedField(QLineEdit& field);
+    void proposeValues(std::size_t which);
+    void markEdited();
     void markErrors();
     [[nodiscard]] QString measureLine() const;
-    [[nodiscard]] static QString varyLine(const Row& row);
+    [[nodiscard]] static QString varyLine(const VariationRow& row);
     [[nodiscard]] QString conditionalText(const QString& text,
                                           const faults::actions::Setting& only) const;
     void refresh();
@@ -50,11 +50,11 @@ private:
     [[nodiscard]] QString targetText(const std::string& target) const;
     void askTarget(const QString& link);
 
-    const Context& m_context;
+    const ExperimentContext& m_context;
     search::experiment::ExperimentDesign m_design;
     scenario::parser::PlanPtr m_cluster;
     std::vector<search::experiment::Variable> m_variables;
-    std::array<Row, search::experiment::maxVariations> m_rows;
+    std::array<VariationRow, search::experiment::maxVariations> m_rows;
     QComboBox* m_measure = new QComboBox;
     QLineEdit* m_query = new QLineEdit;
     QLabel* m_lines = plainLabel("");

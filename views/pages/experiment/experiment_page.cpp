@@ -45,7 +45,7 @@ void showIfAny(QLabel& label, const QString& text)
 
 } // namespace
 
-ExperimentPage::ExperimentPage(Context context, const search::experiment::ExperimentDesign& design,
+ExperimentPage::ExperimentPage(ExperimentContext context, const search::experiment::ExperimentDesign& design,
                                const ResultsPtr& known)
     : m_context(std::move(context))
     , m_runner(m_context.engine)
@@ -68,14 +68,14 @@ ExperimentPage::ExperimentPage(Context context, const search::experiment::Experi
     stage->addWidget(makeRunCard(), 2);
     both->addLayout(stage, 1);
     connect(m_form, &DesignForm::changed, this, [this] { start(); });
-    connect(&m_runner, &ExperimentRunner::grew, this, [this](const ResultsPtr& grown) {
+    connect(&m_runner, &ExperimentRunner::resultsUpdated, this, [this](const ResultsPtr& grown) {
         m_results = grown;
         m_isRunning = !grown->outcome.hasVerdict;
         refresh();
-        emit studied(grown);
+        emit resultsChanged(grown);
     });
     connect(&m_runner, &ExperimentRunner::failed, this, [this](const QString& why) {
-        m_problem = common::run::errorMessage(fail(m_context.say(why.toStdString())));
+        m_problem = common::run::errorMessage(fail(m_context.language(why.toStdString())));
         m_isRunning = false;
         refresh();
     });
@@ -140,16 +140,16 @@ QLayout* ExperimentPage::makeButtons()
         connect(button, &QPushButton::clicked, this, command);
         return button;
     };
-    m_more = add("more", {}, 1, [this] { goOn(); });
+    m_more = add("more", {}, 1, [this] { stopOrAddRuns(); });
     m_save = add("save", tr("Save…"), 1, [this] { emit saveRequested(false); });
     m_save->setShortcut(QKeySequence::Save);
     m_export = add("export", tr("Export…"), 1, [this] { emit saveRequested(true); });
     add("close", tr("Close"), 1, [this] { close(); });
     m_adopt = add("adopt", {}, 2, [this] {
-        if (const auto run = favourite()) {
+        if (const auto run = bestRun()) {
             const auto& made = m_results->experiment;
             emit runRequested(q(m_context.engine.faultFreeScenarioOf(made, *run)),
-                           q(m_context.engine.caseText(made, made.caseOf(*run), m_context.say)),
+                           q(m_context.engine.caseText(made, made.caseOf(*run), m_context.language)),
                            true);
         }
     });
@@ -192,11 +192,11 @@ QWidget* ExperimentPage::makeResults()
     rows->addWidget(m_table, 1);
     m_chart->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     connect(m_tabs, &QTabBar::currentChanged, this, &ExperimentPage::refresh);
-    connect(m_chart, &ResultsChart::picked, this, [this](std::size_t run) { select(run); });
-    connect(m_chart, &ResultsChart::opened, this, &ExperimentPage::openSelected);
+    connect(m_chart, &ResultsChart::runPicked, this, [this](std::size_t run) { selectRun(run); });
+    connect(m_chart, &ResultsChart::openRequested, this, &ExperimentPage::openSelected);
     connect(m_table, &QTreeWidget::currentItemChanged, this, [this](const QTreeWidgetItem* item) {
         if (item != nullptr && item->data(0, Qt::UserRole).isValid()) {
-            select(item->data(0, Qt::UserRole).toULongLong());
+            selectRun(item->data(0, Qt::UserRole).toULongLong());
         }
     });
     return rows->parentWidget();
@@ -242,13 +242,13 @@ void ExperimentPage::start(search::experiment::Samples known)
 void ExperimentPage::showTitle()
 {
     const auto design = m_form->design();
-    m_title->setText(design && !design->title.empty() ? q(m_context.say(design->title))
+    m_title->setText(design && !design->title.empty() ? q(m_context.language(design->title))
                          : design && hasFork(*design) ? tr("Rerun without this fault")
                                                       : tr("What if…"));
-    showIfAny(*m_summary, design ? q(m_context.say(design->summary)) : QString());
+    showIfAny(*m_summary, design ? q(m_context.language(design->summary)) : QString());
 }
 
-void ExperimentPage::goOn()
+void ExperimentPage::stopOrAddRuns()
 {
     if (m_isRunning) {
         m_runner.stop();
@@ -273,7 +273,7 @@ void ExperimentPage::refresh()
     m_chart->setResults(m_results, chartKind());
     m_chart->setHidden(isTable);
     m_table->setVisible(isTable);
-    m_key->setText(isTable ? tr("Click a row to select its worst run") : q(m_chart->shown().legend));
+    m_key->setText(isTable ? tr("Click a row to select its worst run") : q(m_chart->chartData().legend));
     m_progress->setVisible(m_isRunning);
     m_progress->setMaximum(m_results ? static_cast<int>(m_results->outcome.requested) : 1);
     m_progress->setValue(m_results ? static_cast<int>(m_results->outcome.done) : 0);
@@ -284,13 +284,13 @@ void ExperimentPage::refresh()
     m_more->setEnabled(m_isRunning || m_results);
     m_save->setEnabled(m_results != nullptr);
     m_export->setEnabled(m_results && !m_isRunning);
-    showTelling();
-    select(m_picked);
+    showSummary();
+    selectRun(m_picked);
 }
 
-void ExperimentPage::showTelling()
+void ExperimentPage::showSummary()
 {
-    const auto reported = m_results ? m_context.engine.summaryTextOf(*m_results, m_context.say)
+    const auto reported = m_results ? m_context.engine.summaryTextOf(*m_results, m_context.language)
                               : search::experiment::SummaryText();
     const bool isBroken = m_results && m_results->outcome.failedRuns > 0;
     QStringList remarks;
@@ -303,8 +303,8 @@ void ExperimentPage::showTelling()
               !m_isRunning   ? q(reported.result)
                   : !m_results ? tr("Starting…")
                              : tr("%1 of %2 runs…")
-                                   .arg(common::run::EventFormatter::count(m_results->outcome.done),
-                                        common::run::EventFormatter::count(m_results->outcome.requested)));
+                                   .arg(common::run::EventFormatter::countText(m_results->outcome.done),
+                                        common::run::EventFormatter::countText(m_results->outcome.requested)));
     showIfAny(*m_remarks, remarks.join(u'\n'));
     showIfAny(*m_checks, isBroken ? QString() : q(reported.checks));
     showIfAny(*m_method, q(reported.method + "\n" + reported.assumptions).trimmed());
@@ -330,7 +330,7 @@ void ExperimentPage::showTable(const search::experiment::SummaryText& reported)
     }
 }
 
-std::optional<std::size_t> ExperimentPage::selected() const
+std::optional<std::size_t> ExperimentPage::selectedRun() const
 {
     return m_picked || !m_results ? m_picked
         : m_isRunning           ? m_results->outcome.firstFailedRun
@@ -338,7 +338,7 @@ std::optional<std::size_t> ExperimentPage::selected() const
 }
 
 /// A run of the case that people have picked, or else of the one that won.
-std::optional<std::size_t> ExperimentPage::favourite() const
+std::optional<std::size_t> ExperimentPage::bestRun() const
 {
     const auto isOfLines = [](const search::experiment::Variable& each) {
         return each.scope == search::experiment::Variable::Scope::Lines;
@@ -349,42 +349,42 @@ std::optional<std::size_t> ExperimentPage::favourite() const
     return m_picked || !m_results->outcome.hasWinner ? m_picked : m_results->outcome.best;
 }
 
-void ExperimentPage::select(std::optional<std::size_t> run)
+void ExperimentPage::selectRun(std::optional<std::size_t> run)
 {
     m_picked = run;
-    const auto shown = selected();
+    const auto shown = selectedRun();
     const auto& engine = m_context.engine;
-    const auto title = shown ? q(engine.runText(*m_results, *shown, m_context.say))
+    const auto title = shown ? q(engine.runText(*m_results, *shown, m_context.language))
                              : tr("Click a dot to see its run.");
     m_runTitle->setText(
         shown && shown == m_results->outcome.worst ? tr("The worst run. %1").arg(title) : title);
     m_open->setEnabled(shown.has_value());
     m_chart->setSelected(shown);
     m_runOverview->setScenario(shown ? engine.scenarioOf(m_results->experiment, *shown) : std::string());
-    const auto liked = favourite();
+    const auto liked = bestRun();
     m_adopt->setVisible(liked.has_value());
     if (liked) {
         const auto text =
             tr("Continue with %1")
                 .arg(q(engine.caseText(m_results->experiment, m_results->experiment.caseOf(*liked),
-                                       m_context.say)));
+                                       m_context.language)));
         m_adopt->setText(
-            plainEntry(m_adopt->fontMetrics().elidedText(text, Qt::ElideRight, adoptWidth)));
-        m_adopt->setToolTip(plainTip(text));
+            escapeMnemonics(m_adopt->fontMetrics().elidedText(text, Qt::ElideRight, adoptWidth)));
+        m_adopt->setToolTip(plainTooltip(text));
     }
 }
 
 void ExperimentPage::openSelected()
 {
-    if (const auto run = selected()) {
+    if (const auto run = selectedRun()) {
         emit runRequested(q(m_context.engine.scenarioOf(m_results->experiment, *run)),
-                       q(m_context.engine.runText(*m_results, *run, m_context.say)), false);
+                       q(m_context.engine.runText(*m_results, *run, m_context.language)), false);
     }
 }
 
-bool ExperimentPage::settled() const
+bool ExperimentPage::isUpToDate() const
 {
-    return !m_isRunning && m_runOverview->settled();
+    return !m_isRunning && m_runOverview->isUpToDate();
 }
 
 Result<void> ExperimentPage::write(const QString& path) const
@@ -406,7 +406,7 @@ Result<void> ExperimentPage::write(const QString& path) const
         render::ColorScheme::Light);
     return colours ? writeFile(
                path.toStdString(),
-               m_context.engine.exportResults(*m_results, format, {*colours, chartKind(), m_context.say}))
+               m_context.engine.exportResults(*m_results, format, {*colours, chartKind(), m_context.language}))
                    : colours.error();
 }
 

@@ -22,19 +22,19 @@ class ExperimentPage final : public QWidget
 public:
     /// Requires a design whose cluster can start. `known` may be nullptr; if it has ended or was
     /// stopped, it is only shown.
-    ExperimentPage(Context context, const search::experiment::ExperimentDesign& design,
+    ExperimentPage(ExperimentContext context, const search::experiment::ExperimentDesign& design,
                    const ResultsPtr& known);
     ~ExperimentPage() override;
 
     /// nullptr while there are no runs.
     [[nodiscard]] const ResultsPtr& results() const { return m_results; }
-    [[nodiscard]] bool settled() const;
+    [[nodiscard]] bool isUpToDate() const;
 
     /// The extension says the format.
     Result<void> write(const QString& path) const;
 
 signals:
-    void studied(const lightcone::pages::experiment::ResultsPtr& study);
+    void resultsChanged(const lightcone::pages::experiment::ResultsPtr& study);
     /// plays: it has no end, and people go on with it.
     void runRequested(const QString& scenario, const QString& name, bool plays);
     void saveRequested(bool ofResult);
@@ -49,17 +49,17 @@ private:
     QWidget* makeRunCard();
     void start(search::experiment::Samples known = {});
     void showTitle();
-    void goOn();
+    void stopOrAddRuns();
     void refresh();
-    void showTelling();
+    void showSummary();
     void showTable(const search::experiment::SummaryText& reported);
-    void select(std::optional<std::size_t> run);
+    void selectRun(std::optional<std::size_t> run);
     void openSelected();
-    [[nodiscard]] std::optional<std::size_t> selected() const;
-    [[nodiscard]] std::optional<std::size_t> favourite() const;
+    [[nodiscard]] std::optional<std::size_t> selectedRun() const;
+    [[nodiscard]] std::optional<std::size_t> bestRun() const;
     [[nodiscard]] search::experiment::ChartKind chartKind() const;
 
-    Context m_context;
+    ExperimentContext m_context;
     ExperimentRunner m_runner;
     ResultsPtr m_results;
     bool m_isRunning = false;

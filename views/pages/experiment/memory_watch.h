@@ -12,7 +12,7 @@ class MemoryWatch
 {
 public:
     /// For Progress::cancelled, on any thread. Once true, it stays true.
-    bool poll()
+    bool checkExhausted()
     {
         constexpr std::uint64_t reserve = std::uint64_t{96} << 20;
         constexpr unsigned callsPerReading = 16;
@@ -22,10 +22,10 @@ public:
         return m_isFull;
     }
 
-    [[nodiscard]] bool isFull() const { return m_isFull; }
+    [[nodiscard]] bool isExhausted() const { return m_isFull; }
 
     /// The words of experiments translate it.
-    static constexpr const char* problem = "the runs do not fit into the memory that this process "
+    static constexpr const char* errorText = "the runs do not fit into the memory that this process "
                                            "may use: try a shorter run or less load";
 
 private:

@@ -37,12 +37,12 @@ void addSeparator(QGridLayout& grid)
 
 } // namespace
 
-MitigationPage::MitigationPage(Context context, std::shared_ptr<MitigationSearch> study)
+MitigationPage::MitigationPage(ExperimentContext context, std::shared_ptr<MitigationSearch> study)
     : m_context(std::move(context))
     , m_search(std::move(study))
     , m_progress(new QProgressBar)
     , m_scroll(new QScrollArea)
-    , m_worker([this](const MitigationSearch& order) { return search(order); })
+    , m_worker([this](const MitigationSearch& order) { return runSearch(order); })
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setAttribute(Qt::WA_StyledBackground);
@@ -66,7 +66,7 @@ MitigationPage::MitigationPage(Context context, std::shared_ptr<MitigationSearch
     head->addWidget(back);
     const auto& about = m_search->branch.trace->about();
     const auto incident =
-        explain::incidents::textOf(m_search->incident, about, m_context.say.protocol);
+        explain::incidents::textOf(m_search->incident, about, m_context.language.protocol);
     auto* boardContext = new QFrame;
     boardContext->setProperty("kind", "sheet");
     auto* rows = new QVBoxLayout(boardContext);
@@ -74,46 +74,46 @@ MitigationPage::MitigationPage(Context context, std::shared_ptr<MitigationSearch
     rows->setSpacing(Space::medium);
     rows->addLayout(head);
     rows->addWidget(
-        plainLabel("muted", q(m_context.say(about.card.title) + " · " + incident.headline)));
+        plainLabel("muted", q(m_context.language(about.card.title) + " · " + incident.headline)));
     rows->addWidget(m_answer);
     rows->addWidget(m_progress);
     rows->addWidget(m_scroll, 1);
     (new QVBoxLayout(this))->addWidget(boardContext);
     if (m_search->found && m_search->found->isDone) {
-        present(*m_search->found);
+        showMitigations(*m_search->found);
     } else {
-        m_worker.order(*m_search);
+        m_worker.submit(*m_search);
     }
 }
 
-bool MitigationPage::settled() const
+bool MitigationPage::isUpToDate() const
 {
     return !m_progress->isVisibleTo(this);
 }
 
 /// On the worker's thread.
-bool MitigationPage::search(const MitigationSearch& study)
+bool MitigationPage::runSearch(const MitigationSearch& study)
 {
     const auto publish = [this](const Result<search::experiment::MitigationResults>& found) {
-        QMetaObject::invokeMethod(this, [this, found] { present(found); });
+        QMetaObject::invokeMethod(this, [this, found] { showMitigations(found); });
     };
     MemoryWatch memory;
     Progress progress;
-    progress.cancelled = [&] { return m_worker.isStale() || memory.poll(); };
+    progress.cancelled = [&] { return m_worker.isSuperseded() || memory.checkExhausted(); };
     progress.report = [this](double share) {
         QMetaObject::invokeMethod(this,
                                   [this, share] { m_progress->setValue(qRound(100 * share)); });
     };
     auto found = m_context.engine.findMitigations(session::RunPrefix::from(study.branch), study.incident,
                                                progress, publish);
-    if (memory.isFull()) {
-        found = fail(MemoryWatch::problem);
+    if (memory.isExhausted()) {
+        found = fail(MemoryWatch::errorText);
     }
     publish(found);
     return false;
 }
 
-void MitigationPage::present(const Result<search::experiment::MitigationResults>& found)
+void MitigationPage::showMitigations(const Result<search::experiment::MitigationResults>& found)
 {
     if (!found || found->isDone) {
         m_progress->hide();
@@ -123,11 +123,11 @@ void MitigationPage::present(const Result<search::experiment::MitigationResults>
     }
     delete m_scroll->takeWidget();
     if (!found) {
-        m_answer->setText(common::run::errorMessage(fail(m_context.say(found.error().message))));
+        m_answer->setText(common::run::errorMessage(fail(m_context.language(found.error().message))));
         return;
     }
     m_search->found = *found;
-    const auto text = m_context.engine.mitigationsText(*found, m_context.say);
+    const auto text = m_context.engine.mitigationsText(*found, m_context.language);
     m_answer->setText(q(text.conclusion));
     auto* table = new QWidget;
     auto* rows = new QVBoxLayout(table);

@@ -23,10 +23,10 @@ class MitigationPage final : public QWidget
     Q_OBJECT
 
 public:
-    MitigationPage(Context context, std::shared_ptr<MitigationSearch> study);
+    MitigationPage(ExperimentContext context, std::shared_ptr<MitigationSearch> study);
 
     [[nodiscard]] const MitigationSearch& mitigationSearch() const { return *m_search; }
-    [[nodiscard]] bool settled() const;
+    [[nodiscard]] bool isUpToDate() const;
 
 signals:
     void runRequested(const QString& scenario, const QString& name);
@@ -35,12 +35,12 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    bool search(const MitigationSearch& study);
-    void present(const Result<search::experiment::MitigationResults>& found);
+    bool runSearch(const MitigationSearch& study);
+    void showMitigations(const Result<search::experiment::MitigationResults>& found);
     void addRow(QGridLayout& grid, const search::experiment::MitigationsText::Row& text,
                 const search::experiment::Mitigation* mitigation);
 
-    Context m_context;
+    ExperimentContext m_context;
     std::shared_ptr<MitigationSearch> m_search;
     QLabel* m_answer = plainLabel("incidentTitle");
     QProgressBar* m_progress;

@@ -25,7 +25,7 @@ Instant timeOfReseed(const trace::Trace& trace)
 
 } // namespace
 
-RunOverview::RunOverview(const Context& context)
+RunOverview::RunOverview(const ExperimentContext& context)
     : m_context(context)
     , m_measure(context.theme)
     , m_worker([this](const std::string& text) { return simulate(text); })
@@ -37,7 +37,7 @@ void RunOverview::setScenario(const std::string& text)
 {
     if (std::exchange(m_scenario, text) != text) {
         m_index.reset();
-        m_worker.order(text);
+        m_worker.submit(text);
         emit summaryReady({});
         update();
     }
@@ -50,13 +50,13 @@ bool RunOverview::simulate(const std::string& text)
     const auto plan = parsed ? scenario::parser::preparePlan(std::move(*parsed)) : parsed.error();
     MemoryWatch memory;
     const auto made = plan ? session::recordScenario(
-                          *plan, {.cancelled = [&] { return m_worker.isStale() || memory.poll(); }})
+                          *plan, {.cancelled = [&] { return m_worker.isSuperseded() || memory.checkExhausted(); }})
                            : plan.error();
-    if (memory.isFull()) {
+    if (memory.isExhausted()) {
         QMetaObject::invokeMethod(this, [this, text] {
             if (text == m_scenario) {
                 m_scenario.clear();
-                emit summaryReady(q(m_context.say(MemoryWatch::problem)));
+                emit summaryReady(q(m_context.language(MemoryWatch::errorText)));
             }
         });
     }
@@ -71,15 +71,15 @@ bool RunOverview::simulate(const std::string& text)
         if (text == m_scenario) {
             m_trace = events;
             m_index = index;
-            tell(story);
+            reportSummary(story);
         }
     });
     return false;
 }
 
-void RunOverview::tell(const explain::episodes::EpisodeLog& episodeLog)
+void RunOverview::reportSummary(const explain::episodes::EpisodeLog& episodeLog)
 {
-    const auto& words = m_context.say.protocol;
+    const auto& words = m_context.language.protocol;
     m_options = {.now = episodeLog.now, .vocabulary = words};
     explain::episodes::showInOverview(episodeLog, m_trace->about(), m_options);
     QStringList parts;

@@ -13,11 +13,11 @@ class RunOverview final : public QWidget
     Q_OBJECT
 
 public:
-    explicit RunOverview(const Context& context);
+    explicit RunOverview(const ExperimentContext& context);
 
     /// An empty one shows nothing.
     void setScenario(const std::string& text);
-    [[nodiscard]] bool settled() const { return m_scenario.empty() || m_index; }
+    [[nodiscard]] bool isUpToDate() const { return m_scenario.empty() || m_index; }
 
 signals:
     void summaryReady(const QString& story);
@@ -27,9 +27,9 @@ protected:
 
 private:
     bool simulate(const std::string& text);
-    void tell(const explain::episodes::EpisodeLog& episodeLog);
+    void reportSummary(const explain::episodes::EpisodeLog& episodeLog);
 
-    const Context& m_context;
+    const ExperimentContext& m_context;
     common::theme::FontMeasure m_measure;
     std::string m_scenario;
     trace::TracePtr m_trace;

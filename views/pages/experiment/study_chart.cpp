@@ -11,7 +11,7 @@ namespace lightcone::pages::experiment {
 
 using render::ColorRole;
 
-ResultsChart::ResultsChart(const Context& context)
+ResultsChart::ResultsChart(const ExperimentContext& context)
     : QChartView(new QChart)
     , m_context(context)
     , m_measure(context.theme)
@@ -35,7 +35,7 @@ ResultsChart::ResultsChart(const Context& context)
 void ResultsChart::setResults(ResultsPtr study, search::experiment::ChartKind kind)
 {
     m_results = std::move(study);
-    m_chart = m_results ? m_context.engine.chartOf(*m_results, kind, m_context.say)
+    m_chart = m_results ? m_context.engine.chartOf(*m_results, kind, m_context.language)
                       : search::experiment::Chart();
     setAccessibleName(q(m_chart.title));
     rebuild();
@@ -50,7 +50,7 @@ void ResultsChart::setSelected(std::optional<std::size_t> run)
 void ResultsChart::rebuild()
 {
     const auto& look = m_context.theme;
-    setBackgroundBrush(look.colour(ColorRole::Panel));
+    setBackgroundBrush(look.colorOf(ColorRole::Panel));
     m_plot = m_context.engine.plotRectOf(m_chart, width(), height(), m_measure);
     chart()->removeAllSeries();
     chart()->setPlotArea({m_plot.x - m_plot.width / 100, m_plot.y - m_plot.height / 100,
@@ -70,7 +70,7 @@ void ResultsChart::rebuild()
         }
     };
     for (const auto& tick : m_chart.yTicks) {
-        add(lineOf({{0, tick.at}, {1, tick.at}}), QPen(look.colour(ColorRole::Line)));
+        add(lineOf({{0, tick.at}, {1, tick.at}}), QPen(look.colorOf(ColorRole::Line)));
     }
     for (const auto& series : m_chart.series) {
         if (!series.low.empty()) {
@@ -78,9 +78,9 @@ void ResultsChart::rebuild()
             band->setUpperSeries(lineOf(series.high, band));
             band->setLowerSeries(lineOf(series.low, band));
             add(band, QPen(Qt::NoPen));
-            band->setBrush(look.colour(series.color, 0.12));
+            band->setBrush(look.colorOf(series.color, 0.12));
         }
-        add(lineOf(series.line), QPen(look.colour(series.color), 2));
+        add(lineOf(series.line), QPen(look.colorOf(series.color), 2));
     }
     viewport()->update();
 }
@@ -129,7 +129,7 @@ std::optional<std::size_t> ResultsChart::runAt(QPointF point) const
 void ResultsChart::mousePressEvent(QMouseEvent* event)
 {
     if (const auto run = runAt(event->position())) {
-        emit picked(*run);
+        emit runPicked(*run);
     }
 }
 
@@ -137,14 +137,14 @@ void ResultsChart::mouseMoveEvent(QMouseEvent* event)
 {
     const auto run = runAt(event->position());
     viewport()->setCursor(run ? Qt::PointingHandCursor : Qt::ArrowCursor);
-    setToolTip(run ? plainTip(q(m_context.engine.runText(*m_results, *run, m_context.say)))
+    setToolTip(run ? plainTooltip(q(m_context.engine.runText(*m_results, *run, m_context.language)))
                    : QString());
 }
 
 void ResultsChart::mouseDoubleClickEvent(QMouseEvent* event)
 {
     if (runAt(event->position())) {
-        emit opened();
+        emit openRequested();
     }
 }
 
@@ -154,7 +154,7 @@ void ResultsChart::keyPressEvent(QKeyEvent* event)
     const auto key = event->key();
     const auto& dots = m_chart.dots;
     if (key == Qt::Key_Return || key == Qt::Key_Enter) {
-        emit opened();
+        emit openRequested();
         return;
     }
     if (dots.empty() || key < Qt::Key_Left || key > Qt::Key_Down) {
@@ -168,7 +168,7 @@ void ResultsChart::keyPressEvent(QKeyEvent* event)
                                              [](const auto& each) { return !each.ranked.empty(); });
     const auto step = key == Qt::Key_Up || key == Qt::Key_Down ? 1 : std::ssize(dots) / cases;
     const auto next = here + (key == Qt::Key_Up || key == Qt::Key_Right ? step : -step);
-    emit picked(dots.begin()[std::clamp<std::ptrdiff_t>(next, 0, std::ssize(dots) - 1)].run);
+    emit runPicked(dots.begin()[std::clamp<std::ptrdiff_t>(next, 0, std::ssize(dots) - 1)].run);
 }
 
 } // namespace lightcone::pages::experiment

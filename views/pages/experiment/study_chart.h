@@ -12,17 +12,17 @@ class ResultsChart final : public QChartView
     Q_OBJECT
 
 public:
-    explicit ResultsChart(const Context& context);
+    explicit ResultsChart(const ExperimentContext& context);
 
     void setResults(ResultsPtr study, search::experiment::ChartKind kind);
     void setSelected(std::optional<std::size_t> run);
 
-    [[nodiscard]] const search::experiment::Chart& shown() const { return m_chart; }
+    [[nodiscard]] const search::experiment::Chart& chartData() const { return m_chart; }
     [[nodiscard]] QPointF positionOf(const search::experiment::Chart::Dot& dot) const;
 
 signals:
-    void picked(std::size_t run);
-    void opened();
+    void runPicked(std::size_t run);
+    void openRequested();
 
 protected:
     void drawForeground(QPainter* painter, const QRectF& rect) override;
@@ -36,7 +36,7 @@ private:
     void rebuild();
     [[nodiscard]] std::optional<std::size_t> runAt(QPointF point) const;
 
-    const Context& m_context;
+    const ExperimentContext& m_context;
     common::theme::FontMeasure m_measure;
     ResultsPtr m_results;
     search::experiment::Chart m_chart;

@@ -8,17 +8,17 @@ namespace lightcone::pages::experiment {
 
 ExperimentRunner::ExperimentRunner(const search::experiment::Module& engine)
     : m_engine(engine)
-    , m_worker([this](Order& order) { return work(order); })
+    , m_worker([this](ExperimentJob& order) { return runJob(order); })
 {
 }
 
 void ExperimentRunner::start(Result<search::experiment::ExperimentDesign> design,
                         search::experiment::Samples known)
 {
-    m_worker.order({++m_newest, std::move(design), {{}, std::move(known)}});
+    m_worker.submit({++m_newest, std::move(design), {{}, std::move(known)}});
 }
 
-Result<void> ExperimentRunner::advance(Order& order)
+Result<void> ExperimentRunner::advance(ExperimentJob& order)
 {
     auto& study = order.results;
     if (study.experiment.cases.empty()) {
@@ -35,9 +35,9 @@ Result<void> ExperimentRunner::advance(Order& order)
     MemoryWatch memory;
     auto done = m_engine.runMissing(
         study.experiment, study.samples, {.shouldPause = [&] { return slice.hasExpired(); }},
-        {.cancelled = [&] { return isStopped() || m_worker.isStale() || memory.poll(); }});
-    if (memory.isFull()) {
-        return fail(MemoryWatch::problem);
+        {.cancelled = [&] { return isStopped() || m_worker.isSuperseded() || memory.checkExhausted(); }});
+    if (memory.isExhausted()) {
+        return fail(MemoryWatch::errorText);
     }
     study.outcome =
         m_engine.outcomeOf(study.experiment, study.samples, search::experiment::CompareCases::NotYet);
@@ -48,13 +48,13 @@ Result<void> ExperimentRunner::advance(Order& order)
     return done;
 }
 
-bool ExperimentRunner::work(Order& order)
+bool ExperimentRunner::runJob(ExperimentJob& order)
 {
     const auto done = advance(order);
     const auto study = std::make_shared<const search::experiment::ExperimentResults>(order.results);
     QMetaObject::invokeMethod(this, [this, done, study, number = order.number] {
         if (number == m_newest && done) {
-            emit grew(study);
+            emit resultsUpdated(study);
         } else if (number == m_newest) {
             emit failed(q(done.error().message));
         }

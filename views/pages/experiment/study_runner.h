@@ -22,24 +22,24 @@ public:
     void stop() { m_stopped = m_newest; }
 
 signals:
-    void grew(const lightcone::pages::experiment::ResultsPtr& study);
+    void resultsUpdated(const lightcone::pages::experiment::ResultsPtr& study);
     void failed(const QString& why);
 
 private:
-    struct Order
+    struct ExperimentJob
     {
         std::uint64_t number;
         Result<search::experiment::ExperimentDesign> design;
         search::experiment::ExperimentResults results;
     };
 
-    Result<void> advance(Order& order);
-    bool work(Order& order);
+    Result<void> advance(ExperimentJob& order);
+    bool runJob(ExperimentJob& order);
 
     const search::experiment::Module& m_engine;
     std::uint64_t m_newest = 0;
     std::atomic<std::uint64_t> m_stopped = 0;
-    common::run::Worker<Order> m_worker;
+    common::run::Worker<ExperimentJob> m_worker;
 };
 
 } // namespace lightcone::pages::experiment

@@ -22,7 +22,7 @@ std::vector<std::string> plainTexts(const QStringList& texts)
 
 } // namespace
 
-Choices::Choices(QWidget* parent)
+AnswerButtons::AnswerButtons(QWidget* parent)
     : QWidget(parent)
     , m_row(new QBoxLayout(QBoxLayout::LeftToRight, this))
 {
@@ -30,7 +30,7 @@ Choices::Choices(QWidget* parent)
     m_row->setSpacing(common::theme::Space::small);
 }
 
-void Choices::show(const QStringList& texts)
+void AnswerButtons::show(const QStringList& texts)
 {
     if (texts == m_texts) {
         return;
@@ -51,21 +51,21 @@ void Choices::show(const QStringList& texts)
         button->setProperty("choice", true);
         button->setAutoDefault(true); // Enter presses it
         button->setAccessibleName(tr("Answer %1: %2").arg(i + 1).arg(texts[i]));
-        connect(button, &QPushButton::clicked, this, [this, i] { emit chosen(i); });
+        connect(button, &QPushButton::clicked, this, [this, i] { emit answerChosen(i); });
         m_row->addWidget(button);
         button->show();
     }
     updateDirection();
 }
 
-void Choices::press(char key)
+void AnswerButtons::pressKey(char key)
 {
     if (const auto index = lessons::choiceOfKey(plainTexts(m_texts), key)) {
-        emit chosen(static_cast<int>(*index));
+        emit answerChosen(static_cast<int>(*index));
     }
 }
 
-void Choices::updateDirection()
+void AnswerButtons::updateDirection()
 {
     int needed = 0;
     for (int i = 0; i < m_row->count(); ++i) {
@@ -76,7 +76,7 @@ void Choices::updateDirection()
     m_row->setAlignment(fit ? Qt::AlignLeft | Qt::AlignTop : Qt::Alignment());
 }
 
-void Choices::resizeEvent(QResizeEvent* event)
+void AnswerButtons::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
     updateDirection();

@@ -8,21 +8,21 @@ class QBoxLayout;
 namespace lightcone::pages::lesson {
 
 /// The answers of a question as buttons: beside each other if they fit, otherwise below.
-class Choices final : public QWidget
+class AnswerButtons final : public QWidget
 {
     Q_OBJECT
 
 public:
-    explicit Choices(QWidget* parent = nullptr);
+    explicit AnswerButtons(QWidget* parent = nullptr);
 
     /// Shows other answers. Does nothing if they are the same, so that a button keeps the focus.
     void show(const QStringList& texts);
 
     /// Chooses the answer with that key, as a click would.
-    void press(char key);
+    void pressKey(char key);
 
     /// Keeps the answers below each other.
-    void stack() { m_stacked = true; }
+    void stackVertically() { m_stacked = true; }
 
     using QWidget::show;
 
@@ -34,7 +34,7 @@ public:
 
 signals:
     /// The index of the chosen answer.
-    void chosen(int index);
+    void answerChosen(int index);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -14,10 +14,10 @@ namespace {
 
 constexpr double maxDots = 30;
 
-class Comparison
+class ComparisonHtmlWriter
 {
 public:
-    Comparison(const lessons::ComparedChoices& compared, const common::theme::Theme& theme)
+    ComparisonHtmlWriter(const lessons::ComparedChoices& compared, const common::theme::Theme& theme)
         : m_compared(compared)
         , m_theme(theme)
     {
@@ -30,7 +30,7 @@ public:
     }
 
 private:
-    [[nodiscard]] QString colour(ColorRole color) const { return m_theme.colour(color).name(); }
+    [[nodiscard]] QString colour(ColorRole color) const { return m_theme.colorOf(color).name(); }
 
     static QString escaped(const std::string& text) { return q(text).toHtmlEscaped(); }
 
@@ -77,7 +77,7 @@ private:
                 .arg(QString::number(*whole > maxDots / 2 ? 9 : 15), colour(color), dots(value),
                      colour(ColorRole::Line), dots(*whole - value));
         }
-        return barOf(value > 0 ? value / figure.maxValue : 0, color, m_theme);
+        return barHtml(value > 0 ? value / figure.maxValue : 0, color, m_theme);
     }
 
     [[nodiscard]] QString bars() const
@@ -109,20 +109,20 @@ private:
 
 } // namespace
 
-QString comparisonOf(const std::optional<lessons::ComparedChoices>& compared,
+QString comparisonHtml(const std::optional<lessons::ComparedChoices>& compared,
                      const common::theme::Theme& theme)
 {
-    return compared ? Comparison(*compared, theme).html() : QString();
+    return compared ? ComparisonHtmlWriter(*compared, theme).html() : QString();
 }
 
-QString barOf(double share, ColorRole color, const common::theme::Theme& theme)
+QString barHtml(double share, ColorRole color, const common::theme::Theme& theme)
 {
     const auto filled = share > 0 ? std::max(std::llround(100 * share), 1LL) : 0;
     const auto cell = [&](long long percent, ColorRole fill) {
         return percent <= 0
             ? QString()
             : QStringLiteral(R"(<td width="%1%" bgcolor="%2" style="font-size:6px">&nbsp;</td>)")
-                  .arg(QString::number(percent), theme.colour(fill).name());
+                  .arg(QString::number(percent), theme.colorOf(fill).name());
     };
     return QStringLiteral(R"(<table width="100%" cellspacing="0"><tr>%1%2</tr></table>)")
         .arg(cell(filled, color), cell(100 - filled, ColorRole::Line));

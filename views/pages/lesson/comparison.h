@@ -6,9 +6,9 @@
 namespace lightcone::pages::lesson {
 
 /// The figures as HTML; empty for nothing. The better one of each figure is green.
-QString comparisonOf(const std::optional<lessons::ComparedChoices>&, const common::theme::Theme&);
+QString comparisonHtml(const std::optional<lessons::ComparedChoices>&, const common::theme::Theme&);
 
 /// A bar as HTML, filled from 0 to 1.
-QString barOf(double share, render::ColorRole, const common::theme::Theme&);
+QString barHtml(double share, render::ColorRole, const common::theme::Theme&);
 
 } // namespace lightcone::pages::lesson

@@ -10,12 +10,12 @@ namespace lightcone::pages::lesson {
 
 /// Shows a lesson's texts as dots: past, current and upcoming. A click on a past dot shows its
 /// text.
-class Dots final : public QWidget
+class ProgressDots final : public QWidget
 {
     Q_OBJECT
 
 public:
-    Dots(const common::theme::Theme& theme, Player& player, QWidget* parent = nullptr);
+    ProgressDots(const common::theme::Theme& theme, LessonPlayer& player, QWidget* parent = nullptr);
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override { return sizeHint(); }
@@ -27,24 +27,24 @@ protected:
 
 private:
     void refresh();
-    [[nodiscard]] double step() const;
+    [[nodiscard]] double dotSpacing() const;
     [[nodiscard]] QRectF dotAt(int index) const;
     [[nodiscard]] int indexAt(QPointF at) const;
 
     const common::theme::Theme& m_theme;
-    Player& m_player;
+    LessonPlayer& m_player;
     int m_count = 0;
-    int m_now = -1; ///< the present text; -1 before the first
+    int m_current = -1; ///< the present text; -1 before the first
     int m_reachedCount = 0;
 };
 
 /// The top of the column: the lesson's number and title, its dots, and the time that is left.
-class Heading final : public QWidget
+class LessonHeading final : public QWidget
 {
     Q_OBJECT
 
 public:
-    Heading(const common::theme::Theme& theme, Player& player, QWidget* parent = nullptr);
+    LessonHeading(const common::theme::Theme& theme, LessonPlayer& player, QWidget* parent = nullptr);
 
     void setLesson(const LessonCard& lesson);
 
@@ -54,10 +54,10 @@ public:
 private:
     void refresh();
 
-    Player& m_player;
+    LessonPlayer& m_player;
     QLabel* m_position;
     QLabel* m_title;
-    QLabel* m_left;
+    QLabel* m_timeLeft;
 };
 
 } // namespace lightcone::pages::lesson

@@ -14,9 +14,9 @@ struct LessonCard
     int count = 0;
     QString nextTitle;
     QString nextPath; ///< empty: this is the last lesson
-    QStringList learned; ///< what the user has learned
-    bool deeper = false;
-    bool hasTwin = false; ///< it is about a real system, and the simulator has the same story
+    QStringList takeaways; ///< what the user has learned
+    bool isAdvanced = false;
+    bool hasSimulatedTwin = false; ///< it is about a real system, and the simulator has the same story
 };
 
 } // namespace lightcone::pages::lesson

@@ -12,7 +12,7 @@
 namespace lightcone::pages::lesson {
 
 using common::run::EventFormatter;
-using common::theme::Type;
+using common::theme::FontSize;
 using render::ColorRole;
 using render::Typeface;
 
@@ -31,7 +31,7 @@ const analysis::metrics::PlotSeries* lineOf(const analysis::metrics::Plot& plot,
 
 } // namespace
 
-LoadChart::LoadChart(const common::theme::Theme& theme, common::run::RunView& run, Player& player,
+LoadChart::LoadChart(const common::theme::Theme& theme, common::run::RunView& run, LessonPlayer& player,
                      QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
@@ -39,9 +39,9 @@ LoadChart::LoadChart(const common::theme::Theme& theme, common::run::RunView& ru
     , m_player(player)
 {
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    connect(&player, &Player::changed, this, &LoadChart::refresh);
-    connect(&player, &Player::ticked, this, [this] {
-        if (m_player.phase() == Player::Phase::Moving && m_drawn.elapsed() >= refreshInterval) {
+    connect(&player, &LessonPlayer::changed, this, &LoadChart::refresh);
+    connect(&player, &LessonPlayer::ticked, this, [this] {
+        if (m_player.phase() == LessonPlayer::Phase::Moving && m_drawn.elapsed() >= refreshInterval) {
             refresh();
         }
     });
@@ -51,10 +51,10 @@ LoadChart::LoadChart(const common::theme::Theme& theme, common::run::RunView& ru
 }
 
 /// The time range from the previous text to the displayed moment.
-analysis::metrics::TimeWindow LoadChart::window() const
+analysis::metrics::TimeWindow LoadChart::timeWindow() const
 {
     const auto& stops = m_player.outline().stops();
-    const bool moves = m_player.phase() == Player::Phase::Moving;
+    const bool moves = m_player.phase() == LessonPlayer::Phase::Moving;
     const auto now = m_player.stopIndex() < stops.size() ? m_player.stopIndex() + (moves ? 1 : 0) : 0;
     const auto from = now > 0 ? m_run.timeOf(stops[now - 1].at) : Instant{};
     const auto to = !moves && now < stops.size() ? m_run.timeOf(stops[now].at) : m_run.now();
@@ -66,17 +66,17 @@ void LoadChart::refresh()
     m_drawn.start();
     m_curves.clear();
     if (!m_player.isOnLessonPath() || m_player.isReturning() || m_player.hasEnded() || !m_run.trace()
-        || m_run.events() == 0) {
+        || m_run.eventCount() == 0) {
         hide();
         return;
     }
     if (!m_meter || m_meter->trace() != m_run.trace()) {
         m_meter = std::make_unique<analysis::metrics::MetricsCollector>(m_run.trace());
     }
-    if (m_meter->size().value < m_run.events()) {
-        m_meter->readEvents(EventId(m_run.events()));
+    if (m_meter->size().value < m_run.eventCount()) {
+        m_meter->readEvents(EventId(m_run.eventCount()));
     }
-    const auto seen = window();
+    const auto seen = timeWindow();
     const auto end = seen.to + Duration(1);
     if (std::ssize(m_meter->model().endedIn(seen.from, end)) < manyRequests) {
         hide();
@@ -85,13 +85,13 @@ void LoadChart::refresh()
     // One bucket of a curve holds too few requests for a number.
     const auto span = std::min(captionSpan, seen.to - seen.from);
     const auto answers = analysis::metrics::latencyIn(*m_meter, {end - span, end});
-    m_span = tr("Measured over the last %1").arg(EventFormatter::time(roundedToTwoDigits(span)));
+    m_span = tr("Measured over the last %1").arg(EventFormatter::durationText(roundedToTwoDigits(span)));
     const auto cut = analysis::metrics::TimeBuckets::covering(seen, buckets);
     const auto latency =
         analysis::metrics::plotOf(*m_meter, analysis::metrics::Chart::Latency, cut);
     if (const auto* slowest = lineOf(latency, "p99"); slowest != nullptr && answers.count() > 0) {
         m_curves.push_back(
-            {tr("p99 latency: %1").arg(EventFormatter::time(roundedToTwoDigits(answers.quantile(0.99)))),
+            {tr("p99 latency: %1").arg(EventFormatter::durationText(roundedToTwoDigits(answers.quantile(0.99)))),
              slowest->values, ColorRole::Cursor});
     }
     const auto throughput =
@@ -101,7 +101,7 @@ void LoadChart::refresh()
             static_cast<double>(answers.count()) / std::chrono::duration<double>(span).count();
         m_curves.push_back(
             {tr("Responses per second: %1")
-                 .arg(EventFormatter::count(static_cast<std::uint64_t>(std::llround(rate)))),
+                 .arg(EventFormatter::countText(static_cast<std::uint64_t>(std::llround(rate)))),
              done->values, ColorRole::Calm});
     }
     QStringList words;
@@ -118,21 +118,21 @@ void LoadChart::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setFont(m_theme.font(Typeface::Ui, Type::small));
-    painter.setPen(m_theme.colour(ColorRole::Muted));
+    painter.setFont(m_theme.font(Typeface::Ui, FontSize::small));
+    painter.setPen(m_theme.colorOf(ColorRole::Muted));
     painter.drawText(rect(), Qt::AlignLeft | Qt::AlignBottom, m_span);
     const double part = (height() - painter.fontMetrics().height())
         / static_cast<double>(std::max<std::size_t>(m_curves.size(), 1));
     for (std::size_t i = 0; i < m_curves.size(); ++i) {
-        draw(painter, m_curves[i],
+        drawCurve(painter, m_curves[i],
              QRectF(0, part * static_cast<double>(i), width(), part).adjusted(0, 0, 0, -6));
     }
 }
 
-void LoadChart::draw(QPainter& painter, const Curve& curve, const QRectF& place) const
+void LoadChart::drawCurve(QPainter& painter, const Curve& curve, const QRectF& place) const
 {
-    painter.setFont(m_theme.font(Typeface::Ui, Type::small));
-    painter.setPen(m_theme.colour(ColorRole::Muted));
+    painter.setFont(m_theme.font(Typeface::Ui, FontSize::small));
+    painter.setPen(m_theme.colorOf(ColorRole::Muted));
     const double words = painter.fontMetrics().height();
     painter.drawText(place, Qt::AlignLeft | Qt::AlignTop, curve.label);
     const auto room = place.adjusted(1, words + 3, -1, -1);
@@ -155,10 +155,10 @@ void LoadChart::draw(QPainter& painter, const Curve& curve, const QRectF& place)
         begun ? path.lineTo(point) : path.moveTo(point);
         begun = true;
     }
-    painter.setPen(QPen(m_theme.colour(ColorRole::Line), 1));
+    painter.setPen(QPen(m_theme.colorOf(ColorRole::Line), 1));
     painter.drawLine(room.bottomLeft(), room.bottomRight());
     painter.setBrush(Qt::NoBrush);
-    painter.setPen(QPen(m_theme.colour(curve.color), 1.6));
+    painter.setPen(QPen(m_theme.colorOf(curve.color), 1.6));
     painter.drawPath(path);
 }
 

@@ -19,7 +19,7 @@ class LoadChart final : public QWidget
     Q_OBJECT
 
 public:
-    LoadChart(const common::theme::Theme& theme, common::run::RunView& run, Player& player,
+    LoadChart(const common::theme::Theme& theme, common::run::RunView& run, LessonPlayer& player,
               QWidget* parent = nullptr);
 
     [[nodiscard]] QSize sizeHint() const override { return {210, 112}; }
@@ -38,12 +38,12 @@ private:
     };
 
     void refresh();
-    [[nodiscard]] analysis::metrics::TimeWindow window() const;
-    void draw(QPainter& painter, const Curve& curve, const QRectF& place) const;
+    [[nodiscard]] analysis::metrics::TimeWindow timeWindow() const;
+    void drawCurve(QPainter& painter, const Curve& curve, const QRectF& place) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
-    Player& m_player;
+    LessonPlayer& m_player;
     std::unique_ptr<analysis::metrics::MetricsCollector> m_meter;
     std::vector<Curve> m_curves;
     QString m_span; ///< says over which time the curves' words are measured

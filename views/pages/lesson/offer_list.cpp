@@ -41,7 +41,7 @@ protected:
 
 } // namespace
 
-OfferList::OfferList(Player& player, QWidget* parent)
+LessonControls::LessonControls(LessonPlayer& player, QWidget* parent)
     : QWidget(parent)
     , m_player(player)
     , m_outer(new QVBoxLayout(this))
@@ -52,12 +52,12 @@ OfferList::OfferList(Player& player, QWidget* parent)
     m_outer->addWidget(m_command);
     m_command->setProperty("offer", true);
     m_command->hide();
-    connect(&player, &Player::offersChanged, this, &OfferList::rebuild);
-    connect(&player, &Player::changed, this, &OfferList::refresh);
+    connect(&player, &LessonPlayer::offersChanged, this, &LessonControls::rebuild);
+    connect(&player, &LessonPlayer::changed, this, &LessonControls::refresh);
     rebuild();
 }
 
-void OfferList::offer(QAction& action)
+void LessonControls::addCommand(QAction& action)
 {
     connect(m_command, &QPushButton::clicked, &action, &QAction::trigger);
     const auto follow = [this, &action] {
@@ -70,12 +70,12 @@ void OfferList::offer(QAction& action)
     follow();
 }
 
-bool OfferList::isEmpty() const
+bool LessonControls::isEmpty() const
 {
     return m_command->isHidden() && std::ranges::all_of(m_groups, &QWidget::isHidden);
 }
 
-void OfferList::rebuild()
+void LessonControls::rebuild()
 {
     m_updates.clear();
     for (auto* group : std::exchange(m_groups, {})) {
@@ -106,7 +106,7 @@ void OfferList::rebuild()
     emit changed();
 }
 
-void OfferList::refresh()
+void LessonControls::refresh()
 {
     m_offers = offersOf(m_player.machine(), m_player.pictureVocabulary());
     for (const auto& update : m_updates) {
@@ -121,7 +121,7 @@ void OfferList::refresh()
     }
 }
 
-void OfferList::addButtons(std::size_t group, QBoxLayout& column)
+void LessonControls::addButtons(std::size_t group, QBoxLayout& column)
 {
     const auto& offered = m_offers[group];
     const bool areTasks = offered.kind == lessons::OfferGroup::Kind::Tasks;
@@ -131,13 +131,13 @@ void OfferList::addButtons(std::size_t group, QBoxLayout& column)
             new WrappingButton(q(offered.entries[i].text),
                                areTasks ? Qt::AlignLeft : Qt::AlignHCenter, m_groups[group]);
         made->setObjectName(areTasks ? "task" : offered.tips.empty() ? "choice" : "try");
-        made->setToolTip(offered.tips.empty() ? QString() : plainTip(q(offered.tips[i])));
+        made->setToolTip(offered.tips.empty() ? QString() : plainTooltip(q(offered.tips[i])));
         made->setProperty("offer", true);
         made->setCheckable(true);
         // A click must not change the mark: the player decides.
-        connect(made, &QPushButton::clicked, this, &OfferList::refresh, Qt::QueuedConnection);
+        connect(made, &QPushButton::clicked, this, &LessonControls::refresh, Qt::QueuedConnection);
         connect(made, &QPushButton::clicked, this,
-                [this, input = offered.entries[i].input] { m_player.follow(input); });
+                [this, input = offered.entries[i].input] { m_player.followLink(input); });
         m_updates.emplace_back([this, made, group, i] {
             const auto& entry = m_offers.at(group).entries.at(i);
             made->setChecked(entry.isOn == true);
@@ -150,7 +150,7 @@ void OfferList::addButtons(std::size_t group, QBoxLayout& column)
     }
 }
 
-void OfferList::addSlider(std::size_t group, QBoxLayout& column, QLabel& title)
+void LessonControls::addSlider(std::size_t group, QBoxLayout& column, QLabel& title)
 {
     auto* slider = new ChoiceSlider(m_groups[group]);
     slider->setRange(0, static_cast<int>(m_offers[group].entries.size()) - 1);
@@ -160,7 +160,7 @@ void OfferList::addSlider(std::size_t group, QBoxLayout& column, QLabel& title)
     column.addWidget(slider);
     connect(slider, &QSlider::valueChanged, this,
             [this, entries = m_offers[group].entries](int value) {
-                m_player.follow(entries.at(static_cast<std::size_t>(value)).input);
+                m_player.followLink(entries.at(static_cast<std::size_t>(value)).input);
             });
     m_updates.emplace_back([this, &title, slider, group] {
         const QSignalBlocker quiet(slider);

@@ -16,15 +16,15 @@ namespace lightcone::pages::lesson {
 
 /// The switches, sliders and buttons for what a lesson offers. A control appears with the text that
 /// speaks of it, and the others above it at the end, so that it keeps its place.
-class OfferList final : public QWidget
+class LessonControls final : public QWidget
 {
     Q_OBJECT
 
 public:
-    OfferList(Player& player, QWidget* parent = nullptr);
+    LessonControls(LessonPlayer& player, QWidget* parent = nullptr);
 
     /// Shows a button for this command while it is possible, also before the lesson's end.
-    void offer(QAction& action);
+    void addCommand(QAction& action);
 
     [[nodiscard]] bool isEmpty() const;
 
@@ -38,7 +38,7 @@ private:
     void addButtons(std::size_t group, QBoxLayout& column);
     void addSlider(std::size_t group, QBoxLayout& column, QLabel& title);
 
-    Player& m_player;
+    LessonPlayer& m_player;
     QBoxLayout* m_outer;
     std::vector<lessons::OfferGroup> m_offers;
     std::vector<QWidget*> m_groups; ///< one for each of them

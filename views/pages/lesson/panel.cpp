@@ -62,31 +62,31 @@ void showIfAny(QLabel& label, const QString& text)
 }
 
 /// The recording of a real system cannot go on, so it can only be looked at.
-void leaveLesson(Player& player, const common::run::RunView& run)
+void leaveLesson(LessonPlayer& player, const common::run::RunView& run)
 {
-    run.takesActs() ? player.exploreFreely() : player.explore();
+    run.acceptsActs() ? player.exploreFreely() : player.explore();
 }
 
 } // namespace
 
-Panel::Panel(const common::theme::Theme& theme, common::run::RunView& run, Player& player,
+LessonColumn::LessonColumn(const common::theme::Theme& theme, common::run::RunView& run, LessonPlayer& player,
              QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
     , m_run(run)
     , m_player(player)
-    , m_heading(new Heading(theme, player, this))
+    , m_heading(new LessonHeading(theme, player, this))
     , m_scroll(scrollArea(this))
     , m_earlier(label("lessonEarlier", Qt::PlainText, this))
     , m_userAnswer(label("lessonAnswer", Qt::PlainText, this))
-    , m_right(label("lessonRight", Qt::PlainText, this))
+    , m_correctAnswer(label("lessonRight", Qt::PlainText, this))
     , m_rule(new QFrame(this))
     , m_text(label("lessonText", Qt::RichText, this))
-    , m_choices(new Choices(this))
+    , m_choices(new AnswerButtons(this))
     , m_requests(new QWidget(this))
     , m_more(label("lessonMore", Qt::RichText, this))
     , m_offerScroll(scrollArea(this))
-    , m_offers(new OfferList(player, this))
+    , m_offers(new LessonControls(player, this))
     , m_continue(new ContinueButton(theme, this))
     , m_back(new QPushButton(tr("←  Back"), this))
     , m_automatic(new QCheckBox(tr("Autoplay"), this))
@@ -98,25 +98,25 @@ Panel::Panel(const common::theme::Theme& theme, common::run::RunView& run, Playe
     setAccessibleName(tr("Lesson"));
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
     build();
-    connect(m_continue, &QPushButton::clicked, this, &Panel::press);
-    connect(m_back, &QPushButton::clicked, &player, &Player::goBack);
+    connect(m_continue, &QPushButton::clicked, this, &LessonColumn::handleContinue);
+    connect(m_back, &QPushButton::clicked, &player, &LessonPlayer::goBack);
     connect(m_next, &QPushButton::clicked, this,
-            [this] { m_player.phase() == Player::Phase::Over ? goOn() : emit nextLessonRequested(); });
-    connect(m_automatic, &QCheckBox::toggled, &player, &Player::setAutomatic);
+            [this] { m_player.phase() == LessonPlayer::Phase::Over ? goForward() : emit nextLessonRequested(); });
+    connect(m_automatic, &QCheckBox::toggled, &player, &LessonPlayer::setAutomatic);
     connect(m_explore, &QPushButton::clicked, this, [this] { leaveLesson(m_player, m_run); });
-    connect(m_choices, &Choices::chosen, this,
-            [this](int index) { m_player.follow("answer " + std::to_string(index)); });
-    connect(m_more, &QLabel::linkActivated, this, &Panel::follow);
-    connect(&player, &Player::changed, this, &Panel::refresh);
-    connect(&player, &Player::offersChanged, this, [this] { m_typos = m_player.typos(); });
-    connect(&run, &common::run::RunView::stagingChanged, this, &Panel::refresh,
+    connect(m_choices, &AnswerButtons::answerChosen, this,
+            [this](int index) { m_player.followLink("answer " + std::to_string(index)); });
+    connect(m_more, &QLabel::linkActivated, this, &LessonColumn::followLink);
+    connect(&player, &LessonPlayer::changed, this, &LessonColumn::refresh);
+    connect(&player, &LessonPlayer::offersChanged, this, [this] { m_typos = m_player.typos(); });
+    connect(&run, &common::run::RunView::stagingChanged, this, &LessonColumn::refresh,
             Qt::QueuedConnection);
-    connect(&player, &Player::ticked, this, [this] { m_continue->setProgress(m_player.readingProgress()); });
-    connect(&theme, &common::theme::Theme::changed, this, &Panel::refresh);
+    connect(&player, &LessonPlayer::ticked, this, [this] { m_continue->setProgress(m_player.readingProgress()); });
+    connect(&theme, &common::theme::Theme::changed, this, &LessonColumn::refresh);
     refresh();
 }
 
-void Panel::build()
+void LessonColumn::build()
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(Space::section, Space::wide, Space::section - scrollBarWidth,
@@ -128,11 +128,11 @@ void Panel::build()
     texts->setSpacing(Space::medium);
     m_rule->setProperty("kind", "rule");
     m_rule->setFixedHeight(1);
-    m_choices->stack();
+    m_choices->stackVertically();
     m_more->setTextInteractionFlags(Qt::TextBrowserInteraction);
     m_more->setFocusPolicy(Qt::TabFocus);
     for (auto* each : std::initializer_list<QWidget*>{
-             m_earlier, m_userAnswer, m_right, m_rule, m_text, m_choices, m_requests, m_more,
+             m_earlier, m_userAnswer, m_correctAnswer, m_rule, m_text, m_choices, m_requests, m_more,
              new LoadChart(m_theme, m_run, m_player, page)}) {
         texts->addWidget(each);
     }
@@ -141,7 +141,7 @@ void Panel::build()
     m_offers->setContentsMargins(0, 0, scrollBarWidth, 0);
     fill(*m_offerScroll, m_offers);
     m_offers->installEventFilter(this);
-    connect(m_offers, &OfferList::changed, this, &Panel::arrange);
+    connect(m_offers, &LessonControls::changed, this, &LessonColumn::arrange);
     // The control in use stays under the pointer when tries and tasks appear above it.
     auto* bar = m_offerScroll->verticalScrollBar();
     connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int maximum) {
@@ -158,11 +158,11 @@ void Panel::build()
     // The numbers choose an answer wherever the focus is, except in text fields.
     for (const char name : std::string_view("0123456789ABCDEFGHI")) {
         connect(m_numbers.emplace_back(new QShortcut(QKeySequence(name), this)),
-                &QShortcut::activated, m_choices, [this, name] { m_choices->press(name); });
+                &QShortcut::activated, m_choices, [this, name] { m_choices->pressKey(name); });
     }
 }
 
-void Panel::buildButtons(QBoxLayout& column)
+void LessonColumn::buildButtons(QBoxLayout& column)
 {
     for (auto* each : {static_cast<QPushButton*>(m_continue), m_back, m_next, m_explore}) {
         each->installEventFilter(this);
@@ -195,39 +195,39 @@ void Panel::buildButtons(QBoxLayout& column)
                              "You can return to the lesson."));
 }
 
-void Panel::setLesson(const LessonCard& lesson)
+void LessonColumn::setLesson(const LessonCard& lesson)
 {
     m_lesson = lesson;
     m_heading->setLesson(lesson);
     refresh();
 }
 
-void Panel::setPlaying(bool playing)
+void LessonColumn::setPlaying(bool playing)
 {
     const bool changes = std::exchange(m_playing, playing) != playing;
-    if (m_player.phase() == Player::Phase::Trying && (changes || !playing)) {
+    if (m_player.phase() == LessonPlayer::Phase::Trying && (changes || !playing)) {
         refresh();
     }
 }
 
-void Panel::goOn()
+void LessonColumn::goForward()
 {
     const bool beyond =
-        m_player.phase() == Player::Phase::Over || m_player.phase() == Player::Phase::Trying;
+        m_player.phase() == LessonPlayer::Phase::Over || m_player.phase() == LessonPlayer::Phase::Trying;
     if (!beyond || m_player.isInTransition()) {
-        m_player.goOn();
+        m_player.goForward();
     } else if (m_playing) {
         emit pauseRequested();
-    } else if (m_run.takesActs()) {
-        m_player.playOn();
+    } else if (m_run.acceptsActs()) {
+        m_player.setPlaying();
     }
 }
 
 /// The large button, and Enter. Only these open the next lesson, and the button says so.
-void Panel::press()
+void LessonColumn::handleContinue()
 {
-    if (m_player.phase() != Player::Phase::Over) {
-        goOn();
+    if (m_player.phase() != LessonPlayer::Phase::Over) {
+        goForward();
     } else if (m_lesson.nextPath.isEmpty()) {
         leaveLesson(m_player, m_run);
     } else {
@@ -235,16 +235,16 @@ void Panel::press()
     }
 }
 
-void Panel::takeFocus()
+void LessonColumn::takeFocus()
 {
-    if (m_player.phase() == Player::Phase::Asking) {
+    if (m_player.phase() == LessonPlayer::Phase::Asking) {
         setFocus(Qt::OtherFocusReason); // Space must not choose an answer by accident
     } else {
         m_continue->setFocus(Qt::OtherFocusReason);
     }
 }
 
-void Panel::refresh()
+void LessonColumn::refresh()
 {
     if (!m_player.isNarrating()) {
         return;
@@ -257,7 +257,7 @@ void Panel::refresh()
         setFocus(Qt::OtherFocusReason);
     }
     if (!m_player.isReturning()) { // the page stays until the lesson's branch is there
-        showPage(page());
+        showPage(pageContent());
     }
     refreshButtons();
     if (mine && window()->focusWidget() == this) {
@@ -265,41 +265,41 @@ void Panel::refresh()
     }
 }
 
-void Panel::refreshButtons()
+void LessonColumn::refreshButtons()
 {
     const auto phase = m_player.phase();
-    const bool over = phase == Player::Phase::Over;
-    const bool tries = phase == Player::Phase::Trying;
+    const bool over = phase == LessonPlayer::Phase::Over;
+    const bool tries = phase == LessonPlayer::Phase::Trying;
     const bool hasNext = !m_lesson.nextPath.isEmpty();
-    m_continue->setEnabled(phase != Player::Phase::Asking);
+    m_continue->setEnabled(phase != LessonPlayer::Phase::Asking);
     for (auto* key : m_numbers) {
-        key->setEnabled(phase == Player::Phase::Asking);
+        key->setEnabled(phase == LessonPlayer::Phase::Asking);
     }
     if (over) {
         m_continue->setText(hasNext ? tr("Next lesson  ⏎") : tr("Explore freely"));
-        m_continue->setToolTip(plainTip(m_lesson.nextTitle));
+        m_continue->setToolTip(plainTooltip(m_lesson.nextTitle));
     } else if (tries && !m_player.isInTransition()) {
         m_continue->setText(m_playing ? tr("Pause") : tr("Resume"));
         m_continue->setToolTip({});
     } else {
-        m_continue->setText(phase == Player::Phase::Asking ? tr("Choose an answer")
+        m_continue->setText(phase == LessonPlayer::Phase::Asking ? tr("Choose an answer")
                                                            : tr("Continue  ⏎"));
         m_continue->setToolTip(tr("Space or Enter. During an animation, skips to the next step."));
     }
-    m_back->setEnabled(over || tries || m_player.stopIndex() > 0 || phase == Player::Phase::Moving);
+    m_back->setEnabled(over || tries || m_player.stopIndex() > 0 || phase == LessonPlayer::Phase::Moving);
     m_back->setToolTip(tries ? tr("Back to the lesson") : QString());
     m_automatic->setChecked(m_player.isAutoplay());
     m_automatic->setVisible(!over && !tries);
     m_next->setText(over ? tr("Resume") : tr("Next lesson"));
-    m_next->setVisible(over ? m_run.takesActs() : m_player.hasEnded() && hasNext);
+    m_next->setVisible(over ? m_run.acceptsActs() : m_player.hasEnded() && hasNext);
     m_explore->setVisible(!over || hasNext); // otherwise the large button does that
     m_continue->setProgress(m_player.readingProgress());
 }
 
-void Panel::showPage(const Page& page)
+void LessonColumn::showPage(const PageContent& page)
 {
     showIfAny(*m_earlier, page.earlier);
-    setStyled(*m_userAnswer, "kind", QString::fromLatin1(page.userAnswerKind));
+    setStyleProperty(*m_userAnswer, "kind", QString::fromLatin1(page.userAnswerKind));
     showIfAny(*m_userAnswer, page.userAnswer);
     // A task's standing changes its height with each click, which must not move the buttons.
     auto& column = *qobject_cast<QVBoxLayout*>(m_userAnswer->parentWidget()->layout());
@@ -308,22 +308,22 @@ void Panel::showPage(const Page& page)
         column.removeWidget(m_userAnswer);
         column.insertWidget(column.indexOf(above) + 1, m_userAnswer);
     }
-    showIfAny(*m_right, page.right);
+    showIfAny(*m_correctAnswer, page.correctAnswer);
     m_rule->setVisible(!page.earlier.isEmpty());
-    setStyled(*m_text, "past", page.past);
+    setStyleProperty(*m_text, "past", page.past);
     showIfAny(*m_text, emphasised(page.text));
     m_choices->show(page.choices);
     m_choices->setVisible(!page.choices.isEmpty());
     showRequests(page.requests);
-    showIfAny(*m_more, page.more + warnings());
+    showIfAny(*m_more, page.extraHtml + warnings());
     if (!page.past) {
-        say(page.choices.isEmpty() ? page.text
+        announceText(page.choices.isEmpty() ? page.text
                                    : page.text + QLatin1Char(' ')
                     + tr("Choose an answer with its key, or with Tab and Enter."));
     }
 }
 
-void Panel::showRequests(const QStringList& labels)
+void LessonColumn::showRequests(const QStringList& labels)
 {
     m_requests->setVisible(!labels.isEmpty());
     if (std::exchange(m_requestLabels, labels) == labels) {
@@ -339,7 +339,7 @@ void Panel::showRequests(const QStringList& labels)
         auto* made = new WrappingButton(text, Qt::AlignHCenter, m_requests);
         made->setProperty("offer", true);
         connect(made, &QPushButton::clicked, this, [this, index = buttons.size()] {
-            m_player.follow("taskButton " + std::to_string(index));
+            m_player.followLink("taskButton " + std::to_string(index));
         });
         buttons.push_back(made);
     }
@@ -348,7 +348,7 @@ void Panel::showRequests(const QStringList& labels)
 }
 
 /// Tells a new text to screen readers, and scrolls to it.
-void Panel::say(const QString& text)
+void LessonColumn::announceText(const QString& text)
 {
     if (text == m_announcedText) {
         return;
@@ -359,12 +359,12 @@ void Panel::say(const QString& text)
     QAccessibleEvent alert(this, QAccessible::Alert);
     QAccessible::updateAccessibility(&alert);
     m_scrolls = true;
-    QMetaObject::invokeMethod(this, &Panel::arrange, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(this, &LessonColumn::arrange, Qt::QueuedConnection);
 }
 
 /// What can be tried gets its room, up to half of the column. If the page is too long for the rest,
 /// the earlier text is scrolled away.
-void Panel::arrange()
+void LessonColumn::arrange()
 {
     const int requested = m_offers->isEmpty() ? 0 : m_offers->heightForWidth(m_scroll->width());
     m_offerScroll->setVisible(requested > 0);
@@ -380,14 +380,14 @@ void Panel::arrange()
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     }
     const QWidget* first = m_userAnswer->isVisible() && !m_requests->isVisible() ? m_userAnswer
-        : m_right->isVisible()                                              ? m_right
+        : m_correctAnswer->isVisible()                                              ? m_correctAnswer
                                                                             : m_text;
     const QWidget* last = m_choices->isVisible() ? static_cast<QWidget*>(m_choices) : m_text;
     const int hidden = last->geometry().bottom() + 1 - m_scroll->viewport()->height();
     m_scroll->verticalScrollBar()->setValue(hidden > 0 ? first->y() : 0);
 }
 
-void Panel::follow(const QString& link)
+void LessonColumn::followLink(const QString& link)
 {
     if (link == QStringLiteral("event") && m_player.currentStop() != nullptr) {
         emit eventRequested(m_player.currentStop()->at);
@@ -396,7 +396,7 @@ void Panel::follow(const QString& link)
     } else if (link == QStringLiteral("twin")) {
         emit twinRequested();
     } else {
-        m_player.follow(link.toStdString());
+        m_player.followLink(link.toStdString());
         if (m_player.isAwaitingAnswer()) {
             takeFocus();
         }
@@ -404,13 +404,13 @@ void Panel::follow(const QString& link)
 }
 
 /// The names of the nodes that light up have the same colour in the text.
-QString Panel::emphasised(const QString& text) const
+QString LessonColumn::emphasised(const QString& text) const
 {
     auto shown = text.toHtmlEscaped();
     if (!m_run.trace()) {
         return shown;
     }
-    const auto colour = m_theme.colour(ColorRole::Cursor).name();
+    const auto colour = m_theme.colorOf(ColorRole::Cursor).name();
     for (const auto node : m_player.focus().nodes) {
         const auto name =
             q(lessons::nodeDisplayName(m_run.trace()->about(), node, m_player.pictureVocabulary()))
@@ -426,7 +426,7 @@ QString Panel::emphasised(const QString& text) const
 }
 
 /// Buttons would use the arrow keys to move the focus.
-bool Panel::eventFilter(QObject* watched, QEvent* event)
+bool LessonColumn::eventFilter(QObject* watched, QEvent* event)
 {
     auto* button = qobject_cast<QPushButton*>(watched);
     if (event->type() == QEvent::KeyPress && button != nullptr) {
@@ -437,19 +437,19 @@ bool Panel::eventFilter(QObject* watched, QEvent* event)
             return true;
         }
     } else if (event->type() == QEvent::LayoutRequest && watched == m_offers) {
-        QMetaObject::invokeMethod(this, &Panel::arrange, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, &LessonColumn::arrange, Qt::QueuedConnection);
     }
     return QFrame::eventFilter(watched, event);
 }
 
-void Panel::keyPressEvent(QKeyEvent* event)
+void LessonColumn::keyPressEvent(QKeyEvent* event)
 {
     const auto key = event->key();
     auto* button = qobject_cast<QPushButton*>(focusWidget());
     if (key == Qt::Key_Return || key == Qt::Key_Enter) {
-        button != nullptr && !hasFocus() ? button->click() : press();
+        button != nullptr && !hasFocus() ? button->click() : handleContinue();
     } else if (key == Qt::Key_Space || key == Qt::Key_Right) {
-        goOn();
+        goForward();
     } else if (key == Qt::Key_Left) {
         m_player.goBack();
     } else {
@@ -457,7 +457,7 @@ void Panel::keyPressEvent(QKeyEvent* event)
     }
 }
 
-void Panel::resizeEvent(QResizeEvent* event)
+void LessonColumn::resizeEvent(QResizeEvent* event)
 {
     QFrame::resizeEvent(event);
     arrange();

@@ -21,18 +21,18 @@ namespace lightcone::pages::lesson {
 
 /// The column beside the pictures: the heading; the text, the question or the verdict; what can be
 /// tried; and the buttons to go on and back, which keep their place.
-class Panel final : public QFrame
+class LessonColumn final : public QFrame
 {
     Q_OBJECT
 
 public:
-    Panel(const common::theme::Theme& theme, common::run::RunView& run, Player& player,
+    LessonColumn(const common::theme::Theme& theme, common::run::RunView& run, LessonPlayer& player,
           QWidget* parent = nullptr);
 
     void setLesson(const LessonCard& lesson);
 
     /// Shows a button for this command while it is possible.
-    void offer(QAction& action) { m_offers->offer(action); }
+    void addCommand(QAction& action) { m_offers->addCommand(action); }
 
     /// Where a message of the window can stand without moving the pictures.
     [[nodiscard]] QBoxLayout& notices() const { return *m_notices; }
@@ -41,7 +41,7 @@ public:
     void setPlaying(bool playing);
 
     /// What Space does: goes on. Beyond the story it plays and pauses.
-    void goOn();
+    void goForward();
 
     /// Puts the keyboard focus where the next key is useful.
     void takeFocus();
@@ -61,17 +61,17 @@ protected:
 
 private:
     /// What the scrolling part shows, from top to bottom. Empty parts are hidden.
-    struct Page
+    struct PageContent
     {
         QString earlier{}; ///< muted: the text before, or what is being tried
         QString userAnswer{}; ///< the person's answer, or how a task stands
         const char* userAnswerKind = "lessonAnswer";
-        QString right{}; ///< the right answer, or that a task is solved
+        QString correctAnswer{}; ///< the right answer, or that a task is solved
         QString text{};
         bool past = false; ///< the picture has moved on from it
         QStringList choices{};
         QStringList requests{}; ///< the buttons of a task
-        QString more{}; ///< HTML: links, figures, what was learned
+        QString extraHtml{}; ///< HTML: links, figures, what was learned
     };
 
     // panel.cpp
@@ -79,37 +79,37 @@ private:
     void buildButtons(QBoxLayout& column);
     void refresh();
     void refreshButtons();
-    void showPage(const Page& page);
+    void showPage(const PageContent& page);
     void showRequests(const QStringList& labels);
-    void say(const QString& text);
+    void announceText(const QString& text);
     void arrange();
-    void press();
-    void follow(const QString& link);
+    void handleContinue();
+    void followLink(const QString& link);
     [[nodiscard]] QString emphasised(const QString& text) const;
 
     // panel_pages.cpp
-    [[nodiscard]] Page page() const;
-    void draw(const lessons::SidebarEntry&, const lessons::LessonSidebar&, Page&) const;
+    [[nodiscard]] PageContent pageContent() const;
+    void appendEntry(const lessons::SidebarEntry&, const lessons::LessonSidebar&, PageContent&) const;
     [[nodiscard]] QString warnings() const;
-    [[nodiscard]] QString howToAct() const;
+    [[nodiscard]] QString actionHint() const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
-    Player& m_player;
+    LessonPlayer& m_player;
     LessonCard m_lesson;
-    Heading* m_heading;
+    LessonHeading* m_heading;
     QScrollArea* m_scroll;
     QLabel* m_earlier;
     QLabel* m_userAnswer;
-    QLabel* m_right;
+    QLabel* m_correctAnswer;
     QFrame* m_rule;
     QLabel* m_text;
-    Choices* m_choices;
+    AnswerButtons* m_choices;
     QWidget* m_requests;
     QStringList m_requestLabels;
     QLabel* m_more;
     QScrollArea* m_offerScroll;
-    OfferList* m_offers;
+    LessonControls* m_offers;
     QBoxLayout* m_notices = nullptr;
     ContinueButton* m_continue;
     QPushButton* m_back;

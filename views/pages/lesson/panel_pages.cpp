@@ -23,13 +23,13 @@ QString link(const QString& target, const QString& text)
 } // namespace
 
 /// For the lesson's author.
-QString Panel::warnings() const
+QString LessonColumn::warnings() const
 {
     constexpr std::size_t maximum = 3;
     QString all;
     for (std::size_t i = 0; i < std::min(m_typos.size(), maximum); ++i) {
         all += QStringLiteral("<p style=\"color:%1\"><small>%2</small></p>")
-                   .arg(m_theme.colour(render::ColorRole::Bad).name(),
+                   .arg(m_theme.colorOf(render::ColorRole::Bad).name(),
                         tr("Line %1 of this lesson: %2")
                             .arg(m_typos[i].line)
                             .arg(q(m_typos[i].text))
@@ -39,13 +39,13 @@ QString Panel::warnings() const
 }
 
 /// Only the picture of the nodes has menus and links.
-QString Panel::howToAct() const
+QString LessonColumn::actionHint() const
 {
     if (m_run.staging() && !m_run.staging()->nodesPicture) {
         return tr("To act on a node or a link yourself, click “Show everything”.");
     }
     if (m_player.attempt().task
-        && m_player.phase() == Player::Phase::Trying) { // it may forbid a crash
+        && m_player.phase() == LessonPlayer::Phase::Trying) { // it may forbid a crash
         return tr("Right-click a node or a link to see its actions.");
     }
     if (m_run.staging() && !m_run.staging()->shows("links")) {
@@ -55,14 +55,14 @@ QString Panel::howToAct() const
               "run then continues and shows the effects.");
 }
 
-void Panel::draw(const lessons::SidebarEntry& entry, const lessons::LessonSidebar& column, Page& page) const
+void LessonColumn::appendEntry(const lessons::SidebarEntry& entry, const lessons::LessonSidebar& column, PageContent& page) const
 {
     using Kind = lessons::SidebarEntry::Kind;
     using render::ColorRole;
     const auto text = q(entry.text);
     const auto add = [&](const char* form, ColorRole color = ColorRole::Text) {
-        page.more += QString::fromUtf8(form)
-                         .replace(QStringLiteral("INK"), m_theme.colour(color).name())
+        page.extraHtml += QString::fromUtf8(form)
+                         .replace(QStringLiteral("INK"), m_theme.colorOf(color).name())
                          .arg(text.toHtmlEscaped());
     };
     switch (entry.kind) {
@@ -70,7 +70,7 @@ void Panel::draw(const lessons::SidebarEntry& entry, const lessons::LessonSideba
         page.earlier = text;
         break;
     case Kind::Right:
-        page.right = QStringLiteral("✓  ") + text;
+        page.correctAnswer = QStringLiteral("✓  ") + text;
         break;
     case Kind::Wrong:
     case Kind::Status:
@@ -87,7 +87,7 @@ void Panel::draw(const lessons::SidebarEntry& entry, const lessons::LessonSideba
         page.requests << text;
         break;
     case Kind::Link:
-        page.more += link(q(entry.input), text);
+        page.extraHtml += link(q(entry.input), text);
         break;
     case Kind::Heading:
         return add(R"(<p style="margin-bottom:2px"><b>%1</b></p>)");
@@ -100,40 +100,40 @@ void Panel::draw(const lessons::SidebarEntry& entry, const lessons::LessonSideba
     case Kind::Paper:
         return add(R"(<p style="color:INK"><small>%1</small></p>)", ColorRole::Muted);
     case Kind::Bar:
-        page.more += barOf(m_player.machine().holdProgress().value_or(0), ColorRole::Calm, m_theme);
+        page.extraHtml += barHtml(m_player.machine().holdProgress().value_or(0), ColorRole::Calm, m_theme);
         break;
     case Kind::Metrics:
-        page.more += comparisonOf(column.compared, m_theme);
+        page.extraHtml += comparisonHtml(column.compared, m_theme);
         break;
     }
 }
 
 /// The links that it adds lead to other parts of the window.
-Panel::Page Panel::page() const
+LessonColumn::PageContent LessonColumn::pageContent() const
 {
     lessons::SidebarContext host{.vocabulary = m_player.pictureVocabulary(),
-                             .howToAct = m_run.isRecorded() ? "" : howToAct().toStdString(),
+                             .howToAct = m_run.isRecorded() ? "" : actionHint().toStdString(),
                              .plays = m_playing};
-    for (const auto& text : m_lesson.learned) {
+    for (const auto& text : m_lesson.takeaways) {
         host.learned.push_back(text.toStdString());
     }
     const auto column = sidebarOf(m_player.machine(), host);
     const auto phase = m_player.phase();
-    Page page{.text = m_lesson.title,
-              .past = column.entries.empty() || phase == Player::Phase::Moving};
-    if (phase == Player::Phase::Over && m_lesson.hasTwin) {
-        page.more = link(QStringLiteral("twin"), tr("Compare with the simulated version"));
+    PageContent page{.text = m_lesson.title,
+              .past = column.entries.empty() || phase == LessonPlayer::Phase::Moving};
+    if (phase == LessonPlayer::Phase::Over && m_lesson.hasSimulatedTwin) {
+        page.extraHtml = link(QStringLiteral("twin"), tr("Compare with the simulated version"));
     }
     for (const auto& entry : column.entries) {
-        draw(entry, column, page);
+        appendEntry(entry, column, page);
     }
     const auto* stop = m_player.currentStop();
-    if (phase == Player::Phase::Over) {
-        page.more += link(QStringLiteral("start"), tr("Start again"));
-    } else if (phase == Player::Phase::Reading && stop != nullptr
+    if (phase == LessonPlayer::Phase::Over) {
+        page.extraHtml += link(QStringLiteral("start"), tr("Start again"));
+    } else if (phase == LessonPlayer::Phase::Reading && stop != nullptr
                && stop->kind == StopPoint::Kind::Verdict && !m_player.peekedEvent() && !m_run.staging()) {
         // The timeline has words that a lesson with a stage may not have used yet.
-        page.more += link(QStringLiteral("event"),
+        page.extraHtml += link(QStringLiteral("event"),
                           tr("Show the deciding event: %1")
                               .arg(EventFormatter::sentence(*m_run.trace(), stop->at, true)));
     }

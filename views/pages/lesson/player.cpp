@@ -20,7 +20,7 @@ constexpr int readingInterval = 50;
 
 } // namespace
 
-Player::Player(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+LessonPlayer::LessonPlayer(const common::theme::Theme& theme, common::theme::Cursor& cursor,
                common::run::RunView& run, QObject* parent)
     : QObject(parent)
     , m_theme(theme)
@@ -32,19 +32,19 @@ Player::Player(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     connect(&m_timer, &QTimer::timeout, this, [this] {
         const Duration passed(m_sinceTick.nsecsElapsed());
         m_sinceTick.start();
-        input(&Machine::advance, passed);
+        sendInput(&Machine::advance, passed);
         emit ticked();
     });
-    connect(&run, &common::run::RunView::opened, this, &Player::syncWithRun);
-    connect(&run, &common::run::RunView::branchChanged, this, &Player::syncWithRun);
-    connect(&cursor, &common::theme::Cursor::changed, this, &Player::syncWithRun);
+    connect(&run, &common::run::RunView::opened, this, &LessonPlayer::syncWithRun);
+    connect(&run, &common::run::RunView::branchChanged, this, &LessonPlayer::syncWithRun);
+    connect(&cursor, &common::theme::Cursor::changed, this, &LessonPlayer::syncWithRun);
     connect(&run, &common::run::RunView::stagingChanged, this,
             [this] { setShowsEverything(m_run.staged().showsEverything()); });
-    connect(&run, &common::run::RunView::acted, this, [this] { input(&Machine::handleUserAct); });
+    connect(&run, &common::run::RunView::actAccepted, this, [this] { sendInput(&Machine::handleUserAct); });
     connect(&run, &common::run::RunView::changed, this, [this] {
         syncWithRun();
-        if (!m_executes && m_run.isOpen()) {
-            input(&Machine::engineReported,
+        if (!m_isExecuting && m_run.isOpen()) {
+            sendInput(&Machine::engineReported,
                   m_run.snapshot().commands >= m_run.session().commandsQueued());
         }
     });
@@ -52,7 +52,7 @@ Player::Player(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     syncWithRun();
 }
 
-Player::~Player()
+LessonPlayer::~LessonPlayer()
 {
     for (auto& requested : m_requestedJobs) {
         ++requested;
@@ -60,7 +60,7 @@ Player::~Player()
     m_pool.waitForDone();
 }
 
-void Player::setTranslate(const Translate& translate)
+void LessonPlayer::setTranslate(const Translate& translate)
 {
     const auto named = [](QString pattern) {
         return pattern.replace(QStringLiteral("%1"), QStringLiteral("{}"))
@@ -68,27 +68,27 @@ void Player::setTranslate(const Translate& translate)
             .toStdString();
     };
     m_offers = nullptr;
-    input(&Machine::setTranslations,
+    sendInput(&Machine::setTranslations,
           lessons::LessonTranslations{
               [translate](const std::string& text) { return translate(text).toStdString(); },
               named(tr("explored")), named(tr("lesson")), named(tr("task %1")),
               named(tr("solution %1")), named(tr("%1: %2"))});
 }
 
-QString Player::translated(const std::string& text) const
+QString LessonPlayer::translated(const std::string& text) const
 {
     return q(translations().translate(text));
 }
 
-render::Vocabulary Player::pictureVocabulary() const
+render::Vocabulary LessonPlayer::pictureVocabulary() const
 {
     render::Vocabulary vocabulary;
-    common::run::EventFormatter::translate(vocabulary,
+    common::run::EventFormatter::translateVocabulary(vocabulary,
                                     m_run.trace() ? m_run.trace()->about().card.id : std::string());
     return vocabulary.withStaging(m_run.staging());
 }
 
-void Player::follow(const std::string& requested)
+void LessonPlayer::followLink(const std::string& requested)
 {
     setAnimated(!m_theme.reducedMotion());
     const auto acts = lessons::handleSidebarInput(*this, requested);
@@ -99,7 +99,7 @@ void Player::follow(const std::string& requested)
     }
 }
 
-void Player::takeOver(const Player& old)
+void LessonPlayer::restoreFrom(const LessonPlayer& old)
 {
     for (const auto* sender :
          std::initializer_list<const QObject*>{&m_run, &m_sharedCursor, &old.m_timer}) {
@@ -108,12 +108,12 @@ void Player::takeOver(const Player& old)
     auto own = translations();
     static_cast<Machine&>(*this) = static_cast<const Machine&>(old);
     setTranslations(std::move(own));
-    input(&Machine::jobsLost);
+    sendInput(&Machine::jobsLost);
 }
 
-void Player::syncWithRun()
+void LessonPlayer::syncWithRun()
 {
-    if (m_executes) {
+    if (m_isExecuting) {
         return;
     }
     const auto* open = m_run.isOpen() ? &m_run.session() : nullptr;
@@ -121,23 +121,23 @@ void Player::syncWithRun()
         Machine::open(m_run.snapshot());
     }
     const auto& cursor = m_sharedCursor;
-    input(&Machine::updateSnapshot, m_run.snapshot(),
+    sendInput(&Machine::updateSnapshot, m_run.snapshot(),
           lessons::LessonCursor{cursor.event(), cursor.instant(), cursor.followsEnd()});
     if (std::exchange(m_selected, cursor.node()) != cursor.node()) {
-        input(&Machine::stopRepeating);
+        sendInput(&Machine::stopRepeating);
     }
 }
 
-void Player::executeOutput()
+void LessonPlayer::executeOutput()
 {
-    if (m_executes) {
+    if (m_isExecuting) {
         return;
     }
     bool hasChanged = false;
     for (auto output = takeOutput();
          output.changed || !output.commands.empty() || !output.jobs.empty();
          output = takeOutput()) {
-        const QScopedValueRollback executes(m_executes, true);
+        const QScopedValueRollback executes(m_isExecuting, true);
         hasChanged = hasChanged || output.changed;
         for (const auto kind : {LessonJob::Kind::Checking, LessonJob::Kind::Comparing}) {
             m_requestedJobs.at(static_cast<std::size_t>(kind)) = requestedJob(kind);
@@ -164,7 +164,7 @@ void Player::executeOutput()
     }
 }
 
-void Player::execute(const lessons::LessonCommand& command)
+void LessonPlayer::execute(const lessons::LessonCommand& command)
 {
     using Kind = lessons::LessonCommand::Kind;
     switch (command.kind) {
@@ -178,7 +178,7 @@ void Player::execute(const lessons::LessonCommand& command)
         m_run.hideAfter(command.event, command.instant);
         break;
     case Kind::HideNothing:
-        m_run.hideNothing();
+        m_run.showAllEvents();
         break;
     case Kind::MoveCursor:
         m_sharedCursor.setEvent(command.event, command.instant);
@@ -189,11 +189,11 @@ void Player::execute(const lessons::LessonCommand& command)
         break;
     default:
         sendToSession(m_run.session(), command);
-        m_run.soon();
+        m_run.pollSoon();
     }
 }
 
-void Player::start(LessonJob job)
+void LessonPlayer::start(LessonJob job)
 {
     m_pool.start([this, job = std::move(job)] {
         Progress progress;
@@ -202,7 +202,7 @@ void Player::start(LessonJob job)
         };
         QMetaObject::invokeMethod(
             this,
-            [this, job, outcome = job.run(progress)] { input(&Machine::jobDone, job, outcome); },
+            [this, job, outcome = job.run(progress)] { sendInput(&Machine::jobDone, job, outcome); },
             Qt::QueuedConnection);
     });
 }

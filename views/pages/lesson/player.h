@@ -24,40 +24,40 @@ using Translate = std::function<QString(const std::string&)>;
 
 /// Hosts a lessons::LessonMachine in the window: it gives it the run, the cursor, a clock and
 /// threads for its jobs. The machine explains the functions.
-class Player final : public QObject, private lessons::LessonMachine
+class LessonPlayer final : public QObject, private lessons::LessonMachine
 {
     Q_OBJECT
     using Machine = lessons::LessonMachine;
 
 public:
-    Player(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+    LessonPlayer(const common::theme::Theme& theme, common::theme::Cursor& cursor,
            common::run::RunView& run, QObject* parent = nullptr);
-    ~Player() override;
+    ~LessonPlayer() override;
 
     void setTranslate(const Translate& translate);
     [[nodiscard]] QString translated(const std::string& text) const;
 
     /// Goes on in place of the player of a replaced window.
-    void takeOver(const Player& old);
+    void restoreFrom(const LessonPlayer& old);
 
     [[nodiscard]] const Machine& machine() const { return *this; }
     /// Those of the pictures, with their stage.
     [[nodiscard]] render::Vocabulary pictureVocabulary() const;
     /// Does what an entry of the column says.
-    void follow(const std::string& requested);
+    void followLink(const std::string& requested);
 
-    void tell() { input(&Machine::startOrResume); }
-    void skipTo(const lessons::Bookmark& to) { input(&Machine::skipTo, to); }
-    void goOn() { input(&Machine::goForward); }
-    void goBack() { input(&Machine::goBack); }
-    void goTo(std::size_t stop) { input(&Machine::goTo, stop); }
-    void answer(const std::string& choice) { input(&Machine::answer, choice); }
-    void askAgain(std::size_t line) { input(&Machine::askAgain, line); }
-    void explore() { input(&Machine::explore); }
-    void exploreFreely() { input(&Machine::exploreFreely); }
-    void playOn(bool plays = true) { input(&Machine::setPlaying, plays); }
-    void startOver() { input(&Machine::forgetResumePoint); }
-    void setAutomatic(bool automatic) { input(&Machine::setAutoplay, automatic); }
+    void startOrResume() { sendInput(&Machine::startOrResume); }
+    void skipTo(const lessons::Bookmark& to) { sendInput(&Machine::skipTo, to); }
+    void goForward() { sendInput(&Machine::goForward); }
+    void goBack() { sendInput(&Machine::goBack); }
+    void goTo(std::size_t stop) { sendInput(&Machine::goTo, stop); }
+    void answer(const std::string& choice) { sendInput(&Machine::answer, choice); }
+    void askAgain(std::size_t line) { sendInput(&Machine::askAgain, line); }
+    void explore() { sendInput(&Machine::explore); }
+    void exploreFreely() { sendInput(&Machine::exploreFreely); }
+    void setPlaying(bool plays = true) { sendInput(&Machine::setPlaying, plays); }
+    void startOver() { sendInput(&Machine::forgetResumePoint); }
+    void setAutomatic(bool automatic) { sendInput(&Machine::setAutoplay, automatic); }
 
     using Machine::isAwaitingAnswer;
     using Machine::bookmark;
@@ -104,7 +104,7 @@ signals:
 
 private:
     template <class Input, class... Arguments>
-    void input(Input what, Arguments&&... arguments)
+    void sendInput(Input what, Arguments&&... arguments)
     {
         setAnimated(!m_theme.reducedMotion());
         (this->*what)(std::forward<Arguments>(arguments)...);
@@ -122,7 +122,7 @@ private:
     const session::Session* m_session = nullptr; ///< only to tell it from the next one
     const scenario::parser::Exercises* m_offers = nullptr; ///< likewise
     NodeId m_selected{};
-    bool m_executes = false; ///< what the run and the cursor signal now is the machine's own doing
+    bool m_isExecuting = false; ///< what the run and the cursor signal now is the machine's own doing
     QTimer m_timer;
     QElapsedTimer m_sinceTick;
     std::array<std::atomic<std::uint64_t>, 2> m_requestedJobs{};

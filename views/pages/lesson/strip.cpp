@@ -31,8 +31,8 @@ QToolButton* quietTool(const common::theme::Theme& theme, const QString& icon, c
 
 } // namespace
 
-Strip::Strip(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-             common::run::RunView& run, Player& player, QWidget* parent)
+NarrationBar::NarrationBar(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+             common::run::RunView& run, LessonPlayer& player, QWidget* parent)
     : QFrame(parent)
     , m_cursor(cursor)
     , m_run(run)
@@ -43,7 +43,7 @@ Strip::Strip(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     , m_previous(quietTool(theme, QStringLiteral("chevron-left"), tr("Previous step"), this))
     , m_next(quietTool(theme, QStringLiteral("chevron-right"), tr("Next step"), this))
     , m_close(quietTool(theme, QStringLiteral("close"), tr("Dismiss"), this))
-    , m_choices(new Choices(this))
+    , m_choices(new AnswerButtons(this))
 {
     setProperty("kind", "narration");
     auto* column = new QVBoxLayout(this);
@@ -66,7 +66,7 @@ Strip::Strip(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     row->addWidget(m_close);
     column->addLayout(row);
     column->addWidget(m_choices);
-    connect(m_return, &QPushButton::clicked, this, &Strip::returnRequested);
+    connect(m_return, &QPushButton::clicked, this, &NarrationBar::returnRequested);
     connect(m_previous, &QToolButton::clicked, this, [this] {
         m_closed = {};
         m_player.goTo(m_player.stopIndex() - 1);
@@ -79,22 +79,22 @@ Strip::Strip(const common::theme::Theme& theme, common::theme::Cursor& cursor,
         m_closed = m_player.currentStop() != nullptr ? m_player.currentStop()->at : EventId{};
         hide();
     });
-    connect(m_choices, &Choices::chosen, this, [this](int index) {
+    connect(m_choices, &AnswerButtons::answerChosen, this, [this](int index) {
         const auto question = m_run.snapshot().question;
         if (question && static_cast<std::size_t>(index) < question->choices.size()) {
             m_run.session().answer(question->choices[static_cast<std::size_t>(index)]);
-            m_run.soon();
+            m_run.pollSoon();
             emit answered();
         }
     });
-    connect(&player, &Player::changed, this, &Strip::refresh);
-    connect(&cursor, &common::theme::Cursor::changed, this, &Strip::refresh);
-    connect(&run, &common::run::RunView::changed, this, &Strip::refresh);
+    connect(&player, &LessonPlayer::changed, this, &NarrationBar::refresh);
+    connect(&cursor, &common::theme::Cursor::changed, this, &NarrationBar::refresh);
+    connect(&run, &common::run::RunView::changed, this, &NarrationBar::refresh);
     connect(&run, &common::run::RunView::opened, this, [this] { m_closed = {}; });
     refresh();
 }
 
-void Strip::refresh()
+void NarrationBar::refresh()
 {
     // What an import tells is no lesson. It stands among the findings.
     if (m_player.isNarrating()
@@ -116,7 +116,7 @@ void Strip::refresh()
         return;
     }
     if (asks) {
-        ask(*question);
+        showQuestion(*question);
         return;
     }
     if (line == nullptr) {
@@ -135,7 +135,7 @@ void Strip::refresh()
     setVisible(m_player.currentStop()->at != m_closed);
 }
 
-void Strip::ask(const session::Question& question)
+void NarrationBar::showQuestion(const session::Question& question)
 {
     m_text->setText(m_player.translated(question.text));
     QStringList choices;

@@ -11,13 +11,13 @@
 namespace lightcone::pages::lesson {
 
 /// The text of the moment while the person plays freely, with the way back to the lesson.
-class Strip final : public QFrame
+class NarrationBar final : public QFrame
 {
     Q_OBJECT
 
 public:
-    Strip(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-          common::run::RunView& run, Player& player, QWidget* parent = nullptr);
+    NarrationBar(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+          common::run::RunView& run, LessonPlayer& player, QWidget* parent = nullptr);
 
 signals:
     /// The person wants to go on with the lesson.
@@ -27,18 +27,18 @@ signals:
 
 private:
     void refresh();
-    void ask(const session::Question& question);
+    void showQuestion(const session::Question& question);
 
     common::theme::Cursor& m_cursor;
     common::run::RunView& m_run;
-    Player& m_player;
+    LessonPlayer& m_player;
     QLabel* m_text;
     QLabel* m_position;
     QPushButton* m_return;
     QToolButton* m_previous;
     QToolButton* m_next;
     QToolButton* m_close;
-    Choices* m_choices;
+    AnswerButtons* m_choices;
     EventId m_closed{}; ///< the text that the user has dismissed
 };
 

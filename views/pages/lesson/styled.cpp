@@ -18,7 +18,7 @@ void restyle(QWidget& widget)
 
 } // namespace
 
-void setStyled(QWidget& widget, const char* property, const QVariant& value)
+void setStyleProperty(QWidget& widget, const char* property, const QVariant& value)
 {
     if (widget.property(property) == value) {
         return;

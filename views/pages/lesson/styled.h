@@ -6,6 +6,6 @@
 namespace lightcone::pages::lesson {
 
 /// Sets a property that the style sheet reads, for a widget and everything in it.
-void setStyled(QWidget& widget, const char* property, const QVariant& value);
+void setStyleProperty(QWidget& widget, const char* property, const QVariant& value);
 
 } // namespace lightcone::pages::lesson

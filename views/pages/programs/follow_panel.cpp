@@ -23,12 +23,12 @@ constexpr int stepRole = Qt::UserRole;
 
 QString translatedText(const std::string& text)
 {
-    return common::run::Glossary::text("program", text);
+    return common::run::ProtocolTranslations::text("program", text);
 }
 
 QString sentenceOf(const real::programs::ValueStep& step)
 {
-    return step.guess ? FollowPanel::tr("Inferred: %1").arg(translatedText(step.text))
+    return step.guess ? FollowValuePanel::tr("Inferred: %1").arg(translatedText(step.text))
                       : translatedText(step.text);
 }
 
@@ -75,7 +75,7 @@ bool ValueTreeView::eventFilter(QObject* watched, QEvent* event)
 void ValueTreeView::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(render::ColorRole::Background));
+    painter.fillRect(rect(), m_theme.colorOf(render::ColorRole::Background));
     common::theme::Painter(m_theme).paint(painter, m_drawing);
 }
 
@@ -90,17 +90,17 @@ void ValueTreeView::mouseMoveEvent(QMouseEvent* event)
 {
     const auto step = stepAt(event->position());
     setCursor(step ? Qt::PointingHandCursor : Qt::ArrowCursor);
-    setToolTip(step ? plainTip(sentenceOf(m_tree.steps[*step])) : QString());
+    setToolTip(step ? plainTooltip(sentenceOf(m_tree.steps[*step])) : QString());
 }
 
 void ValueTreeView::mousePressEvent(QMouseEvent* event)
 {
     if (const auto step = stepAt(event->position())) {
-        emit chosen(static_cast<int>(*step));
+        emit stepChosen(static_cast<int>(*step));
     }
 }
 
-FollowPanel::FollowPanel(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+FollowValuePanel::FollowValuePanel(const common::theme::Theme& theme, common::theme::Cursor& cursor,
                          common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
@@ -114,14 +114,14 @@ FollowPanel::FollowPanel(const common::theme::Theme& theme, common::theme::Curso
     , m_view(new ValueTreeView(theme, m_scroll->viewport()))
     , m_steps(new QListWidget(this))
     , m_evidence(new QLabel(this))
-    , m_worker([this](Order& order) {
+    , m_worker([this](FollowJob& order) {
         const auto& module = modules::loaded<real::programs::Module>();
         auto story = module.followValue(*order.trace, order.last, order.value);
-        if (!story && order.value && order.why == Why::Offered) {
+        if (!story && order.value && order.why == FollowTrigger::Offered) {
             story = module.followValue(*order.trace, order.last, std::nullopt);
         }
         QMetaObject::invokeMethod(
-            this, [this, order, story] { take(order, story); }, Qt::QueuedConnection);
+            this, [this, order, story] { receiveValueTree(order, story); }, Qt::QueuedConnection);
         return false;
     })
 {
@@ -148,21 +148,21 @@ FollowPanel::FollowPanel(const common::theme::Theme& theme, common::theme::Curso
                                common::theme::Space::small, 0);
     layout->addLayout(makeHead());
     layout->addLayout(body, 1);
-    connect(m_view, &ValueTreeView::chosen, this,
+    connect(m_view, &ValueTreeView::stepChosen, this,
             [this](int step) { chooseStep(static_cast<std::size_t>(step)); });
-    connect(m_steps, &QListWidget::currentRowChanged, this, &FollowPanel::choose);
-    connect(m_steps, &QListWidget::itemClicked, this, [this] { choose(m_steps->currentRow()); });
-    connect(&theme, &common::theme::Theme::changed, this, &FollowPanel::listSteps);
+    connect(m_steps, &QListWidget::currentRowChanged, this, &FollowValuePanel::selectRow);
+    connect(m_steps, &QListWidget::itemClicked, this, [this] { selectRow(m_steps->currentRow()); });
+    connect(&theme, &common::theme::Theme::changed, this, &FollowValuePanel::listSteps);
     m_again.setSingleShot(true);
     m_again.setInterval(500);
     connect(&m_again, &QTimer::timeout, this, [this] {
         if (!m_worker.idle()) {
             m_again.start();
-        } else if (isVisible() && m_run.events() != m_events) {
-            order(m_value, Why::Grown);
+        } else if (isVisible() && m_run.eventCount() != m_events) {
+            submitJob(m_value, FollowTrigger::Grown);
         }
     });
-    connect(&run, &common::run::RunView::branchChanged, this, &FollowPanel::clearValueTree);
+    connect(&run, &common::run::RunView::branchChanged, this, &FollowValuePanel::clearValueTree);
     connect(&run, &common::run::RunView::changed, this, [this] {
         if (isVisible() && !m_again.isActive()) {
             m_again.start();
@@ -170,7 +170,7 @@ FollowPanel::FollowPanel(const common::theme::Theme& theme, common::theme::Curso
     });
 }
 
-QLayout* FollowPanel::makeHead()
+QLayout* FollowValuePanel::makeHead()
 {
     m_values->setEditable(true);
     m_values->setInsertPolicy(QComboBox::NoInsert);
@@ -181,7 +181,7 @@ QLayout* FollowPanel::makeHead()
     const auto typed = [this] {
         bool isNumber = false;
         const auto value = m_values->currentText().trimmed().toLongLong(&isNumber);
-        order(isNumber ? std::optional<std::int64_t>(value) : std::nullopt, Why::Typed);
+        submitJob(isNumber ? std::optional<std::int64_t>(value) : std::nullopt, FollowTrigger::Typed);
     };
     connect(m_values, &QComboBox::activated, this, typed);
     connect(m_values->lineEdit(), &QLineEdit::returnPressed, this, typed);
@@ -199,43 +199,43 @@ QLayout* FollowPanel::makeHead()
     return head;
 }
 
-void FollowPanel::showEvent(QShowEvent* event)
+void FollowValuePanel::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
     m_again.start();
 }
 
-void FollowPanel::follow(std::optional<std::int64_t> value)
+void FollowValuePanel::followValue(std::optional<std::int64_t> value)
 {
-    order(value, Why::Offered);
+    submitJob(value, FollowTrigger::Offered);
 }
 
-void FollowPanel::clear()
+void FollowValuePanel::clear()
 {
     m_value.reset();
     clearValueTree();
 }
 
-void FollowPanel::clearValueTree()
+void FollowValuePanel::clearValueTree()
 {
     m_events = 0;
     m_values->clear();
     m_count->clear();
-    take({m_run.trace(), {}, {}, Why::Grown, ++m_orders}, fail({}));
+    receiveValueTree({m_run.trace(), {}, {}, FollowTrigger::Grown, ++m_jobCount}, fail({}));
 }
 
-void FollowPanel::order(std::optional<std::int64_t> value, Why why)
+void FollowValuePanel::submitJob(std::optional<std::int64_t> value, FollowTrigger why)
 {
     if (m_run.trace() && modules::load<real::programs::Module>()) {
-        m_events = m_run.events();
-        m_worker.order({m_run.trace(), EventId(m_events), value, why, ++m_orders});
+        m_events = m_run.eventCount();
+        m_worker.submit({m_run.trace(), EventId(m_events), value, why, ++m_jobCount});
     }
 }
 
-void FollowPanel::take(const Order& order, const Result<real::programs::ValueTree>& tree)
+void FollowValuePanel::receiveValueTree(const FollowJob& order, const Result<real::programs::ValueTree>& tree)
 {
-    if (order.number != m_orders
-        || !m_valueTree.take(order.trace, tree ? std::optional(*tree) : std::nullopt)) {
+    if (order.number != m_jobCount
+        || !m_valueTree.setIfCurrent(order.trace, tree ? std::optional(*tree) : std::nullopt)) {
         return;
     }
     m_headline->setText(tree ? translatedText(tree->headline)
@@ -254,14 +254,14 @@ void FollowPanel::take(const Order& order, const Result<real::programs::ValueTre
         }
     }
     emit highlightChanged(highlight);
-    if (tree && order.why != Why::Grown) {
+    if (tree && order.why != FollowTrigger::Grown) {
         emit valueTreeShown();
         chooseStep(tree->cause.value_or(0));
         showInterval();
     }
 }
 
-void FollowPanel::listValues()
+void FollowValuePanel::listValues()
 {
     if (!*m_valueTree) {
         return;
@@ -284,7 +284,7 @@ void FollowPanel::listValues()
 }
 
 /// In the order of time; the nodes that nothing has reached come last.
-void FollowPanel::listSteps()
+void FollowValuePanel::listSteps()
 {
     const QSignalBlocker quiet(m_steps);
     m_steps->clear();
@@ -305,14 +305,14 @@ void FollowPanel::listSteps()
         item->setData(stepRole, static_cast<qulonglong>(place));
         const bool bad = step.isFailurePoint && step.status == real::programs::ValueStep::Status::Bad;
         const bool behind = step.delivery == real::programs::ValueStep::Delivery::Never && !step.isFailurePoint;
-        item->setForeground(m_theme.colour(bad          ? render::ColorRole::Bad
+        item->setForeground(m_theme.colorOf(bad          ? render::ColorRole::Bad
                                                : behind ? render::ColorRole::Muted
                                                         : render::ColorRole::Text));
     }
 }
 
 /// Lets the timeline show the messages of the story.
-void FollowPanel::showInterval()
+void FollowValuePanel::showInterval()
 {
     if (!*m_valueTree || !m_run.trace()) {
         return;
@@ -329,26 +329,26 @@ void FollowPanel::showInterval()
                                 : step.event);
         }
     }
-    if (last.value <= m_run.events()) {
+    if (last.value <= m_run.eventCount()) {
         const auto from = (*m_run.trace())[first].at;
         const auto until = (*m_run.trace())[last].at;
         const auto around = std::max<Duration>((until - from) / 10, std::chrono::microseconds(100));
-        m_cursor.show(from - around, until + around);
+        m_cursor.requestRange(from - around, until + around);
     }
 }
 
-void FollowPanel::chooseStep(std::size_t step)
+void FollowValuePanel::chooseStep(std::size_t step)
 {
     for (int row = 0; row < m_steps->count(); ++row) {
         if (m_steps->item(row)->data(stepRole).toULongLong() == step) {
             const QSignalBlocker quiet(m_steps);
             m_steps->setCurrentRow(row);
-            choose(row);
+            selectRow(row);
         }
     }
 }
 
-void FollowPanel::choose(int row)
+void FollowValuePanel::selectRow(int row)
 {
     if (!*m_valueTree || row < 0) {
         return;
@@ -356,7 +356,7 @@ void FollowPanel::choose(int row)
     const std::size_t place = m_steps->item(row)->data(stepRole).toULongLong();
     m_view->setTree(**m_valueTree, place);
     const auto event = (*m_valueTree)->steps[place].event;
-    if (event && event.value <= m_run.events()) {
+    if (event && event.value <= m_run.eventCount()) {
         m_cursor.setEvent(event, (*m_run.trace())[event].at);
     }
 }

@@ -30,7 +30,7 @@ public:
     [[nodiscard]] const render::Drawing& drawing() const { return m_drawing; }
 
 signals:
-    void chosen(int step);
+    void stepChosen(int step);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -49,17 +49,17 @@ private:
 };
 
 /// Follows one value through a run of programs: a tree, and a sentence for each of its boxes.
-class FollowPanel final : public QWidget
+class FollowValuePanel final : public QWidget
 {
     Q_OBJECT
 
 public:
-    FollowPanel(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+    FollowValuePanel(const common::theme::Theme& theme, common::theme::Cursor& cursor,
                 common::run::RunView& run, QWidget* parent);
 
     /// Follows that value if a client has sent it, otherwise the first that went wrong. The cursor
     /// then goes to the cause.
-    void follow(std::optional<std::int64_t> value);
+    void followValue(std::optional<std::int64_t> value);
 
     /// Forgets the story of another run.
     void clear();
@@ -75,25 +75,25 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    enum class Why : std::uint8_t { Offered, Typed, Grown };
+    enum class FollowTrigger : std::uint8_t { Offered, Typed, Grown };
 
-    struct Order
+    struct FollowJob
     {
         trace::TracePtr trace;
         EventId last;
         std::optional<std::int64_t> value;
-        Why why = Why::Offered;
+        FollowTrigger why = FollowTrigger::Offered;
         std::uint64_t number = 0;
     };
 
     QLayout* makeHead();
     void clearValueTree();
-    void order(std::optional<std::int64_t> value, Why why);
-    void take(const Order& order, const Result<real::programs::ValueTree>& tree);
+    void submitJob(std::optional<std::int64_t> value, FollowTrigger why);
+    void receiveValueTree(const FollowJob& order, const Result<real::programs::ValueTree>& tree);
     void listValues();
     void listSteps();
     void showInterval();
-    void choose(int row);
+    void selectRow(int row);
     void chooseStep(std::size_t step);
 
     const common::theme::Theme& m_theme;
@@ -108,11 +108,11 @@ private:
     QListWidget* m_steps;
     QLabel* m_evidence;
     QTimer m_again;
-    common::run::OfTrace<std::optional<real::programs::ValueTree>> m_valueTree{m_run};
+    common::run::TraceScoped<std::optional<real::programs::ValueTree>> m_valueTree{m_run};
     std::optional<std::int64_t> m_value; ///< of the newest story; another branch follows it too
-    std::uint64_t m_orders = 0;
+    std::uint64_t m_jobCount = 0;
     std::uint64_t m_events = 0; ///< of the run, at the last order
-    common::run::Worker<Order> m_worker; ///< last, because its thread calls this object
+    common::run::Worker<FollowJob> m_worker; ///< last, because its thread calls this object
 };
 
 } // namespace lightcone::pages::programs

@@ -39,25 +39,25 @@ ResultStrip::ResultStrip(const common::theme::Theme& theme, QWidget* parent)
     row->addLayout(m_offers);
     setSizePolicy(QSizePolicy::Ignored,
                   QSizePolicy::Fixed); // many targets must not widen the window
-    connect(&theme, &common::theme::Theme::changed, this, &ResultStrip::fill);
+    connect(&theme, &common::theme::Theme::changed, this, &ResultStrip::showContent);
 }
 
 void ResultStrip::setContent(Content content)
 {
     // Many targets fill their line.
     if (content.targets.size() > 2) {
-        for (const auto& each : std::exchange(content.figures, {})) {
-            content.statusText += QStringLiteral("  ·  ") + common::run::Glossary::text("program", each);
+        for (const auto& each : std::exchange(content.metrics, {})) {
+            content.statusText += QStringLiteral("  ·  ") + common::run::ProtocolTranslations::text("program", each);
         }
     }
     m_title->setText(content.title);
     m_status->setText(content.statusText);
-    m_status->setToolTip(plainTip(content.statusText));
-    const bool same = content.targets == m_content.targets && content.figures == m_content.figures
-        && content.offers == m_content.offers;
+    m_status->setToolTip(plainTooltip(content.statusText));
+    const bool same = content.targets == m_content.targets && content.metrics == m_content.metrics
+        && content.actions == m_content.actions;
     m_content = std::move(content);
     if (!same) {
-        fill();
+        showContent();
     }
 }
 
@@ -72,17 +72,17 @@ QWidget* ResultStrip::makeChip(const real::programs::TargetOutcome& target)
         : target.status == Is::Missed          ? QStringLiteral("✗ ")
         : target.status == Is::Measured        ? QString()
                                            : QStringLiteral("○ ");
-    auto text = common::run::Glossary::text("program", real::programs::targetDisplayText(target.target));
-    const auto measured = common::run::Glossary::text("program", target.measured);
+    auto text = common::run::ProtocolTranslations::text("program", real::programs::targetDisplayText(target.target));
+    const auto measured = common::run::ProtocolTranslations::text("program", target.measured);
     if (!target.violatedRule.empty()) {
         text = measured;
     } else if (target.status != Is::Open && !target.isExtra) {
         text = tr("%1: %2").arg(text, measured);
     }
-    auto* chip = new QPushButton(plainEntry(mark + text), this);
+    auto* chip = new QPushButton(escapeMnemonics(mark + text), this);
     chip->setObjectName(QStringLiteral("target"));
     if (target.isExtra && target.status != Is::Open) {
-        chip->setToolTip(plainTip(measured));
+        chip->setToolTip(plainTooltip(measured));
         chip->setAccessibleDescription(measured);
     }
     chip->setAccessibleName(target.status == Is::Met          ? tr("Met: %1").arg(text)
@@ -92,7 +92,7 @@ QWidget* ResultStrip::makeChip(const real::programs::TargetOutcome& target)
         QStringLiteral("QPushButton { color: %1; border: 1px solid %1; border-radius: 9px; "
                        "background: transparent; padding: 1px 9px; min-height: 16px; } "
                        "QPushButton:focus { border-color: %2; }")
-            .arg(m_theme.colour(color).name(), m_theme.colour(ColorRole::Cursor).name()));
+            .arg(m_theme.colorOf(color).name(), m_theme.colorOf(ColorRole::Cursor).name()));
     connect(chip, &QPushButton::clicked, this, [this, event = target.event] {
         if (event) {
             emit eventRequested(event);
@@ -101,7 +101,7 @@ QWidget* ResultStrip::makeChip(const real::programs::TargetOutcome& target)
     return chip;
 }
 
-void ResultStrip::fill()
+void ResultStrip::showContent()
 {
     for (auto* row : {m_targets, m_offers}) {
         while (auto* item = row->takeAt(0)) {
@@ -114,23 +114,23 @@ void ResultStrip::fill()
     for (const auto& target : m_content.targets) {
         m_targets->addWidget(makeChip(target));
     }
-    if (!m_content.figures.empty()) {
+    if (!m_content.metrics.empty()) {
         QStringList figures;
-        for (const auto& each : m_content.figures) {
-            figures << common::run::Glossary::text("program", each);
+        for (const auto& each : m_content.metrics) {
+            figures << common::run::ProtocolTranslations::text("program", each);
         }
         auto* label = new QLabel(figures.join(QStringLiteral("  ·  ")), this);
         label->setObjectName(QStringLiteral("figures"));
         label->setTextFormat(Qt::PlainText);
         label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-        label->setToolTip(plainTip(figures.join(QLatin1Char('\n')) + QStringLiteral("\n\n")
+        label->setToolTip(plainTooltip(figures.join(QLatin1Char('\n')) + QStringLiteral("\n\n")
                                    + tr("Only messages between nodes are counted. A value's stable "
                                         "latency is the time until every read includes it. "
                                         "Availability is the share of requests that succeeded.")));
         m_targets->addWidget(label, 1);
     }
-    m_targets->setAlignment(m_content.figures.empty() ? Qt::AlignLeft : Qt::Alignment());
-    for (const auto& [text, action] : m_content.offers) {
+    m_targets->setAlignment(m_content.metrics.empty() ? Qt::AlignLeft : Qt::Alignment());
+    for (const auto& [text, action] : m_content.actions) {
         auto* button = new QPushButton(text, this);
         button->setObjectName(QStringLiteral("offer"));
         connect(button, &QPushButton::clicked, action, &QAction::trigger, Qt::QueuedConnection);

@@ -25,8 +25,8 @@ public:
         QString title{};
         QString statusText{};
         std::vector<real::programs::TargetOutcome> targets{};
-        std::vector<std::string> figures{};
-        std::vector<std::pair<QString, QAction*>> offers{};
+        std::vector<std::string> metrics{};
+        std::vector<std::pair<QString, QAction*>> actions{};
     };
 
     ResultStrip(const common::theme::Theme& theme, QWidget* parent);
@@ -37,7 +37,7 @@ signals:
     void eventRequested(EventId event);
 
 private:
-    void fill();
+    void showContent();
     QWidget* makeChip(const real::programs::TargetOutcome& target);
 
     const common::theme::Theme& m_theme;

@@ -15,7 +15,7 @@
 
 namespace lightcone::pages::programs {
 
-SeedDialog::SeedDialog(scenario::parser::Scenario scenario, trace::TracePtr failed, QWidget* parent)
+SeedSearchDialog::SeedSearchDialog(scenario::parser::Scenario scenario, trace::TracePtr failed, QWidget* parent)
     : QDialog(parent)
     , m_scenario(std::move(scenario))
     , m_failed(std::move(failed))
@@ -54,17 +54,17 @@ SeedDialog::SeedDialog(scenario::parser::Scenario scenario, trace::TracePtr fail
          std::initializer_list<QWidget*>{about, m_choices, m_status, m_bar, m_text, buttons}) {
         layout->addWidget(part);
     }
-    connect(m_begin, &QPushButton::clicked, this, &SeedDialog::begin);
+    connect(m_begin, &QPushButton::clicked, this, &SeedSearchDialog::startSearch);
     connect(m_stop, &QPushButton::clicked, this, [this] { m_cancelled = true; });
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &SeedDialog::reject);
+    connect(buttons, &QDialogButtonBox::rejected, this, &SeedSearchDialog::reject);
     showButtons();
     if (m_failed) {
-        begin();
+        startSearch();
     }
 }
 
-SeedDialog::~SeedDialog()
+SeedSearchDialog::~SeedSearchDialog()
 {
     m_cancelled = true;
     if (m_thread.joinable()) {
@@ -72,7 +72,7 @@ SeedDialog::~SeedDialog()
     }
 }
 
-QWidget* SeedDialog::makeChoices()
+QWidget* SeedSearchDialog::makeChoices()
 {
     m_seeds->setRange(1, 10'000);
     m_seeds->setValue(static_cast<int>(real::programs::SearchOptions().seeds));
@@ -85,13 +85,13 @@ QWidget* SeedDialog::makeChoices()
     return choices;
 }
 
-void SeedDialog::reject()
+void SeedSearchDialog::reject()
 {
     m_cancelled = true;
     QDialog::reject();
 }
 
-void SeedDialog::begin()
+void SeedSearchDialog::startSearch()
 {
     if (isWorking()) {
         return;
@@ -118,7 +118,7 @@ void SeedDialog::begin()
         progress.describe = [this](const std::string& text) {
             QMetaObject::invokeMethod(
                 this,
-                [this, text] { m_status->setText(common::run::Glossary::text("program", text)); },
+                [this, text] { m_status->setText(common::run::ProtocolTranslations::text("program", text)); },
                 Qt::QueuedConnection);
         };
         const auto plan = module.planPrograms(scenario);
@@ -132,15 +132,15 @@ void SeedDialog::begin()
             result = module.searchSeeds(*plan->settings, wishes, progress);
         }
         QMetaObject::invokeMethod(
-            this, [this, result] { end(result); }, Qt::QueuedConnection);
+            this, [this, result] { finishSearch(result); }, Qt::QueuedConnection);
     });
     showButtons();
 }
 
-QString SeedDialog::summaryOf(const real::programs::ShrinkResult& shrunk, bool wasRepeated)
+QString SeedSearchDialog::summaryOf(const real::programs::ShrinkResult& shrunk, bool wasRepeated)
 {
     const auto message = [](const std::string& text) {
-        return common::run::Glossary::text("program", text);
+        return common::run::ProtocolTranslations::text("program", text);
     };
     if (wasRepeated && shrunk.repeats > 0) {
         return tr("Shrunk from %1 to %2. Failed reruns at the time of the search: %3 of %4.")
@@ -152,7 +152,7 @@ QString SeedDialog::summaryOf(const real::programs::ShrinkResult& shrunk, bool w
         .arg(message(shrunk.before.text()), message(shrunk.after.text()), message(shrunk.failureRateText()));
 }
 
-void SeedDialog::end(const Result<real::programs::SeedSearchResult>& result)
+void SeedSearchDialog::finishSearch(const Result<real::programs::SeedSearchResult>& result)
 {
     m_thread.join();
     QStringList news;
@@ -166,7 +166,7 @@ void SeedDialog::end(const Result<real::programs::SeedSearchResult>& result)
                         .arg(result->tried)
                         .arg(result->seed);
         }
-        news << common::run::Glossary::text("program", m_found->text) << summaryOf(*m_found);
+        news << common::run::ProtocolTranslations::text("program", m_found->text) << summaryOf(*m_found);
         if (!m_found->smallest) {
             news << tr("Shrinking was cut short, so a smaller run may exist.");
         }
@@ -179,7 +179,7 @@ void SeedDialog::end(const Result<real::programs::SeedSearchResult>& result)
     showButtons();
 }
 
-void SeedDialog::showButtons()
+void SeedSearchDialog::showButtons()
 {
     m_choices->setEnabled(!isWorking());
     m_bar->setVisible(isWorking());

@@ -17,27 +17,27 @@
 namespace lightcone::pages::programs {
 
 /// Tries many seeds with a person's programs, or shrinks a run of them that has failed.
-class SeedDialog final : public QDialog
+class SeedSearchDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
     /// scenario: that of the open run. With a failed trace, the dialog begins to shrink it at once.
-    SeedDialog(scenario::parser::Scenario scenario, trace::TracePtr failed, QWidget* parent);
-    ~SeedDialog() override;
+    SeedSearchDialog(scenario::parser::Scenario scenario, trace::TracePtr failed, QWidget* parent);
+    ~SeedSearchDialog() override;
 
-    void begin();
+    void startSearch();
     void reject() override;
 
     [[nodiscard]] bool isWorking() const { return m_thread.joinable(); }
-    [[nodiscard]] const std::optional<real::programs::ShrinkResult>& found() const { return m_found; }
+    [[nodiscard]] const std::optional<real::programs::ShrinkResult>& shrunkRun() const { return m_found; }
 
     /// "Shrunk from … to …. It failed in 8 of 8 runs."
     static QString summaryOf(const real::programs::ShrinkResult& shrunk, bool wasRepeated = false);
 
 private:
     QWidget* makeChoices();
-    void end(const Result<real::programs::SeedSearchResult>& result);
+    void finishSearch(const Result<real::programs::SeedSearchResult>& result);
     void showButtons();
 
     scenario::parser::Scenario m_scenario;

@@ -13,16 +13,16 @@
 
 namespace lightcone::pages::start {
 
-Protocol protocolOfCard(const node::Card& card,
+ProtocolInfo protocolOfCard(const node::Card& card,
                         std::string (*valuesText)(const node::ParameterCard&))
 {
     constexpr std::size_t leadingParameters = 4; // a card lists the essential ones first
-    Protocol made{q(card.id), q(card.title), {}, {}};
+    ProtocolInfo made{q(card.id), q(card.title), {}, {}};
     for (const auto& parameter : card.parameters) {
         if (parameter.name == "mistake" || parameter.forOldSteps) {
             continue;
         }
-        Setting setting{q(parameter.name), q(parameter.text),
+        ProtocolSetting setting{q(parameter.name), q(parameter.text),
                         q(describe::toText(parameter.byDefault)), q(valuesText(parameter))};
         const auto& shape = *parameter.byDefault.shape();
         if (shape.kind == describe::ShapeKind::Bool) {
@@ -32,20 +32,20 @@ Protocol protocolOfCard(const node::Card& card,
             setting.choices << q(each.name);
         }
         setting.isMain = made.settings.size() < leadingParameters
-            && std::ranges::count(made.settings, true, &Setting::isMain) < 2
+            && std::ranges::count(made.settings, true, &ProtocolSetting::isMain) < 2
             && std::ranges::any_of(card.variables, [&](const node::VariableCard& each) {
                              return each.name == parameter.name && each.when.empty();
                          });
         made.settings.push_back(std::move(setting));
     }
     for (const auto& mistake : card.mistakes) {
-        made.mistakes.push_back({q(mistake.name), q(mistake.text)});
+        made.injectedBugs.push_back({q(mistake.name), q(mistake.text)});
     }
     return made;
 }
 
 /// The table holds the values. These fields are a second view of some of its rows.
-void NewRunDialog::makeMainFields(const Protocol& protocol)
+void NewRunDialog::makeMainFields(const ProtocolInfo& protocol)
 {
     for (const auto& [row, field] : std::exchange(m_mainFields, {})) {
         m_form->removeRow(field);
@@ -68,7 +68,7 @@ void NewRunDialog::makeMainFields(const Protocol& protocol)
             auto* list = new QComboBox(this);
             for (const auto& choice : setting.choices) {
                 // The prefix keeps a value apart from the same word in a node's state.
-                auto label = common::run::Glossary::text(protocol.id.toStdString(),
+                auto label = common::run::ProtocolTranslations::text(protocol.id.toStdString(),
                                                          "choice/" + choice.toStdString())
                                  .section(u'/', -1);
                 label.replace(QRegularExpression("(?<=[a-z])(?=[A-Z])"), QStringLiteral(" "));
@@ -82,7 +82,7 @@ void NewRunDialog::makeMainFields(const Protocol& protocol)
         field->setToolTip(m_settings->item(row, 2)->toolTip());
         m_mainFields[row] = field;
         const auto firstClause = setting.meaning.section(QRegularExpression("[:,.：，。]"), 0, 0);
-        m_form->insertRow(static_cast<int>(m_mainFields.size()), plainEntry(firstClause), field);
+        m_form->insertRow(static_cast<int>(m_mainFields.size()), escapeMnemonics(firstClause), field);
         setTabOrder(std::exchange(previous, field), field);
     }
 }

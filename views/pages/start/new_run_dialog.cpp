@@ -40,17 +40,17 @@ QString protocolOf(const QString& cluster)
     return cluster.section(u' ', 1, 1);
 }
 
-void translate(Protocol& protocol)
+void translate(ProtocolInfo& protocol)
 {
     const auto say = [id = protocol.id.toStdString()](QString& text) {
-        text = common::run::Glossary::text(id, text.toStdString());
+        text = common::run::ProtocolTranslations::text(id, text.toStdString());
     };
     say(protocol.title);
     for (auto& setting : protocol.settings) {
         say(setting.meaning);
         say(setting.allowed);
     }
-    for (auto& mistake : protocol.mistakes) {
+    for (auto& mistake : protocol.injectedBugs) {
         say(mistake.meaning);
     }
 }
@@ -110,13 +110,13 @@ public:
 
 } // namespace
 
-NewRunDialog::NewRunDialog(std::vector<Protocol> protocols, QWidget* parent)
+NewRunDialog::NewRunDialog(std::vector<ProtocolInfo> protocols, QWidget* parent)
     : QDialog(parent)
     , m_protocols(std::move(protocols))
     , m_protocol(new QComboBox(this))
     , m_seed(new QSpinBox(this))
     , m_latency(new QLineEdit(this))
-    , m_mistake(new QComboBox(this))
+    , m_injectedBug(new QComboBox(this))
     , m_traffic(new QCheckBox(tr("&Clients keep sending requests"), this))
     , m_rate(new QSpinBox(this))
     , m_settings(new QTableWidget(this))
@@ -124,7 +124,7 @@ NewRunDialog::NewRunDialog(std::vector<Protocol> protocols, QWidget* parent)
     , m_regions(new QComboBox(this))
     , m_timeout(new QLineEdit(this))
     , m_clientDeadline(new QLineEdit(this))
-    , m_doings(new QLabel(this))
+    , m_workloadLabel(new QLabel(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("New run"));
@@ -156,17 +156,17 @@ NewRunDialog::NewRunDialog(std::vector<Protocol> protocols, QWidget* parent)
     m_needs->setProperty("kind", "small");
     m_needs->setWordWrap(true);
     column->addWidget(m_needs);
-    makeFolded();
+    makeAdvancedFields();
     column->addWidget(m_unfold, 0, Qt::AlignLeft);
     column->addWidget(m_folded, 1);
     column->addStretch();
     column->addWidget(buttons);
     connect(m_protocol, &QComboBox::currentIndexChanged, this, &NewRunDialog::showProtocol);
-    connect(m_mistake, &QComboBox::currentIndexChanged, this, &NewRunDialog::propose);
+    connect(m_injectedBug, &QComboBox::currentIndexChanged, this, &NewRunDialog::proposeDefaults);
     connect(m_settings, &QTableWidget::itemChanged, this, [this](const QTableWidgetItem* item) {
         m_typed.insert(item->row());
         clearErrors();
-        propose();
+        proposeDefaults();
     });
     for (auto* field : {m_latency, m_timeout, m_clientDeadline}) {
         connect(field, &QLineEdit::textEdited, this, &NewRunDialog::clearErrors);
@@ -179,7 +179,7 @@ NewRunDialog::NewRunDialog(std::vector<Protocol> protocols, QWidget* parent)
             emit runRequested(scenario());
         }
     });
-    connect(m_regions, &QComboBox::currentIndexChanged, this, &NewRunDialog::propose);
+    connect(m_regions, &QComboBox::currentIndexChanged, this, &NewRunDialog::proposeDefaults);
     showProtocol();
 }
 
@@ -187,12 +187,12 @@ QLayout* NewRunDialog::makeForm()
 {
     m_regions->setObjectName(QStringLiteral("regions"));
     for (const auto& each : faults::actions::geographies) {
-        m_regions->addItem(common::run::Glossary::text({}, std::string(each.title)),
+        m_regions->addItem(common::run::ProtocolTranslations::text({}, std::string(each.title)),
                            q(std::string(each.name)));
         m_regions->setItemData(m_regions->count() - 1, q(std::string(each.regions)),
                                Qt::ToolTipRole);
     }
-    m_mistake->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_injectedBug->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_seed->setRange(1, std::numeric_limits<int>::max());
     m_seed->setToolTip(tr("The same seed gives the same run."));
     m_latency->setObjectName(QStringLiteral("latency")); // each field has its setting's name
@@ -202,15 +202,15 @@ QLayout* NewRunDialog::makeForm()
     form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     form->addRow(tr("&Protocol"), m_protocol);
     form->addRow(tr("Re&gions"), m_regions);
-    form->addRow(tr("&Injected bug"), m_mistake);
+    form->addRow(tr("&Injected bug"), m_injectedBug);
     form->addRow(tr("Traffic"), makeTraffic());
-    m_doings->setProperty("kind", "small");
-    m_doings->setTextFormat(Qt::PlainText);
-    form->addRow(QString(), m_doings);
+    m_workloadLabel->setProperty("kind", "small");
+    m_workloadLabel->setTextFormat(Qt::PlainText);
+    form->addRow(QString(), m_workloadLabel);
     return form;
 }
 
-void NewRunDialog::makeFolded()
+void NewRunDialog::makeAdvancedFields()
 {
     m_unfold = new QToolButton(this);
     m_unfold->setObjectName(QStringLiteral("moreSettings"));
@@ -234,7 +234,7 @@ void NewRunDialog::makeFolded()
     form->addRow(tr("Req&uest deadline"), m_clientDeadline);
     QWidget* previous = m_protocol;
     for (auto* next :
-         std::initializer_list<QWidget*>{m_regions, m_mistake, m_traffic, m_rate, m_unfold, m_seed,
+         std::initializer_list<QWidget*>{m_regions, m_injectedBug, m_traffic, m_rate, m_unfold, m_seed,
                                          m_latency, m_timeout, m_clientDeadline, m_settings}) {
         setTabOrder(std::exchange(previous, next), next);
     }
@@ -265,7 +265,7 @@ QLayout* NewRunDialog::makeTraffic()
     m_rate->setAccessibleName(tr("Requests per second"));
     m_rate->setEnabled(false);
     connect(m_traffic, &QCheckBox::toggled, m_rate, &QWidget::setEnabled);
-    connect(m_traffic, &QCheckBox::toggled, this, &NewRunDialog::propose);
+    connect(m_traffic, &QCheckBox::toggled, this, &NewRunDialog::proposeDefaults);
     connect(m_rate, &QSpinBox::valueChanged, this, [this] { m_hasOwnRate = true; });
     auto* row = new QHBoxLayout;
     row->setSpacing(Space::medium);
@@ -275,7 +275,7 @@ QLayout* NewRunDialog::makeTraffic()
     return row;
 }
 
-void NewRunDialog::choose(const QString& protocol)
+void NewRunDialog::selectProtocol(const QString& protocol)
 {
     m_protocol->setCurrentIndex(std::max(m_protocol->findData(protocol), 0));
 }
@@ -283,7 +283,7 @@ void NewRunDialog::choose(const QString& protocol)
 void NewRunDialog::showProtocol()
 {
     clearErrors();
-    const QSignalBlocker quietMistakes(m_mistake);
+    const QSignalBlocker quietMistakes(m_injectedBug);
     const QSignalBlocker quietSettings(m_settings);
     const QSignalBlocker quietRegions(m_regions);
     m_timeout->clear();
@@ -292,19 +292,19 @@ void NewRunDialog::showProtocol()
     m_typed.clear();
     m_added.clear();
     m_needs->hide();
-    m_mistake->clear();
-    m_mistake->addItem(tr("None"), QString());
+    m_injectedBug->clear();
+    m_injectedBug->addItem(tr("None"), QString());
     m_settings->setRowCount(0);
     const auto index = m_protocol->currentIndex();
     if (index < 0) {
         return;
     }
     const auto& protocol = m_protocols[static_cast<std::size_t>(index)];
-    for (const auto& mistake : protocol.mistakes) {
-        m_mistake->addItem(tr("%1: %2").arg(mistake.name, mistake.meaning), mistake.name);
-        m_mistake->setItemData(m_mistake->count() - 1, plainTip(mistake.meaning), Qt::ToolTipRole);
+    for (const auto& mistake : protocol.injectedBugs) {
+        m_injectedBug->addItem(tr("%1: %2").arg(mistake.name, mistake.meaning), mistake.name);
+        m_injectedBug->setItemData(m_injectedBug->count() - 1, plainTooltip(mistake.meaning), Qt::ToolTipRole);
     }
-    m_mistake->setEnabled(!protocol.mistakes.empty());
+    m_injectedBug->setEnabled(!protocol.injectedBugs.empty());
     m_settings->setRowCount(static_cast<int>(protocol.settings.size()));
     int row = 0;
     for (const auto& setting : protocol.settings) {
@@ -312,13 +312,13 @@ void NewRunDialog::showProtocol()
         name->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable);
         auto* value = new QTableWidgetItem(setting.value);
         value->setData(Qt::UserRole, setting.choices);
-        value->setToolTip(plainTip(setting.allowed));
+        value->setToolTip(plainTooltip(setting.allowed));
         const auto text = setting.allowed.isEmpty() || !setting.choices.isEmpty()
             ? setting.meaning
             : QStringLiteral("%1 (%2)").arg(setting.meaning, setting.allowed);
         auto* meaning = new QTableWidgetItem(text);
         meaning->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable);
-        meaning->setToolTip(plainTip(text));
+        meaning->setToolTip(plainTooltip(text));
         m_settings->setItem(row, 0, name);
         m_settings->setItem(row, 1, value);
         m_settings->setItem(row, 2, meaning);
@@ -328,13 +328,13 @@ void NewRunDialog::showProtocol()
 
     for (const auto& line : std::as_const(m_earlier)) {
         if (protocolOf(line) == protocol.id) {
-            fillIn(line);
+            loadClusterLine(line);
         }
     }
-    propose();
+    proposeDefaults();
 }
 
-void NewRunDialog::fillIn(const QString& cluster)
+void NewRunDialog::loadClusterLine(const QString& cluster)
 {
     const auto parsed = scenario::parser::parseScenario(cluster.toStdString());
     for (const auto& setting :
@@ -347,7 +347,7 @@ void NewRunDialog::fillIn(const QString& cluster)
         } else if (auto* field = findChild<QLineEdit*>(q(setting.key))) {
             field->setText(value);
         } else if (setting.key == "mistake") {
-            m_mistake->setCurrentIndex(std::max(m_mistake->findData(value), 0));
+            m_injectedBug->setCurrentIndex(std::max(m_injectedBug->findData(value), 0));
         }
         for (int row = 0; row < m_settings->rowCount(); ++row) {
             if (m_settings->item(row, 0)->text() == q(setting.key)) {
@@ -358,12 +358,12 @@ void NewRunDialog::fillIn(const QString& cluster)
     }
 }
 
-void NewRunDialog::recall(const Remembered& remembered)
+void NewRunDialog::restoreSettings(const NewRunSettings& remembered)
 {
     m_earlier = remembered.clusters;
     m_traffic->setChecked(remembered.rate > 0 || m_earlier.isEmpty());
     if (!m_earlier.isEmpty()) {
-        choose(protocolOf(m_earlier.front()));
+        selectProtocol(protocolOf(m_earlier.front()));
     }
     showProtocol();
     if (remembered.rate > 0) {
@@ -371,27 +371,27 @@ void NewRunDialog::recall(const Remembered& remembered)
     }
 }
 
-Remembered NewRunDialog::remembered() const
+NewRunSettings NewRunDialog::savedSettings() const
 {
     auto clusters = m_earlier;
     clusters.removeIf(
         [this](const QString& line) { return protocolOf(line) == m_protocol->currentData(); });
-    clusters.prepend(written());
+    clusters.prepend(clusterLine());
     return {clusters, m_traffic->isChecked() ? m_rate->value() : 0};
 }
 
 /// Shows the settings that the chosen mistake needs, and those that the card proposes. What the
 /// person has typed stays.
-void NewRunDialog::propose()
+void NewRunDialog::proposeDefaults()
 {
     if (m_protocols.empty()) {
         return;
     }
-    const auto own = scenario::parser::parseScenario(written().toStdString());
+    const auto own = scenario::parser::parseScenario(clusterLine().toStdString());
     const auto added = own ? settingsForBug(own->cluster, scenario::parser::BugSettings::Helpful)
                            : std::vector<scenario::parser::Setting>();
     m_added = q(toText(added));
-    const auto proposal = proposalOf(written() + u' ' + m_added);
+    const auto proposal = proposalOf(clusterLine() + u' ' + m_added);
     const QSignalBlocker quiet(m_settings);
     const auto& protocol = m_protocols[static_cast<std::size_t>(m_protocol->currentIndex())];
     for (int row = 0; row < m_settings->rowCount(); ++row) {
@@ -404,8 +404,8 @@ void NewRunDialog::propose()
     if (const QSignalBlocker quietRate(m_rate); !m_hasOwnRate) {
         m_rate->setValue(static_cast<int>(proposal.rate));
     }
-    m_doings->setText(common::run::Glossary::text(protocol.id.toStdString(), proposal.description));
-    m_doings->setEnabled(m_traffic->isChecked());
+    m_workloadLabel->setText(common::run::ProtocolTranslations::text(protocol.id.toStdString(), proposal.description));
+    m_workloadLabel->setEnabled(m_traffic->isChecked());
     const auto usual = scenario::parser::Plan().settings;
     for (const auto& [field, time] :
          {std::pair(m_timeout, usual.clientTimeout), std::pair(m_clientDeadline, usual.clientPatience)}) {
@@ -428,9 +428,9 @@ void NewRunDialog::propose()
 
 QString NewRunDialog::scenario() const
 {
-    const auto proposal = proposalOf(written() + u' ' + m_added);
+    const auto proposal = proposalOf(clusterLine() + u' ' + m_added);
     const auto rate = static_cast<std::uint32_t>(m_rate->value());
-    QStringList words{written(false), q(toText(proposal.parameters)), m_added};
+    QStringList words{clusterLine(false), q(toText(proposal.parameters)), m_added};
     QStringList lines;
     if (m_regions->currentIndex() > 0) {
         lines << QStringLiteral("regions ") + m_regions->currentData().toString();
@@ -469,7 +469,7 @@ QStringList NewRunDialog::typedSettings() const
     return settings;
 }
 
-QString NewRunDialog::written(bool withRegions) const
+QString NewRunDialog::clusterLine(bool withRegions) const
 {
     const auto index = m_protocol->currentIndex();
     if (index < 0) {
@@ -489,7 +489,7 @@ QString NewRunDialog::written(bool withRegions) const
     if (withRegions && m_regions->currentIndex() > 0) {
         add(q(std::string(faults::actions::geographySetting)), m_regions->currentData().toString());
     }
-    if (const auto mistake = m_mistake->currentData().toString(); !mistake.isEmpty()) {
+    if (const auto mistake = m_injectedBug->currentData().toString(); !mistake.isEmpty()) {
         add(QStringLiteral("mistake"), mistake);
     }
     for (int row = 0; row < m_settings->rowCount(); ++row) {

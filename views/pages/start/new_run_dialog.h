@@ -28,7 +28,7 @@ struct ParameterCard;
 namespace lightcone::pages::start {
 
 /// A setting of a protocol's cluster.
-struct Setting
+struct ProtocolSetting
 {
     QString name;
     QString meaning;
@@ -39,27 +39,27 @@ struct Setting
 };
 
 /// A known mistake that a protocol can be run with.
-struct Mistake
+struct InjectedBug
 {
     QString name;
     QString meaning;
 };
 
 /// A protocol that can be run, from its card.
-struct Protocol
+struct ProtocolInfo
 {
     QString id;
     QString title;
-    std::vector<Setting> settings;
-    std::vector<Mistake> mistakes;
+    std::vector<ProtocolSetting> settings;
+    std::vector<InjectedBug> injectedBugs;
 };
 
 /// Without the settings that only bring back the steps of earlier releases.
-Protocol protocolOfCard(const node::Card& card,
+ProtocolInfo protocolOfCard(const node::Card& card,
                         std::string (*valuesText)(const node::ParameterCard&));
 
 /// What a person chose for earlier runs.
-struct Remembered
+struct NewRunSettings
 {
     QStringList clusters{}; ///< the newest cluster line of each protocol, the last one first
     int rate = 0; ///< of the traffic; 0: none
@@ -71,20 +71,20 @@ class NewRunDialog final : public QDialog
     Q_OBJECT
 
 public:
-    explicit NewRunDialog(std::vector<Protocol> protocols, QWidget* parent = nullptr);
+    explicit NewRunDialog(std::vector<ProtocolInfo> protocols, QWidget* parent = nullptr);
 
     /// "cluster raft seed=7 nodes=3": what the person has typed, and what the mistake needs and the
     /// card proposes. Lines for the regions and the traffic follow.
     [[nodiscard]] QString scenario() const;
     [[nodiscard]] bool hasTraffic() const;
 
-    void choose(const QString& protocol);
+    void selectProtocol(const QString& protocol);
     void showAllSettings(bool all);
-    void recall(const Remembered& remembered);
+    void restoreSettings(const NewRunSettings& remembered);
     /// What was recalled, with the choices of now.
-    [[nodiscard]] Remembered remembered() const;
-    [[nodiscard]] QTableWidget& settings() { return *m_settings; }
-    [[nodiscard]] QComboBox& mistakes() { return *m_mistake; }
+    [[nodiscard]] NewRunSettings savedSettings() const;
+    [[nodiscard]] QTableWidget& settingsTable() { return *m_settings; }
+    [[nodiscard]] QComboBox& bugComboBox() { return *m_injectedBug; }
     [[nodiscard]] QSpinBox& seed() { return *m_seed; }
     [[nodiscard]] QLineEdit& latency() { return *m_latency; }
 
@@ -94,14 +94,14 @@ signals:
 
 private:
     QLayout* makeForm();
-    void makeFolded();
-    void makeMainFields(const Protocol& protocol);
+    void makeAdvancedFields();
+    void makeMainFields(const ProtocolInfo& protocol);
     void refreshMainFields();
     QLayout* makeTraffic();
     void makeSettings();
     void showProtocol();
-    void fillIn(const QString& cluster);
-    void propose();
+    void loadClusterLine(const QString& cluster);
+    void proposeDefaults();
     /// Shows the first invalid setting at its field. Returns false if no field has an error.
     bool showFirstError();
     /// Returns false if the dialog has no field for the setting.
@@ -110,13 +110,13 @@ private:
     /// The settings that the user has typed, such as "nodes=3".
     [[nodiscard]] QStringList typedSettings() const;
     /// What the person has chosen, as a cluster line.
-    [[nodiscard]] QString written(bool withRegions = true) const;
+    [[nodiscard]] QString clusterLine(bool withRegions = true) const;
 
-    std::vector<Protocol> m_protocols;
+    std::vector<ProtocolInfo> m_protocols;
     QComboBox* m_protocol;
     QSpinBox* m_seed;
     QLineEdit* m_latency;
-    QComboBox* m_mistake;
+    QComboBox* m_injectedBug;
     QCheckBox* m_traffic;
     QSpinBox* m_rate;
     QTableWidget* m_settings;
@@ -126,7 +126,7 @@ private:
     QComboBox* m_regions;
     QLineEdit* m_timeout;
     QLineEdit* m_clientDeadline;
-    QLabel* m_doings; ///< of the clients
+    QLabel* m_workloadLabel; ///< of the clients
     QFormLayout* m_form = nullptr;
     std::map<int, QWidget*> m_mainFields; ///< by their row in m_settings
     QToolButton* m_unfold = nullptr;

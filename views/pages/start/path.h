@@ -8,7 +8,7 @@
 
 namespace lightcone::pages::start {
 
-struct Lesson
+struct LessonInfo
 {
     QString title;
     QString question; ///< what it asks, in one sentence
@@ -23,48 +23,48 @@ struct Lesson
 };
 
 /// The nodes of a cluster as a small picture shows them.
-struct Cluster
+struct ClusterThumbnail
 {
     bool ring = true; ///< otherwise in columns, from left to right
     std::vector<int> columns{5}; ///< the nodes of each column; a ring has one
 };
 
 /// The lessons of a protocol or of a subject, in the order in which they build on each other.
-struct Path
+struct LessonPathInfo
 {
     QString title;
     QString summary;
-    std::vector<Lesson> lessons;
-    Cluster cluster{};
-    bool ofChallenges = false; ///< its lessons are tasks for a person's own program
+    std::vector<LessonInfo> lessons;
+    ClusterThumbnail cluster{};
+    bool holdsChallenges = false; ///< its lessons are tasks for a person's own program
     QString id{}; ///< the same in all languages
-    bool ofExperiments = false; ///< its lessons are questions, in any order
+    bool holdsExperiments = false; ///< its lessons are questions, in any order
 
     /// The first lesson that the person has not finished; the number of lessons if there is none.
-    [[nodiscard]] int next() const
+    [[nodiscard]] int nextLessonIndex() const
     {
-        const auto found = std::ranges::find(lessons, false, &Lesson::finished);
+        const auto found = std::ranges::find(lessons, false, &LessonInfo::finished);
         return static_cast<int>(found - lessons.begin());
     }
 
     /// The lessons that the path teaches first: all, if none is marked.
-    [[nodiscard]] std::span<const Lesson> core() const
+    [[nodiscard]] std::span<const LessonInfo> coreLessons() const
     {
-        const auto deeper = std::ranges::find(lessons, false, &Lesson::core);
+        const auto deeper = std::ranges::find(lessons, false, &LessonInfo::core);
         return {lessons.begin(), deeper == lessons.begin() ? lessons.end() : deeper};
     }
 
     /// Of the core lessons.
-    [[nodiscard]] int finished() const
+    [[nodiscard]] int finishedCount() const
     {
-        return static_cast<int>(std::ranges::count(core(), true, &Lesson::finished));
+        return static_cast<int>(std::ranges::count(coreLessons(), true, &LessonInfo::finished));
     }
 
     /// Of the core lessons.
     [[nodiscard]] int minutes() const
     {
         int sum = 0;
-        for (const auto& lesson : core()) {
+        for (const auto& lesson : coreLessons()) {
             sum += lesson.minutes;
         }
         return sum;

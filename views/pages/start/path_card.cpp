@@ -13,7 +13,7 @@
 namespace lightcone::pages::start {
 
 using common::theme::Space;
-using common::theme::Type;
+using common::theme::FontSize;
 using render::ColorRole;
 using render::Typeface;
 
@@ -25,7 +25,7 @@ constexpr int messagesShown = 4; ///< there and back, twice
 
 } // namespace
 
-PathCard::PathCard(const common::theme::Theme& theme, Path path, QWidget* parent)
+LessonPathCard::LessonPathCard(const common::theme::Theme& theme, LessonPathInfo path, QWidget* parent)
     : QAbstractButton(parent)
     , m_theme(theme)
     , m_path(std::move(path))
@@ -36,15 +36,15 @@ PathCard::PathCard(const common::theme::Theme& theme, Path path, QWidget* parent
     setCursor(Qt::PointingHandCursor);
     setAttribute(Qt::WA_Hover);
     setText(m_path.title);
-    setToolTip(plainTip(m_path.summary));
+    setToolTip(plainTooltip(m_path.summary));
     setAccessibleName(m_path.title);
-    setAccessibleDescription(m_path.ofExperiments
+    setAccessibleDescription(m_path.holdsExperiments
                                  ? m_path.summary
-                                 : (m_path.ofChallenges ? tr("%1 %2 of %3 challenges solved.")
+                                 : (m_path.holdsChallenges ? tr("%1 %2 of %3 challenges solved.")
                                                         : tr("%1 %2 of %3 lessons finished."))
                                        .arg(m_path.summary)
-                                       .arg(m_path.finished())
-                                       .arg(m_path.core().size()));
+                                       .arg(m_path.finishedCount())
+                                       .arg(m_path.coreLessons().size()));
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     connect(&theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
     m_frames.setInterval(frameTime);
@@ -54,10 +54,10 @@ PathCard::PathCard(const common::theme::Theme& theme, Path path, QWidget* parent
         }
         update(clusterRect().adjusted(-2, -2, 2, 2));
     });
-    connect(this, &QAbstractButton::clicked, this, &PathCard::wake);
+    connect(this, &QAbstractButton::clicked, this, &LessonPathCard::startAnimation);
 }
 
-void PathCard::wake()
+void LessonPathCard::startAnimation()
 {
     if (!m_theme.reducedMotion() && !m_frames.isActive()) {
         m_frame = 0;
@@ -65,28 +65,28 @@ void PathCard::wake()
     }
 }
 
-void PathCard::enterEvent(QEnterEvent* event)
+void LessonPathCard::enterEvent(QEnterEvent* event)
 {
     QAbstractButton::enterEvent(event);
-    wake();
+    startAnimation();
 }
 
-void PathCard::showEvent(QShowEvent* event)
+void LessonPathCard::showEvent(QShowEvent* event)
 {
     QAbstractButton::showEvent(event);
     if (isChecked()) {
-        wake();
+        startAnimation();
     }
 }
 
-QRect PathCard::clusterRect() const
+QRect LessonPathCard::clusterRect() const
 {
     return {Space::medium, Space::medium, 100, height() - 2 * Space::medium - 88};
 }
 
-std::optional<double> PathCard::titleSize() const
+std::optional<double> LessonPathCard::titleSize() const
 {
-    for (const auto size : {Type::large, Type::body, Type::small}) {
+    for (const auto size : {FontSize::large, FontSize::body, FontSize::small}) {
         const QFontMetricsF metrics(m_theme.font(Typeface::UiBold, size));
         if (metrics.horizontalAdvance(m_path.title) <= width() - 2 * Space::medium) {
             return size;
@@ -95,13 +95,13 @@ std::optional<double> PathCard::titleSize() const
     return std::nullopt;
 }
 
-void PathCard::paintEvent(QPaintEvent* /*event*/)
+void LessonPathCard::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const bool marked = isChecked() || hasFocus();
-    painter.setPen(QPen(m_theme.colour(marked ? ColorRole::Calm : ColorRole::Line), hasFocus() ? 2 : 1));
-    painter.setBrush(m_theme.colour(isChecked() || underMouse() ? ColorRole::Raised : ColorRole::Panel));
+    painter.setPen(QPen(m_theme.colorOf(marked ? ColorRole::Calm : ColorRole::Line), hasFocus() ? 2 : 1));
+    painter.setBrush(m_theme.colorOf(isChecked() || underMouse() ? ColorRole::Raised : ColorRole::Panel));
     painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 10, 10);
 
     const auto room = rect().adjusted(Space::medium, Space::medium, -Space::medium, -Space::medium);
@@ -109,47 +109,47 @@ void PathCard::paintEvent(QPaintEvent* /*event*/)
                           int align, const QString& text) {
         const QRect place(room.left(), room.bottom() - fromBottom, room.width(), height);
         painter.setFont(m_theme.font(face, size));
-        painter.setPen(m_theme.colour(color));
+        painter.setPen(m_theme.colorOf(color));
         painter.drawText(place, align | Qt::AlignVCenter,
                          painter.fontMetrics().elidedText(text, Qt::ElideRight, place.width()));
     };
     paintCluster(painter, clusterRect());
-    line(84, 22, Typeface::UiBold, titleSize().value_or(Type::small), ColorRole::Text, Qt::AlignLeft,
+    line(84, 22, Typeface::UiBold, titleSize().value_or(FontSize::small), ColorRole::Text, Qt::AlignLeft,
          m_path.title);
-    painter.setFont(m_theme.font(Typeface::Ui, Type::small));
-    painter.setPen(m_theme.colour(ColorRole::Muted));
-    const int summaryHeight = m_path.ofExperiments ? 46 : 34; // experiments have no progress bar
+    painter.setFont(m_theme.font(Typeface::Ui, FontSize::small));
+    painter.setPen(m_theme.colorOf(ColorRole::Muted));
+    const int summaryHeight = m_path.holdsExperiments ? 46 : 34; // experiments have no progress bar
     painter.drawText(QRect(room.left(), room.bottom() - 61, room.width(), summaryHeight),
                      Qt::TextWordWrap, m_path.summary);
 
-    const auto count = static_cast<int>(m_path.core().size());
-    if (m_path.ofExperiments) {
-        line(16, 18, Typeface::Ui, Type::small, ColorRole::Muted, Qt::AlignLeft,
+    const auto count = static_cast<int>(m_path.coreLessons().size());
+    if (m_path.holdsExperiments) {
+        line(16, 18, Typeface::Ui, FontSize::small, ColorRole::Muted, Qt::AlignLeft,
              tr("%n experiments", nullptr, count));
         return;
     }
     const QRectF bar(room.left(), room.bottom() - 24, room.width(), 4);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(m_theme.colour(ColorRole::Line));
+    painter.setBrush(m_theme.colorOf(ColorRole::Line));
     painter.drawRoundedRect(bar, 2, 2);
-    if (m_path.finished() > 0) {
-        painter.setBrush(m_theme.colour(ColorRole::Good));
+    if (m_path.finishedCount() > 0) {
+        painter.setBrush(m_theme.colorOf(ColorRole::Good));
         painter.drawRoundedRect(
-            QRectF(bar.topLeft(), QSizeF(bar.width() * m_path.finished() / count, bar.height())), 2,
+            QRectF(bar.topLeft(), QSizeF(bar.width() * m_path.finishedCount() / count, bar.height())), 2,
             2);
     }
-    const auto progress = (m_path.ofChallenges ? tr("%1 of %n challenges", nullptr, count)
+    const auto progress = (m_path.holdsChallenges ? tr("%1 of %n challenges", nullptr, count)
                                                : tr("%1 of %n lessons", nullptr, count))
-                              .arg(m_path.finished());
-    line(16, 18, Typeface::Ui, Type::small, ColorRole::Muted, Qt::AlignLeft, progress);
+                              .arg(m_path.finishedCount());
+    line(16, 18, Typeface::Ui, FontSize::small, ColorRole::Muted, Qt::AlignLeft, progress);
     const auto minutes = tr("%1 min").arg(m_path.minutes());
     if (m_path.minutes() > 0
         && painter.fontMetrics().horizontalAdvance(progress + u' ' + minutes) <= room.width()) {
-        line(16, 18, Typeface::Ui, Type::small, ColorRole::Muted, Qt::AlignRight, minutes);
+        line(16, 18, Typeface::Ui, FontSize::small, ColorRole::Muted, Qt::AlignRight, minutes);
     }
 }
 
-void PathCard::paintCluster(QPainter& painter, const QRectF& room) const
+void LessonPathCard::paintCluster(QPainter& painter, const QRectF& room) const
 {
     struct Dot
     {
@@ -172,7 +172,7 @@ void PathCard::paintCluster(QPainter& painter, const QRectF& room) const
             nodes.push_back({at, static_cast<int>(column)});
         }
     }
-    painter.setPen(QPen(m_theme.colour(ColorRole::Line), 1));
+    painter.setPen(QPen(m_theme.colorOf(ColorRole::Line), 1));
     for (const auto& one : nodes) {
         for (const auto& other : nodes) {
             if (ring || other.column == one.column + 1) {
@@ -184,18 +184,18 @@ void PathCard::paintCluster(QPainter& painter, const QRectF& room) const
         const bool back = m_frame / framesOfMessage % 2 == 1;
         const double way = static_cast<double>(m_frame % framesOfMessage) / framesOfMessage;
         painter.setPen(Qt::NoPen);
-        painter.setBrush(m_theme.colour(back ? ColorRole::Good : ColorRole::Calm));
+        painter.setBrush(m_theme.colorOf(back ? ColorRole::Good : ColorRole::Calm));
         for (const auto& node : nodes) {
             if (const auto first = nodes.front().at; ring || node.column == 1) {
                 painter.drawEllipse(first + (node.at - first) * (back ? 1 - way : way), 2.5, 2.5);
             }
         }
     }
-    painter.setPen(QPen(m_theme.colour(ColorRole::Calm), 1.5));
+    painter.setPen(QPen(m_theme.colorOf(ColorRole::Calm), 1.5));
     const double height = ring ? 10 : 7;
     bool first = true;
     for (const auto& node : nodes) {
-        painter.setBrush(m_theme.colour(first ? ColorRole::Calm : ColorRole::Panel));
+        painter.setBrush(m_theme.colorOf(first ? ColorRole::Calm : ColorRole::Panel));
         painter.drawRoundedRect(QRectF(node.at - QPointF(9, height / 2), QSizeF(18, height)), 3, 3);
         first = false;
     }

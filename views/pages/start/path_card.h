@@ -12,12 +12,12 @@ namespace lightcone::pages::start {
 
 /// A path on the start page: a picture of its cluster, its name, and how far the person has come.
 /// When it is chosen or pointed at, messages cross the picture for a moment.
-class PathCard final : public QAbstractButton
+class LessonPathCard final : public QAbstractButton
 {
     Q_OBJECT
 
 public:
-    PathCard(const common::theme::Theme& theme, Path path, QWidget* parent = nullptr);
+    LessonPathCard(const common::theme::Theme& theme, LessonPathInfo path, QWidget* parent = nullptr);
 
     [[nodiscard]] QSize sizeHint() const override { return {142, 160}; }
 
@@ -30,12 +30,12 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    void wake();
+    void startAnimation();
     [[nodiscard]] QRect clusterRect() const;
     void paintCluster(QPainter& painter, const QRectF& room) const;
 
     const common::theme::Theme& m_theme;
-    Path m_path;
+    LessonPathInfo m_path;
     QTimer m_frames; ///< runs while messages travel
     int m_frame = 0;
 };

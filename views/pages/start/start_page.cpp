@@ -22,7 +22,7 @@
 namespace lightcone::pages::start {
 
 using common::theme::Space;
-using common::theme::Type;
+using common::theme::FontSize;
 using render::ColorRole;
 using render::Typeface;
 
@@ -70,17 +70,17 @@ StartPage::StartPage(const common::theme::Theme& theme, const std::vector<StartO
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(0);
-    auto* side = scrollable(makeSide(options));
+    auto* side = scrollable(makeSidebar(options));
     side->setFixedWidth(sideWidth);
     row->addWidget(side);
-    row->addWidget(scrollable(makeCourse()), 1);
+    row->addWidget(scrollable(makeLessonArea()), 1);
     connect(&theme, &common::theme::Theme::changed, this, [this] {
         showLessons();
         update();
     });
 }
 
-QWidget* StartPage::makeSide(const std::vector<StartOption>& options)
+QWidget* StartPage::makeSidebar(const std::vector<StartOption>& options)
 {
     auto* side = new QWidget(this);
     auto* column = new QVBoxLayout(side);
@@ -103,7 +103,7 @@ QWidget* StartPage::makeSide(const std::vector<StartOption>& options)
     return side;
 }
 
-QWidget* StartPage::makeCourse()
+QWidget* StartPage::makeLessonArea()
 {
     auto* course = new QWidget(this);
     auto* column = new QVBoxLayout(course);
@@ -120,7 +120,7 @@ QWidget* StartPage::makeCourse()
     m_continue->setProperty("primary", true);
     m_continue->setProperty("large", true);
     connect(m_continue, &QPushButton::clicked, this, [this] {
-        if (const auto* lesson = next()) {
+        if (const auto* lesson = nextLesson()) {
             emit pathFollowed(nextPath()->id);
             emit fileRequested(lesson->file);
         }
@@ -235,24 +235,24 @@ void StartPage::listTopics()
     for (const auto& term : terms) {
         auto* item = new QListWidgetItem(term, m_topics);
         item->setSizeHint(topicSize);
-        item->setToolTip(plainTip(term));
+        item->setToolTip(plainTooltip(term));
     }
     m_index->setHidden(terms.isEmpty());
 }
 
-void StartPage::setPaths(std::vector<Path> paths)
+void StartPage::setPaths(std::vector<LessonPathInfo> paths)
 {
     m_paths = std::move(paths);
-    std::erase_if(m_paths, [](const Path& path) { return path.lessons.empty(); });
+    std::erase_if(m_paths, [](const LessonPathInfo& path) { return path.lessons.empty(); });
     for (auto* card : m_cards) {
         delete card;
     }
     m_cards.clear();
     for (const auto& path : m_paths) {
-        auto* card = new PathCard(m_theme, path, this);
+        auto* card = new LessonPathCard(m_theme, path, this);
         const auto place = static_cast<int>(m_cards.size());
         connect(card, &QAbstractButton::clicked, this, [this, place] {
-            choose(place);
+            selectPath(place);
             scrollToLessons();
         });
         m_cards.push_back(card);
@@ -260,7 +260,7 @@ void StartPage::setPaths(std::vector<Path> paths)
     }
     layOutCards();
     listTopics();
-    choose(std::clamp(m_chosen, 0, std::max(static_cast<int>(m_paths.size()) - 1, 0)));
+    selectPath(std::clamp(m_chosen, 0, std::max(static_cast<int>(m_paths.size()) - 1, 0)));
 }
 
 /// Qt scrolls to the current row of the list.
@@ -295,7 +295,7 @@ void StartPage::setRecent(const QStringList& files)
     for (const auto& file : files.mid(0, maxRecentFiles)) {
         auto* button = new QPushButton(common::run::nameOfFileSet(file), this);
         button->setProperty("link", true);
-        button->setToolTip(plainTip(file));
+        button->setToolTip(plainTooltip(file));
         // Postponed, because opening a file replaces these buttons.
         connect(
             button, &QPushButton::clicked, this, [this, file] { emit fileRequested(file); },
@@ -304,23 +304,23 @@ void StartPage::setRecent(const QStringList& files)
     }
 }
 
-void StartPage::setMissing(const QString& sentence)
+void StartPage::setMissingText(const QString& sentence)
 {
     m_missing->setText(sentence);
     m_missing->setHidden(sentence.isEmpty());
 }
 
-const Lesson* StartPage::next() const
+const LessonInfo* StartPage::nextLesson() const
 {
     const auto* path = nextPath();
-    return path != nullptr ? &path->lessons[static_cast<std::size_t>(path->next())] : nullptr;
+    return path != nullptr ? &path->lessons[static_cast<std::size_t>(path->nextLessonIndex())] : nullptr;
 }
 
-const Path* StartPage::nextPath() const
+const LessonPathInfo* StartPage::nextPath() const
 {
     // The chosen path first, then the first one that has a lesson left.
-    const auto left = [](const Path& path) {
-        return path.next() < static_cast<int>(path.lessons.size());
+    const auto left = [](const LessonPathInfo& path) {
+        return path.nextLessonIndex() < static_cast<int>(path.lessons.size());
     };
     const auto chosen = m_paths.begin() + std::min<std::ptrdiff_t>(m_chosen, std::ssize(m_paths));
     const auto path = chosen != m_paths.end() && left(*chosen)
@@ -329,7 +329,7 @@ const Path* StartPage::nextPath() const
     return path == m_paths.end() ? nullptr : &*path;
 }
 
-void StartPage::choose(int path)
+void StartPage::selectPath(int path)
 {
     m_chosen = path;
     if (path >= 0 && path < static_cast<int>(m_cards.size())) {
@@ -349,11 +349,11 @@ void StartPage::takeFocus()
 
 void StartPage::showLessons()
 {
-    const auto* requested = next();
+    const auto* requested = nextLesson();
     m_continue->setVisible(requested != nullptr);
     if (requested != nullptr) {
-        const bool begun = std::ranges::any_of(m_paths, [](const Path& each) {
-            return std::ranges::any_of(each.lessons, &Lesson::finished);
+        const bool begun = std::ranges::any_of(m_paths, [](const LessonPathInfo& each) {
+            return std::ranges::any_of(each.lessons, &LessonInfo::finished);
         });
         m_continue->setText((begun ? tr("Continue: %1") : tr("Start: %1")).arg(requested->title));
     }
@@ -368,14 +368,14 @@ void StartPage::showLessons()
     m_index->setText(index ? tr("All paths") : tr("All topics"));
     m_heading->setText(index ? tr("Topics") : QString());
     if (searches) {
-        showFound();
+        showSearchResults();
     } else if (!index && m_chosen < static_cast<int>(m_paths.size())) {
         showPath(m_paths[static_cast<std::size_t>(m_chosen)]);
     }
     m_lessons->setAccessibleName(m_heading->text());
 }
 
-QTreeWidgetItem* StartPage::addLesson(const Lesson& lesson, const QString& mark,
+QTreeWidgetItem* StartPage::addLesson(const LessonInfo& lesson, const QString& mark,
                                       const QString& aside)
 {
     auto* item = new QTreeWidgetItem(
@@ -383,25 +383,25 @@ QTreeWidgetItem* StartPage::addLesson(const Lesson& lesson, const QString& mark,
         {lesson.finished ? QStringLiteral("✓") : mark, lesson.title, lesson.question, aside});
     item->setData(0, fileRole, lesson.file);
     item->setData(0, Qt::AccessibleTextRole, lesson.finished ? tr("finished") : mark);
-    item->setForeground(0, m_theme.colour(lesson.finished ? ColorRole::Good : ColorRole::Muted));
-    auto font = m_theme.font(Typeface::Ui, Type::body);
+    item->setForeground(0, m_theme.colorOf(lesson.finished ? ColorRole::Good : ColorRole::Muted));
+    auto font = m_theme.font(Typeface::Ui, FontSize::body);
     font.setWeight(QFont::DemiBold);
     item->setFont(1, font);
-    item->setForeground(2, m_theme.colour(ColorRole::Muted));
-    item->setForeground(3, m_theme.colour(ColorRole::Muted));
-    item->setToolTip(2, plainTip(lesson.question));
+    item->setForeground(2, m_theme.colorOf(ColorRole::Muted));
+    item->setForeground(3, m_theme.colorOf(ColorRole::Muted));
+    item->setToolTip(2, plainTooltip(lesson.question));
     item->setSizeHint(0, {0, 30});
     return item;
 }
 
-void StartPage::showPath(const Path& path)
+void StartPage::showPath(const LessonPathInfo& path)
 {
-    m_heading->setText((path.ofChallenges
+    m_heading->setText((path.holdsChallenges
                             ? tr("%1: choose a challenge, and solve it in any language")
-                            : path.ofExperiments ? tr("%1: each experiment compares many runs")
+                            : path.holdsExperiments ? tr("%1: each experiment compares many runs")
                                                  : tr("%1: the lessons build on each other"))
                            .arg(path.title));
-    const auto core = static_cast<int>(path.core().size());
+    const auto core = static_cast<int>(path.coreLessons().size());
     int number = 0;
     for (const auto& lesson : path.lessons) {
         if (number == core) {
@@ -410,13 +410,13 @@ void StartPage::showPath(const Path& path)
             deeper->setFlags(Qt::NoItemFlags);
             deeper->setSizeHint(0, {0, 30});
             for (int column = 0; column < m_lessons->columnCount(); ++column) {
-                deeper->setBackground(column, m_theme.colour(ColorRole::Raised));
-                deeper->setForeground(column, m_theme.colour(ColorRole::Muted));
+                deeper->setBackground(column, m_theme.colorOf(ColorRole::Raised));
+                deeper->setForeground(column, m_theme.colorOf(ColorRole::Muted));
             }
         }
-        const bool isNext = number == path.next();
+        const bool isNext = number == path.nextLessonIndex();
         const auto mark = isNext                      ? QStringLiteral("▶")
-            : path.ofChallenges || path.ofExperiments ? QString()
+            : path.holdsChallenges || path.holdsExperiments ? QString()
             : number < core                           ? QString::number(number + 1)
                                                       : QString();
         auto* item = addLesson(lesson, mark,
@@ -424,7 +424,7 @@ void StartPage::showPath(const Path& path)
         item->setData(0, pathRole, path.id);
         if (isNext) {
             item->setData(0, Qt::AccessibleTextRole, tr("next"));
-            item->setForeground(0, m_theme.colour(ColorRole::Cursor));
+            item->setForeground(0, m_theme.colorOf(ColorRole::Cursor));
         }
         if (isNext || number == 0) {
             m_lessons->setCurrentItem(item);
@@ -433,20 +433,20 @@ void StartPage::showPath(const Path& path)
     }
 }
 
-void StartPage::showFound()
+void StartPage::showSearchResults()
 {
     struct Hit
     {
         int rank = 0;
-        const Lesson* lesson = nullptr;
-        const Path* path = nullptr;
+        const LessonInfo* lesson = nullptr;
+        const LessonPathInfo* path = nullptr;
     };
     const auto typed = m_search->text().trimmed();
     std::vector<Hit> hits;
     for (const auto& path : m_paths) {
         for (const auto& lesson : path.lessons) {
-            if (const int rank = common::run::rankOf(
-                    typed, common::run::Findable::of(lesson, lesson.file), path.title);
+            if (const int rank = common::run::searchRank(
+                    typed, common::run::SearchableLesson::fromLesson(lesson, lesson.file), path.title);
                 rank > 0 && !lesson.borrowed) {
                 hits.push_back({rank, &lesson, &path});
             }
@@ -503,7 +503,7 @@ void StartPage::keyPressEvent(QKeyEvent* event)
     // On a path's card, Enter opens the next lesson of this path.
     const auto card = std::ranges::find_if(m_cards, &QWidget::hasFocus);
     if (enters && card != m_cards.end()) {
-        choose(static_cast<int>(card - m_cards.begin()));
+        selectPath(static_cast<int>(card - m_cards.begin()));
     }
     if (enters && (m_lessons->hasFocus() || m_search->hasFocus() || card != m_cards.end())
         && m_lessons->currentItem() != nullptr) {
@@ -524,9 +524,9 @@ void StartPage::openLesson(const QTreeWidgetItem* item)
 void StartPage::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(ColorRole::Background));
-    painter.fillRect(QRect(0, 0, sideWidth, height()), m_theme.colour(ColorRole::Panel));
-    painter.fillRect(QRect(sideWidth - 1, 0, 1, height()), m_theme.colour(ColorRole::Line));
+    painter.fillRect(rect(), m_theme.colorOf(ColorRole::Background));
+    painter.fillRect(QRect(0, 0, sideWidth, height()), m_theme.colorOf(ColorRole::Panel));
+    painter.fillRect(QRect(sideWidth - 1, 0, 1, height()), m_theme.colorOf(ColorRole::Line));
 }
 
 void StartPage::resizeEvent(QResizeEvent* event)

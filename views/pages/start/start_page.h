@@ -32,18 +32,18 @@ public:
     StartPage(const common::theme::Theme& theme, const std::vector<StartOption>& options,
               QWidget* parent = nullptr);
 
-    void setPaths(std::vector<Path> paths);
+    void setPaths(std::vector<LessonPathInfo> paths);
     void setRecent(const QStringList& files);
 
     /// Shows a sentence about the paths that are not there yet; an empty one hides it.
-    void setMissing(const QString& sentence);
+    void setMissingText(const QString& sentence);
 
     /// Shows the lessons of a path.
-    void choose(int path);
-    [[nodiscard]] int chosen() const { return m_chosen; }
+    void selectPath(int path);
+    [[nodiscard]] int selectedPath() const { return m_chosen; }
 
     /// The lesson that the big button opens; nullptr if all are finished.
-    [[nodiscard]] const Lesson* next() const;
+    [[nodiscard]] const LessonInfo* nextLesson() const;
 
     [[nodiscard]] QTreeWidget& lessons() { return *m_lessons; }
     [[nodiscard]] QLineEdit& search() { return *m_search; }
@@ -66,23 +66,23 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QWidget* makeSide(const std::vector<StartOption>& options);
-    QWidget* makeCourse();
+    QWidget* makeSidebar(const std::vector<StartOption>& options);
+    QWidget* makeLessonArea();
     void layOutCards();
     void scrollToLessons();
     QLayout* makeSearch();
     void makeTopics();
     void listTopics();
     void showLessons();
-    void showPath(const Path& path);
-    void showFound();
-    QTreeWidgetItem* addLesson(const Lesson& lesson, const QString& mark, const QString& aside);
-    [[nodiscard]] const Path* nextPath() const;
+    void showPath(const LessonPathInfo& path);
+    void showSearchResults();
+    QTreeWidgetItem* addLesson(const LessonInfo& lesson, const QString& mark, const QString& aside);
+    [[nodiscard]] const LessonPathInfo* nextPath() const;
     void openLesson(const QTreeWidgetItem* item);
 
     const common::theme::Theme& m_theme;
-    std::vector<Path> m_paths;
-    std::vector<PathCard*> m_cards;
+    std::vector<LessonPathInfo> m_paths;
+    std::vector<LessonPathCard*> m_cards;
     int m_chosen = 0;
     QVBoxLayout* m_recent = nullptr;
     QGridLayout* m_grid = nullptr;

@@ -30,7 +30,7 @@ constexpr int panelHeight = 200;
 
 } // namespace
 
-Charts::Charts(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+ChartsView::ChartsView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
                common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
@@ -47,35 +47,35 @@ Charts::Charts(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     , m_canvas(new QWidget)
     , m_grid(new QGridLayout(m_canvas))
 {
-    makeHead();
+    makeHeader();
 
-    m_soon.setSingleShot(true);
-    m_soon.setInterval(interval);
-    connect(&m_soon, &QTimer::timeout, this, [this] {
+    m_throttleTimer.setSingleShot(true);
+    m_throttleTimer.setInterval(interval);
+    connect(&m_throttleTimer, &QTimer::timeout, this, [this] {
         // A covered window is visible to Qt. Real nodes would keep it busy for hours.
         if (m_run.showsRealNodes() && isVisible() && visibleRegion().isEmpty()) {
-            m_soon.start(std::chrono::seconds(1));
+            m_throttleTimer.start(std::chrono::seconds(1));
         } else {
-            m_soon.setInterval(interval);
-            order();
+            m_throttleTimer.setInterval(interval);
+            requestMeasurements();
         }
     });
 
-    connect(&run, &common::run::RunView::opened, this, &Charts::restart);
-    connect(&run, &common::run::RunView::branchChanged, this, &Charts::restart);
+    connect(&run, &common::run::RunView::opened, this, &ChartsView::restart);
+    connect(&run, &common::run::RunView::branchChanged, this, &ChartsView::restart);
     const auto soon = [this] {
-        if (!m_soon.isActive()) {
-            m_soon.start();
+        if (!m_throttleTimer.isActive()) {
+            m_throttleTimer.start();
         }
     };
-    connect(&run, &common::run::RunView::grew, this, soon);
+    connect(&run, &common::run::RunView::eventsAppended, this, soon);
     connect(&run, &common::run::RunView::selectionChanged, this, soon);
-    connect(&cursor, &common::theme::Cursor::changed, this, &Charts::refreshCursor);
-    connect(&m_surveyor, &Measurer::surveyed, this, &Charts::receive);
+    connect(&cursor, &common::theme::Cursor::changed, this, &ChartsView::refreshCursor);
+    connect(&m_measurer, &Measurer::measurementsReady, this, &ChartsView::receiveMeasurements);
     restart();
 }
 
-void Charts::makeHead()
+void ChartsView::makeHeader()
 {
     m_choice->setText(tr("Charts"));
     m_choice->setToolTip(tr("Chooses which charts are shown"));
@@ -84,7 +84,7 @@ void Charts::makeHead()
     m_choice->setMenu(m_menu);
     m_menu->setObjectName(QStringLiteral("choice"));
     m_menu->installEventFilter(this);
-    connect(m_menu, &QMenu::aboutToShow, this, &Charts::fillMenu);
+    connect(m_menu, &QMenu::aboutToShow, this, &ChartsView::fillMenu);
     m_window->setToolTip(tr("Shows the timeline's range instead of the whole run (T)"));
     m_window->setCheckable(true);
     m_logScale->setToolTip(tr("Uses a logarithmic scale (L)"));
@@ -92,9 +92,9 @@ void Charts::makeHead()
     m_save->setToolTip(tr("Saves all charts as a picture, or their data as a table"));
     connect(m_window, &QAction::toggled, this, [this] {
         refreshCursor();
-        order();
+        requestMeasurements();
     });
-    connect(m_logScale, &QAction::toggled, this, &Charts::setLog);
+    connect(m_logScale, &QAction::toggled, this, &ChartsView::setLogScale);
     connect(m_save, &QAction::triggered, this, [this] { emit exportRequested(nullptr); });
     m_more->setObjectName(QStringLiteral("more"));
     m_more->setText(QStringLiteral("⋯"));
@@ -133,7 +133,7 @@ void Charts::makeHead()
 }
 
 /// Moves buttons without room to a menu.
-void Charts::foldHead()
+void ChartsView::collapseHeader()
 {
     int requested = m_choice->sizeHint().width() + 2 * Space::small;
     for (const auto* button : m_buttons) {
@@ -147,7 +147,7 @@ void Charts::foldHead()
 }
 
 /// The menu of charts stays open after a click, because users select several.
-bool Charts::eventFilter(QObject* watched, QEvent* event)
+bool ChartsView::eventFilter(QObject* watched, QEvent* event)
 {
     const bool released = event->type() == QEvent::MouseButtonRelease;
     const bool pressed =
@@ -163,46 +163,46 @@ bool Charts::eventFilter(QObject* watched, QEvent* event)
     return QWidget::eventFilter(watched, event);
 }
 
-describe::ShapePtr Charts::stateShape() const
+describe::ShapePtr ChartsView::stateShape() const
 {
     return m_run.trace() ? m_run.trace()->about().card.state : nullptr;
 }
 
-std::string Charts::protocol() const
+std::string ChartsView::protocol() const
 {
     return m_run.trace() ? m_run.trace()->about().card.id : std::string();
 }
 
 /// Starts over for another run or branch.
-void Charts::restart()
+void ChartsView::restart()
 {
     ++m_version;
-    m_survey.reset();
-    choose(m_selectedKeys);
-    order();
+    m_measurements.reset();
+    selectCharts(m_selectedKeys);
+    requestMeasurements();
 }
 
-void Charts::choose(const QStringList& keys)
+void ChartsView::selectCharts(const QStringList& keys)
 {
     m_selectedKeys = keys;
-    std::vector<Topic> topics;
+    std::vector<ChartTopic> topics;
     const auto known = topicsOf(stateShape(), protocol());
     const bool polled =
         m_run.trace() && !trace::capabilitiesOf(m_run.trace()->about()).seesRequests;
     for (const auto& key : keys) {
         const auto found =
-            std::ranges::find_if(known, [&](const Topic& topic) { return topic.key() == key; });
-        if (found != known.end() && (!polled || found->kind == Topic::Kind::Gauge)) {
+            std::ranges::find_if(known, [&](const ChartTopic& topic) { return topic.key() == key; });
+        if (found != known.end() && (!polled || found->kind == ChartTopic::Kind::Gauge)) {
             topics.push_back(*found);
         }
     }
     if (topics.empty()) {
-        topics = (polled ? polledTopics : usualTopics)(stateShape(), protocol());
+        topics = (polled ? polledTopics : defaultTopics)(stateShape(), protocol());
     }
     showTopics(topics);
 }
 
-QStringList Charts::chosen() const
+QStringList ChartsView::selectedCharts() const
 {
     QStringList keys;
     for (const auto* panel : m_panels) {
@@ -211,37 +211,37 @@ QStringList Charts::chosen() const
     return keys;
 }
 
-void Charts::showTopics(const std::vector<Topic>& topics)
+void ChartsView::showTopics(const std::vector<ChartTopic>& topics)
 {
-    std::vector<Panel*> kept;
+    std::vector<ChartFrame*> kept;
     for (const auto& topic : topics) {
         const auto found =
-            std::ranges::find_if(m_panels, [&](Panel* panel) { return panel->topic() == topic; });
+            std::ranges::find_if(m_panels, [&](ChartFrame* panel) { return panel->topic() == topic; });
         if (found != m_panels.end()) {
             kept.push_back(*found);
             continue;
         }
-        auto* panel = new Panel(m_theme, topic, m_canvas);
+        auto* panel = new ChartFrame(m_theme, topic, m_canvas);
         panel->setMinimumHeight(panelHeight);
-        panel->setLog(m_log);
-        connect(panel, &Panel::percentileChosen, this, &Charts::percentileChosen);
-        connect(panel, &Panel::brushed, this,
+        panel->setLogScale(m_log);
+        connect(panel, &ChartFrame::percentileChosen, this, &ChartsView::percentileChosen);
+        connect(panel, &ChartFrame::rangeSelected, this,
                 [this](Instant from, Instant to) { m_run.selection().selectRange(from, to); });
-        connect(panel, &Panel::picked, this, [this, panel](Instant moment) {
+        connect(panel, &ChartFrame::momentPicked, this, [this, panel](Instant moment) {
             if (const auto pick = panel->plot()->requestAt(moment)) {
-                m_run.selection().pick(*pick);
+                m_run.selection().selectRequest(*pick);
             }
             if (m_run.trace()) {
                 const auto event =
-                    std::min(trace::eventAt(*m_run.trace(), moment), EventId(m_run.events()));
+                    std::min(trace::eventAt(*m_run.trace(), moment), EventId(m_run.eventCount()));
                 if (event) {
                     m_cursor.setEvent(event, (*m_run.trace())[event].at);
                 }
             }
         });
-        connect(panel, &Panel::closed, this, [this, panel] { toggle(panel->topic()); });
-        connect(panel, &Panel::statusReported, this, &Charts::statusReported);
-        connect(panel, &Panel::exportRequested, this, [this, panel] { emit exportRequested(panel); });
+        connect(panel, &ChartFrame::closed, this, [this, panel] { toggleChart(panel->topic()); });
+        connect(panel, &ChartFrame::statusReported, this, &ChartsView::statusReported);
+        connect(panel, &ChartFrame::exportRequested, this, [this, panel] { emit exportRequested(panel); });
         kept.push_back(panel);
     }
     for (auto* panel : m_panels) {
@@ -250,48 +250,48 @@ void Charts::showTopics(const std::vector<Topic>& topics)
         }
     }
     m_panels = std::move(kept);
-    layPanels();
+    layOutPanels();
     refreshCursor();
 }
 
-void Charts::toggle(const Topic& topic)
+void ChartsView::toggleChart(const ChartTopic& topic)
 {
-    auto keys = chosen();
+    auto keys = selectedCharts();
     if (keys.contains(topic.key())) {
         keys.removeAll(topic.key());
     } else {
         keys << topic.key();
     }
-    choose(keys);
-    order();
-    emit chosenChanged();
+    selectCharts(keys);
+    requestMeasurements();
+    emit selectedChartsChanged();
 }
 
-void Charts::fillMenu()
+void ChartsView::fillMenu()
 {
     m_menu->clear();
-    const auto open = chosen();
+    const auto open = selectedCharts();
     bool gauges = false;
     for (const auto& topic : topicsOf(stateShape(), protocol())) {
-        if (topic.kind == Topic::Kind::Gauge && !gauges) {
+        if (topic.kind == ChartTopic::Kind::Gauge && !gauges) {
             m_menu->addSection(tr("Node state"));
             gauges = true;
         }
         auto* action =
-            m_menu->addAction(ChartFormatter::title(topic), this, [this, topic] { toggle(topic); });
+            m_menu->addAction(ChartFormatter::title(topic), this, [this, topic] { toggleChart(topic); });
         action->setCheckable(true);
         action->setChecked(open.contains(topic.key()));
-        action->setToolTip(plainTip(ChartFormatter::hint(topic)));
+        action->setToolTip(plainTooltip(ChartFormatter::hint(topic)));
     }
     m_menu->addSeparator();
     m_menu->addAction(tr("Default charts for this protocol"), this, [this] {
-        choose({});
-        order();
-        emit chosenChanged();
+        selectCharts({});
+        requestMeasurements();
+        emit selectedChartsChanged();
     });
 }
 
-void Charts::layPanels()
+void ChartsView::layOutPanels()
 {
     const auto columns = std::max(1, (width() - 2 * Space::small) / panelWidth);
     while (m_grid->count() > 0) {
@@ -308,7 +308,7 @@ void Charts::layPanels()
     }
 }
 
-void Charts::order()
+void ChartsView::requestMeasurements()
 {
     if (!isVisible() || !m_run.isOpen() || !m_run.trace()) {
         return;
@@ -316,13 +316,13 @@ void Charts::order()
     MeasureRequest order;
     order.trace = m_run.trace();
     order.version = m_version;
-    order.events = m_run.events();
+    order.events = m_run.eventCount();
     order.serial = ++m_serial;
     for (const auto* panel : m_panels) {
         order.topics.push_back(panel->topic());
     }
     if (std::ranges::any_of(order.topics,
-                            [](const Topic& topic) { return topic.kind == Topic::Kind::Gauge; })) {
+                            [](const ChartTopic& topic) { return topic.kind == ChartTopic::Kind::Gauge; })) {
         order.states = m_run.states();
     }
     if (m_window->isChecked()) {
@@ -330,26 +330,26 @@ void Charts::order()
     } else if (const auto range = m_run.selection().range(); range && range->from < range->to) {
         order.window = analysis::metrics::TimeWindow{range->from, range->to};
     }
-    m_surveyor.order(std::move(order));
+    m_measurer.submit(std::move(order));
 }
 
-void Charts::receive(const MeasurementsPtr& survey)
+void ChartsView::receiveMeasurements(const MeasurementsPtr& survey)
 {
     if (survey->version != m_version) {
         return; // from a previous run
     }
-    m_survey = survey;
+    m_measurements = survey;
     for (auto* panel : m_panels) {
-        panel->show(survey);
+        panel->setMeasurements(survey);
     }
     // A run in progress is always slightly ahead of the measurement.
-    const auto all = m_run.events();
+    const auto all = m_run.eventCount();
     const auto percent = all > 0 ? 100 * survey->events / all : 100;
     m_progress->setText(percent < 95 ? tr("measuring, %1 %").arg(percent) : QString());
     refreshCursor();
 }
 
-void Charts::refreshCursor()
+void ChartsView::refreshCursor()
 {
     const auto& selection = m_run.selection();
     auto band = m_window->isChecked() || selection.range() ? std::nullopt : m_timeline;
@@ -358,11 +358,11 @@ void Charts::refreshCursor()
     }
     for (auto* panel : m_panels) {
         panel->setMoment(m_cursor.instant());
-        panel->setBand(band);
+        panel->setHighlightedRange(band);
     }
 }
 
-void Charts::setTimeline(Instant first, Instant last)
+void ChartsView::setTimelineRange(Instant first, Instant last)
 {
     const analysis::metrics::TimeWindow window{first, last};
     if (m_timeline == window) {
@@ -370,50 +370,50 @@ void Charts::setTimeline(Instant first, Instant last)
     }
     m_timeline = window;
     refreshCursor();
-    if (m_window->isChecked() && !m_soon.isActive()) {
-        m_soon.start();
+    if (m_window->isChecked() && !m_throttleTimer.isActive()) {
+        m_throttleTimer.start();
     }
 }
 
-void Charts::setLog(bool log)
+void ChartsView::setLogScale(bool log)
 {
     m_log = log;
     m_logScale->setChecked(log);
     for (auto* panel : m_panels) {
-        panel->setLog(log);
+        panel->setLogScale(log);
     }
 }
 
-void Charts::followTimeline(bool follow)
+void ChartsView::followTimeline(bool follow)
 {
     m_window->setChecked(follow);
 }
 
-bool Charts::settled() const
+bool ChartsView::isUpToDate() const
 {
     return !isVisible() || !m_run.isOpen()
-        || (m_survey && m_survey->complete && m_survey->serial == m_serial && !m_soon.isActive());
+        || (m_measurements && m_measurements->complete && m_measurements->serial == m_serial && !m_throttleTimer.isActive());
 }
 
-void Charts::showEvent(QShowEvent* event)
+void ChartsView::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    foldHead();
-    order();
+    collapseHeader();
+    requestMeasurements();
 }
 
-void Charts::resizeEvent(QResizeEvent* event)
+void ChartsView::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    foldHead();
-    layPanels();
+    collapseHeader();
+    layOutPanels();
 }
 
-void Charts::keyPressEvent(QKeyEvent* event)
+void ChartsView::keyPressEvent(QKeyEvent* event)
 {
     switch (event->key()) {
     case Qt::Key_L:
-        setLog(!m_log);
+        setLogScale(!m_log);
         break;
     case Qt::Key_T:
         m_window->toggle();
@@ -423,19 +423,19 @@ void Charts::keyPressEvent(QKeyEvent* event)
     }
 }
 
-Result<void> Charts::write(const QString& path)
+Result<void> ChartsView::write(const QString& path)
 {
-    if (!m_survey || !isVisible()) {
+    if (!m_measurements || !isVisible()) {
         return fail(
             tr("The charts have not been computed yet. Show them, and try again.").toStdString());
     }
     if (QFileInfo(path).suffix().toLower() != QStringLiteral("csv")) {
         const auto showMenus = [this](bool shown) {
-            std::ranges::for_each(m_panels, [shown](Panel* panel) { panel->setMenuShown(shown); });
+            std::ranges::for_each(m_panels, [shown](ChartFrame* panel) { panel->setMenuShown(shown); });
         };
         showMenus(false);
         auto done = common::theme::writePicture(path, m_canvas->size(), [this](QPainter& painter) {
-            painter.fillRect(m_canvas->rect(), m_theme.colour(ColorRole::Panel));
+            painter.fillRect(m_canvas->rect(), m_theme.colorOf(ColorRole::Panel));
             m_canvas->render(&painter, QPoint(), QRegion(), DrawWindowBackground | DrawChildren);
         });
         showMenus(true);
@@ -444,7 +444,7 @@ Result<void> Charts::write(const QString& path)
     QString text;
     for (const auto* panel : m_panels) {
         PlotModel model;
-        model.show(panel->topic(), m_survey, {});
+        model.setMeasurements(panel->topic(), m_measurements, {});
         text += (text.isEmpty() ? QString() : QStringLiteral("\r\n"))
             + ChartFormatter::title(panel->topic()) + QStringLiteral("\r\n") + model.csv();
     }

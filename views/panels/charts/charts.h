@@ -23,43 +23,43 @@ namespace lightcone::panels::charts {
 
 /// Charts of a run. They share one time axis, which shows the whole run, the selected range or the
 /// timeline's. They follow a run that continues. Dragging in a chart selects a range.
-class Charts final : public QWidget
+class ChartsView final : public QWidget
 {
     Q_OBJECT
 
 public:
-    Charts(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+    ChartsView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
            common::run::RunView& run, QWidget* parent = nullptr);
 
     /// Sets the range that the timeline shows.
-    void setTimeline(Instant first, Instant last);
+    void setTimelineRange(Instant first, Instant last);
 
     /// The keys of the open charts, in order. Empty: the protocol's suggestions.
-    void choose(const QStringList& keys);
-    [[nodiscard]] QStringList chosen() const;
+    void selectCharts(const QStringList& keys);
+    [[nodiscard]] QStringList selectedCharts() const;
 
-    void setLog(bool log);
+    void setLogScale(bool log);
     void followTimeline(bool follow);
 
-    [[nodiscard]] const std::vector<Panel*>& panels() const { return m_panels; }
+    [[nodiscard]] const std::vector<ChartFrame*>& panels() const { return m_panels; }
 
     /// The newest results; nullptr before the first.
-    [[nodiscard]] const MeasurementsPtr& survey() const { return m_survey; }
+    [[nodiscard]] const MeasurementsPtr& measurements() const { return m_measurements; }
 
     /// Whether the results are up to date. Nothing is measured while the widget is hidden.
-    [[nodiscard]] bool settled() const;
+    [[nodiscard]] bool isUpToDate() const;
 
     /// Writes a picture of all charts (png, svg or pdf) or their numbers (csv).
     Result<void> write(const QString& path);
 
 signals:
     /// The user has chosen other charts.
-    void chosenChanged();
+    void selectedChartsChanged();
     /// The user wants the operations behind this percentile of the latency.
     void percentileChosen(double percentile);
     void statusReported(const QString& sentence);
     /// The user wants to export this chart; nullptr: all of them.
-    void exportRequested(lightcone::panels::charts::Panel* chart);
+    void exportRequested(lightcone::panels::charts::ChartFrame* chart);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -68,15 +68,15 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void makeHead();
-    void foldHead();
+    void makeHeader();
+    void collapseHeader();
     void restart();
-    void order();
-    void receive(const MeasurementsPtr& survey);
-    void showTopics(const std::vector<Topic>& topics);
-    void toggle(const Topic& topic);
+    void requestMeasurements();
+    void receiveMeasurements(const MeasurementsPtr& survey);
+    void showTopics(const std::vector<ChartTopic>& topics);
+    void toggleChart(const ChartTopic& topic);
     void fillMenu();
-    void layPanels();
+    void layOutPanels();
     void refreshCursor();
 
     [[nodiscard]] describe::ShapePtr stateShape() const;
@@ -85,11 +85,11 @@ private:
     const common::theme::Theme& m_theme;
     common::theme::Cursor& m_cursor;
     common::run::RunView& m_run;
-    Measurer m_surveyor;
-    QTimer m_soon; ///< limits the rate of measure requests
+    Measurer m_measurer;
+    QTimer m_throttleTimer; ///< limits the rate of measure requests
     QStringList m_selectedKeys; ///< the user's choice; empty: none
-    std::vector<Panel*> m_panels;
-    MeasurementsPtr m_survey;
+    std::vector<ChartFrame*> m_panels;
+    MeasurementsPtr m_measurements;
     std::optional<analysis::metrics::TimeWindow> m_timeline;
     std::uint64_t m_version = 1;
     std::uint64_t m_serial = 0;

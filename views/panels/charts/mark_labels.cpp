@@ -6,7 +6,7 @@
 
 namespace lightcone::panels::charts {
 
-std::vector<std::optional<double>> placeLabels(const std::vector<MarkLabel>& marks, double left,
+std::vector<std::optional<double>> placeLabels(const std::vector<FaultLabel>& marks, double left,
                                                double right)
 {
     constexpr double gap = 3;
@@ -23,12 +23,12 @@ std::vector<std::optional<double>> placeLabels(const std::vector<MarkLabel>& mar
             const auto overlaps = [&](const auto& other) {
                 return from < other.second + gap && other.first < to + gap;
             };
-            const auto isAsGrave = [&](const MarkLabel& other) {
+            const auto isAsGrave = [&](const FaultLabel& other) {
                 return other.weight >= mark.weight;
             };
             if (from >= left && to <= right && std::ranges::none_of(taken, overlaps)
-                && std::none_of(std::ranges::lower_bound(marks, from, {}, &MarkLabel::x),
-                                std::ranges::upper_bound(marks, to, {}, &MarkLabel::x),
+                && std::none_of(std::ranges::lower_bound(marks, from, {}, &FaultLabel::x),
+                                std::ranges::upper_bound(marks, to, {}, &FaultLabel::x),
                                 isAsGrave)) {
                 places[i] = from;
                 taken.emplace_back(from, to);

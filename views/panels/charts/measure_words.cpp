@@ -10,14 +10,14 @@ namespace lightcone::panels::charts {
 using analysis::metrics::Measure;
 using analysis::metrics::Unit;
 
-QString MetricFormatter::name(const analysis::metrics::Measurement& reading, const std::string& protocol)
+QString MetricFormatter::name(const analysis::metrics::Measurement& measurement, const std::string& protocol)
 {
-    const auto label = analysis::metrics::definitionOf(reading.measure).label;
-    const auto of = reading.measure == Measure::MessagesOfKind ? QString::fromStdString(reading.qualifier)
-        : reading.measure == Measure::Failed ? common::run::Glossary::text(protocol, reading.qualifier)
-                                             : common::run::Glossary::field(protocol, reading.qualifier);
+    const auto label = analysis::metrics::definitionOf(measurement.measure).label;
+    const auto of = measurement.measure == Measure::MessagesOfKind ? QString::fromStdString(measurement.qualifier)
+        : measurement.measure == Measure::Failed ? common::run::ProtocolTranslations::text(protocol, measurement.qualifier)
+                                             : common::run::ProtocolTranslations::fieldLabel(protocol, measurement.qualifier);
     return QString::fromStdString(analysis::metrics::labelOf(
-        common::run::Glossary::text(protocol, std::string(label)).toStdString(), of.toStdString()));
+        common::run::ProtocolTranslations::text(protocol, std::string(label)).toStdString(), of.toStdString()));
 }
 
 QString MetricFormatter::value(Unit unit, const std::optional<double>& value)
@@ -27,17 +27,17 @@ QString MetricFormatter::value(Unit unit, const std::optional<double>& value)
     }
     switch (unit) {
     case Unit::Time:
-        return ChartFormatter::value(Scale::Time, *value);
+        return ChartFormatter::value(ValueUnit::Time, *value);
     case Unit::Bytes:
-        return *value < 1e4 ? tr("%1 B").arg(ChartFormatter::value(Scale::Count, *value))
-            : *value < 1e7  ? tr("%1 kB").arg(ChartFormatter::value(Scale::Count, *value / 1e3))
-                            : tr("%1 MB").arg(ChartFormatter::value(Scale::Count, *value / 1e6));
+        return *value < 1e4 ? tr("%1 B").arg(ChartFormatter::value(ValueUnit::Count, *value))
+            : *value < 1e7  ? tr("%1 kB").arg(ChartFormatter::value(ValueUnit::Count, *value / 1e3))
+                            : tr("%1 MB").arg(ChartFormatter::value(ValueUnit::Count, *value / 1e6));
     case Unit::PerSecond:
-        return ChartFormatter::value(Scale::PerSecond, *value);
+        return ChartFormatter::value(ValueUnit::PerSecond, *value);
     case Unit::Share:
         return QStringLiteral("%1 %").arg(100 * *value, 0, 'f', 1);
     default:
-        return ChartFormatter::value(Scale::Count, *value);
+        return ChartFormatter::value(ValueUnit::Count, *value);
     }
 }
 

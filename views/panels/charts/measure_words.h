@@ -16,7 +16,7 @@ class MetricFormatter
 
 public:
     /// The protocol names its fields.
-    static QString name(const analysis::metrics::Measurement& reading,
+    static QString name(const analysis::metrics::Measurement& measurement,
                         const std::string& protocol = {});
     static QString value(analysis::metrics::Unit unit, const std::optional<double>& value);
 

@@ -13,16 +13,16 @@ constexpr int readingsAtOnce = 24;
 
 } // namespace
 
-const Figure* Measurements::figure(const Topic& topic) const
+const ChartData* Measurements::chartFor(const ChartTopic& topic) const
 {
-    const auto found = std::ranges::find(figures, topic, &Figure::topic);
-    return found == figures.end() ? nullptr : &*found;
+    const auto found = std::ranges::find(charts, topic, &ChartData::topic);
+    return found == charts.end() ? nullptr : &*found;
 }
 
 namespace {
 
 /// State that is kept between two requests.
-class Surveys
+class MeasurementBuilder
 {
 public:
     /// Measures the next part. Returns the results so far and whether more is to be measured.
@@ -54,7 +54,7 @@ public:
         }
         made->complete = made->events >= order.events && read(order, made->cut, stale);
         for (const auto& topic : order.topics) {
-            made->figures.push_back(figureOf(topic, *made));
+            made->charts.push_back(chartDataOf(topic, *made));
         }
         return made;
     }
@@ -71,26 +71,26 @@ private:
     bool read(const MeasureRequest& order, const analysis::metrics::TimeBuckets& cut, Stale stale)
     {
         const bool any = std::ranges::any_of(
-            order.topics, [](const Topic& topic) { return topic.kind == Topic::Kind::Gauge; });
+            order.topics, [](const ChartTopic& topic) { return topic.kind == ChartTopic::Kind::Gauge; });
         int left = readingsAtOnce;
         return !any
             || m_readings->read(cut, m_meter->size(), [&] { return --left <= 0 || stale(); });
     }
 
-    Figure figureOf(const Topic& topic, const Measurements& survey) const
+    ChartData chartDataOf(const ChartTopic& topic, const Measurements& survey) const
     {
-        Figure figure{topic};
+        ChartData figure{topic};
         switch (topic.kind) {
-        case Topic::Kind::Plot:
+        case ChartTopic::Kind::Plot:
             figure.lines = analysis::metrics::plotOf(*m_meter, topic.chart, survey.cut).lines;
             break;
-        case Topic::Kind::Distribution:
+        case ChartTopic::Kind::Distribution:
             figure.latency = analysis::metrics::latencyIn(*m_meter, survey.window);
             break;
-        case Topic::Kind::Share:
+        case ChartTopic::Kind::Share:
             figure.shares = analysis::metrics::workSharesIn(*m_meter, survey.window);
             break;
-        case Topic::Kind::Gauge: {
+        case ChartTopic::Kind::Gauge: {
             const auto& gauges = m_readings->gauges();
             const auto found = std::ranges::find(gauges, topic.gauge);
             if (found != gauges.end()) {
@@ -112,10 +112,10 @@ private:
 
 Measurer::Measurer(QObject* parent)
     : QObject(parent)
-    , m_worker([this, work = std::make_shared<Surveys>()](MeasureRequest& order) {
-        auto survey = work->make(order, [this] { return m_worker.isStale(); });
+    , m_worker([this, work = std::make_shared<MeasurementBuilder>()](MeasureRequest& order) {
+        auto survey = work->make(order, [this] { return m_worker.isSuperseded(); });
         // Qt queues this signal, because the receiver lives on another thread.
-        emit surveyed(survey);
+        emit measurementsReady(survey);
         return !survey->complete;
     })
 {

@@ -24,14 +24,14 @@ struct MeasureRequest
     std::shared_ptr<const trace::StateSource> states{}; ///< nullptr: no gauges
     std::optional<analysis::metrics::TimeWindow> window{}; ///< nothing: the whole run
     std::size_t buckets = 128; ///< the largest number
-    std::vector<Topic> topics{};
+    std::vector<ChartTopic> topics{};
     std::uint64_t serial = 0;
 };
 
 /// One topic in numbers.
-struct Figure
+struct ChartData
 {
-    Topic topic{};
+    ChartTopic topic{};
     std::vector<analysis::metrics::PlotSeries> lines{}; ///< one value for each time bucket
     Histogram latency{}; ///< for Distribution
     std::vector<analysis::metrics::NodeWorkShare> shares{}; ///< for Share
@@ -46,7 +46,7 @@ struct Measurements
     Instant now{}; ///< how far the run has been measured
     std::uint64_t events = 0;
     bool complete = false; ///< everything that was requested has been measured
-    std::vector<Figure> figures{};
+    std::vector<ChartData> charts{};
     std::vector<analysis::metrics::ChartMarker> marks{}; ///< within the window
     std::string protocol{}; ///< whose words name some lines
     analysis::metrics::RunTotals totals{}; ///< of the measured part of the run
@@ -54,7 +54,7 @@ struct Measurements
     std::uint64_t version = 0;
     std::uint64_t serial = 0;
 
-    [[nodiscard]] const Figure* figure(const Topic& topic) const;
+    [[nodiscard]] const ChartData* chartFor(const ChartTopic& topic) const;
 };
 
 using MeasurementsPtr = std::shared_ptr<const Measurements>;
@@ -68,13 +68,13 @@ class Measurer final : public QObject
 public:
     explicit Measurer(QObject* parent = nullptr);
 
-    void order(MeasureRequest order) { m_worker.order(std::move(order)); }
+    void submit(MeasureRequest order) { m_worker.submit(std::move(order)); }
 
     /// Whether no request is waiting or in progress.
     [[nodiscard]] bool idle() const { return m_worker.idle(); }
 
 signals:
-    void surveyed(const lightcone::panels::charts::MeasurementsPtr& survey);
+    void measurementsReady(const lightcone::panels::charts::MeasurementsPtr& survey);
 
 private:
     common::run::Worker<MeasureRequest> m_worker;

@@ -16,11 +16,11 @@
 namespace lightcone::panels::charts {
 
 using common::theme::Space;
-using common::theme::Type;
+using common::theme::FontSize;
 using render::ColorRole;
 using render::Typeface;
 
-Panel::Panel(const common::theme::Theme& theme, Topic topic, QWidget* parent)
+ChartFrame::ChartFrame(const common::theme::Theme& theme, ChartTopic topic, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
     , m_topic(std::move(topic))
@@ -29,8 +29,8 @@ Panel::Panel(const common::theme::Theme& theme, Topic topic, QWidget* parent)
     , m_unit(new QLabel(this))
     , m_legend(new QLabel(this))
 {
-    if (m_topic.kind == Topic::Kind::Share) {
-        m_bars = new ShareBars(theme, this);
+    if (m_topic.kind == ChartTopic::Kind::Share) {
+        m_bars = new NodeShareBars(theme, this);
     } else {
         m_plot = new PlotView(theme, m_topic, this);
         setFocusProxy(m_plot);
@@ -39,7 +39,7 @@ Panel::Panel(const common::theme::Theme& theme, Topic topic, QWidget* parent)
     setObjectName(QStringLiteral("chart"));
     setAutoFillBackground(true);
     m_title->setToolTip(
-        plainTip(ChartFormatter::hint(m_topic))); // the plot itself shows values as its tooltip
+        plainTooltip(ChartFormatter::hint(m_topic))); // the plot itself shows values as its tooltip
     m_unit->setProperty("kind", "muted");
     m_unit->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     // the title takes precedence
@@ -66,100 +66,100 @@ Panel::Panel(const common::theme::Theme& theme, Topic topic, QWidget* parent)
     column->setSpacing(2);
     column->addLayout(head);
     column->addWidget(m_legend);
-    if (m_topic.kind == Topic::Kind::Share) {
+    if (m_topic.kind == ChartTopic::Kind::Share) {
         column->addWidget(m_bars);
         column->addStretch(1);
     } else {
         column->addWidget(m_plot, 1);
-        connect(m_plot, &PlotView::brushed, this, &Panel::brushed);
-        connect(m_plot, &PlotView::picked, this, &Panel::picked);
+        connect(m_plot, &PlotView::rangeSelected, this, &ChartFrame::rangeSelected);
+        connect(m_plot, &PlotView::momentPicked, this, &ChartFrame::momentPicked);
     }
-    dress();
-    connect(&theme, &common::theme::Theme::changed, this, &Panel::dress);
+    applyTheme();
+    connect(&theme, &common::theme::Theme::changed, this, &ChartFrame::applyTheme);
 }
 
-void Panel::dress()
+void ChartFrame::applyTheme()
 {
 
-    m_title->setFont(m_theme.font(Typeface::UiBold, Type::small));
-    m_unit->setFont(m_theme.font(Typeface::Ui, Type::tiny));
-    m_legend->setFont(m_theme.font(Typeface::Ui, Type::tiny));
+    m_title->setFont(m_theme.font(Typeface::UiBold, FontSize::small));
+    m_unit->setFont(m_theme.font(Typeface::Ui, FontSize::tiny));
+    m_legend->setFont(m_theme.font(Typeface::Ui, FontSize::tiny));
     refreshLabels();
 }
 
-void Panel::show(const MeasurementsPtr& left, const MeasurementsPtr& right)
+void ChartFrame::setMeasurements(const MeasurementsPtr& left, const MeasurementsPtr& right)
 {
     m_left = left;
     m_right = right;
     if (m_plot != nullptr) {
-        m_plot->show(left, right);
+        m_plot->setMeasurements(left, right);
     } else {
-        m_bars->show(left, right);
+        m_bars->setMeasurements(left, right);
     }
     refreshLabels();
 }
 
-void Panel::refreshLabels()
+void ChartFrame::refreshLabels()
 {
     if (m_plot == nullptr) {
         m_legend->hide();
         return;
     }
     const auto unit = m_plot->unit();
-    m_unit->setText(!m_plot->isLog() ? unit : unit.isEmpty() ? tr("log") : tr("%1, log").arg(unit));
+    m_unit->setText(!m_plot->isLogScale() ? unit : unit.isEmpty() ? tr("log") : tr("%1, log").arg(unit));
     const auto legend = m_plot->legend();
     m_legend->setText(legend);
     m_legend->setVisible(!legend.isEmpty());
 }
 
-void Panel::setLog(bool log)
+void ChartFrame::setLogScale(bool log)
 {
     if (m_plot != nullptr) {
-        m_plot->setLog(log);
+        m_plot->setLogScale(log);
     }
     refreshLabels();
 }
 
-void Panel::setMoment(Instant moment)
+void ChartFrame::setMoment(Instant moment)
 {
     if (m_plot != nullptr) {
         m_plot->setMoment(moment);
     }
 }
 
-void Panel::setBand(std::optional<analysis::metrics::TimeWindow> band)
+void ChartFrame::setHighlightedRange(std::optional<analysis::metrics::TimeWindow> band)
 {
     if (m_plot != nullptr) {
-        m_plot->setBand(band);
+        m_plot->setHighlightedRange(band);
     }
 }
 
-void Panel::fillMenu(QMenu& menu)
+void ChartFrame::fillMenu(QMenu& menu)
 {
-    menu.addAction(tr("Export…"), this, &Panel::exportRequested);
+    menu.addAction(tr("Export…"), this, &ChartFrame::exportRequested);
     menu.addAction(tr("Copy the data"), this, [this] {
-        m_model->show(m_topic, m_left, m_right);
+        m_model->setMeasurements(m_topic, m_left, m_right);
         QGuiApplication::clipboard()->setText(m_model->csv());
         emit statusReported(tr("The data was copied to the clipboard."));
     });
     menu.addSeparator();
-    menu.addAction(tr("Close this chart"), this, &Panel::closed);
+    menu.addAction(tr("Close this chart"), this, &ChartFrame::closed);
 }
 
-void Panel::contextMenuEvent(QContextMenuEvent* event)
+void ChartFrame::contextMenuEvent(QContextMenuEvent* event)
 {
     m_more->menu()->popup(event->globalPos());
 }
 
-void Panel::setMenuShown(bool shown)
+void ChartFrame::setMenuShown(bool shown)
 {
     m_more->setVisible(shown);
 }
 
-Result<void> Panel::write(const QString& path)
+Result<void> ChartFrame::write(const QString& path)
 {
     if (QFileInfo(path).suffix().toLower() == QStringLiteral("csv")) {
-        m_model->show(m_topic, m_left, m_right);
+        m_model->setMeasurements(m_topic, m_left, m_right);
         return writeFile(path.toStdString(), m_model->csv().toStdString());
     }
     setMenuShown(false);

@@ -12,20 +12,20 @@
 namespace lightcone::panels::charts {
 
 /// One chart with its title, legend and commands.
-class Panel final : public QFrame
+class ChartFrame final : public QFrame
 {
     Q_OBJECT
 
 public:
-    Panel(const common::theme::Theme& theme, Topic topic, QWidget* parent = nullptr);
+    ChartFrame(const common::theme::Theme& theme, ChartTopic topic, QWidget* parent = nullptr);
 
-    [[nodiscard]] const Topic& topic() const { return m_topic; }
+    [[nodiscard]] const ChartTopic& topic() const { return m_topic; }
 
     /// `right` may be nullptr.
-    void show(const MeasurementsPtr& left, const MeasurementsPtr& right = {});
-    void setLog(bool log);
+    void setMeasurements(const MeasurementsPtr& left, const MeasurementsPtr& right = {});
+    void setLogScale(bool log);
     void setMoment(Instant moment);
-    void setBand(std::optional<analysis::metrics::TimeWindow> band);
+    void setHighlightedRange(std::optional<analysis::metrics::TimeWindow> band);
 
     /// Writes the chart. The file's extension decides: png, svg, pdf or csv.
     Result<void> write(const QString& path);
@@ -39,11 +39,11 @@ public:
     [[nodiscard]] PlotView* plot() const { return m_plot; }
 
     /// nullptr except for shares
-    [[nodiscard]] ShareBars* bars() const { return m_bars; }
+    [[nodiscard]] NodeShareBars* bars() const { return m_bars; }
 
 signals:
-    void brushed(Instant first, Instant last);
-    void picked(Instant moment);
+    void rangeSelected(Instant first, Instant last);
+    void momentPicked(Instant moment);
     /// The user has clicked a percentile in the legend of the latency.
     void percentileChosen(double percentile);
     void closed();
@@ -57,16 +57,16 @@ protected:
     void contextMenuEvent(QContextMenuEvent* event) override;
 
 private:
-    void dress();
+    void applyTheme();
     void refreshLabels();
 
     void fillMenu(QMenu& menu);
 
     const common::theme::Theme& m_theme;
-    Topic m_topic;
+    ChartTopic m_topic;
     PlotModel* m_model;
     PlotView* m_plot = nullptr;
-    ShareBars* m_bars = nullptr;
+    NodeShareBars* m_bars = nullptr;
     QLabel* m_title;
     QLabel* m_unit;
     QLabel* m_legend;

@@ -29,26 +29,26 @@ QString quoted(const QString& text)
 
 } // namespace
 
-void PlotModel::show(const Topic& topic, const MeasurementsPtr& left, const MeasurementsPtr& right)
+void PlotModel::setMeasurements(const ChartTopic& topic, const MeasurementsPtr& left, const MeasurementsPtr& right)
 {
     beginResetModel();
     m_columns.clear();
-    m_scale = ChartFormatter::scale(topic);
+    m_scale = ChartFormatter::valueUnit(topic);
     for (const auto& survey : {left, right}) {
-        const auto* figure = survey ? survey->figure(topic) : nullptr;
+        const auto* figure = survey ? survey->chartFor(topic) : nullptr;
         if (figure == nullptr) {
             continue;
         }
         const auto side = !right ? QString() : survey == left ? tr(" (left)") : tr(" (right)");
         switch (topic.kind) {
-        case Topic::Kind::Plot:
-        case Topic::Kind::Gauge:
+        case ChartTopic::Kind::Plot:
+        case ChartTopic::Kind::Gauge:
             addLines(*figure, *survey, side);
             break;
-        case Topic::Kind::Distribution:
+        case ChartTopic::Kind::Distribution:
             addDistribution(*figure, side);
             break;
-        case Topic::Kind::Share:
+        case ChartTopic::Kind::Share:
             addShares(*figure, survey->trace->about(), side);
             break;
         }
@@ -56,7 +56,7 @@ void PlotModel::show(const Topic& topic, const MeasurementsPtr& left, const Meas
     endResetModel();
 }
 
-void PlotModel::addLines(const Figure& figure, const Measurements& survey, const QString& side)
+void PlotModel::addLines(const ChartData& figure, const Measurements& survey, const QString& side)
 {
     if (m_columns.empty()) {
         Column times{tr("time"), CellFormat::Time};
@@ -65,7 +65,7 @@ void PlotModel::addLines(const Figure& figure, const Measurements& survey, const
         }
         m_columns.push_back(std::move(times));
     }
-    const auto look = m_scale == Scale::Time ? CellFormat::Latency : CellFormat::Value;
+    const auto look = m_scale == ValueUnit::Time ? CellFormat::Latency : CellFormat::Value;
     for (const auto& line : figure.lines) {
         Column column{ChartFormatter::column(figure.topic, line.name, survey.protocol) + side, look};
         std::ranges::transform(line.values, std::back_inserter(column.cells), numberOf);
@@ -73,7 +73,7 @@ void PlotModel::addLines(const Figure& figure, const Measurements& survey, const
     }
 }
 
-void PlotModel::addDistribution(const Figure& figure, const QString& side)
+void PlotModel::addDistribution(const ChartData& figure, const QString& side)
 {
     Column upTo{tr("latency up to") + side, CellFormat::Latency};
     Column share{tr("of all") + side, CellFormat::Percent};
@@ -89,9 +89,9 @@ void PlotModel::addDistribution(const Figure& figure, const QString& side)
     m_columns.push_back(std::move(share));
 }
 
-void PlotModel::addShares(const Figure& figure, const trace::RunInfo& about, const QString& side)
+void PlotModel::addShares(const ChartData& figure, const trace::RunInfo& about, const QString& side)
 {
-    Column names{tr("node") + side, CellFormat::Word};
+    Column names{tr("node") + side, CellFormat::Text};
     Column taken{tr("messages and requests") + side};
     Column answered{tr("answered") + side};
     Column steps{tr("steps") + side};
@@ -128,14 +128,14 @@ QVariant PlotModel::data(const QModelIndex& index, int role) const
     const auto& column = m_columns[static_cast<std::size_t>(index.column())];
     const auto row = static_cast<std::size_t>(index.row());
     const auto value = row < column.cells.size() ? column.cells[row] : QVariant();
-    if (role == Qt::EditRole || !value.isValid() || column.format == CellFormat::Word) {
+    if (role == Qt::EditRole || !value.isValid() || column.format == CellFormat::Text) {
         return value;
     }
     switch (column.format) {
     case CellFormat::Time:
-        return ChartFormatter::value(Scale::Time, value.toDouble() * 1e9);
+        return ChartFormatter::value(ValueUnit::Time, value.toDouble() * 1e9);
     case CellFormat::Latency:
-        return ChartFormatter::value(Scale::Time, value.toDouble());
+        return ChartFormatter::value(ValueUnit::Time, value.toDouble());
     case CellFormat::Percent:
         return QStringLiteral("%1 %").arg(value.toDouble(), 0, 'f', 3);
     default:
@@ -162,13 +162,13 @@ QString PlotModel::unitOf(int column) const
         return QStringLiteral(" [ns]");
     case CellFormat::Percent:
         return QStringLiteral(" [%]");
-    case CellFormat::Word:
+    case CellFormat::Text:
         return {};
     case CellFormat::Value:
         break;
     }
-    return m_scale == Scale::PerSecond     ? QStringLiteral(" [1/s]")
-        : m_scale == Scale::BytesPerSecond ? QStringLiteral(" [B/s]")
+    return m_scale == ValueUnit::PerSecond     ? QStringLiteral(" [1/s]")
+        : m_scale == ValueUnit::BytesPerSecond ? QStringLiteral(" [B/s]")
                                            : QString();
 }
 

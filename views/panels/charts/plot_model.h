@@ -19,7 +19,7 @@ public:
     using QAbstractTableModel::QAbstractTableModel;
 
     /// `right` may be nullptr.
-    void show(const Topic& topic, const MeasurementsPtr& left, const MeasurementsPtr& right);
+    void setMeasurements(const ChartTopic& topic, const MeasurementsPtr& left, const MeasurementsPtr& right);
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
@@ -33,7 +33,7 @@ public:
     [[nodiscard]] QString csv() const;
 
 private:
-    enum class CellFormat : std::uint8_t { Time, Value, Latency, Percent, Word };
+    enum class CellFormat : std::uint8_t { Time, Value, Latency, Percent, Text };
     struct Column
     {
         QString title;
@@ -42,11 +42,11 @@ private:
     };
 
     [[nodiscard]] QString unitOf(int column) const;
-    void addLines(const Figure& figure, const Measurements& survey, const QString& side);
-    void addDistribution(const Figure& figure, const QString& side);
-    void addShares(const Figure& figure, const trace::RunInfo& about, const QString& side);
+    void addLines(const ChartData& figure, const Measurements& survey, const QString& side);
+    void addDistribution(const ChartData& figure, const QString& side);
+    void addShares(const ChartData& figure, const trace::RunInfo& about, const QString& side);
 
-    Scale m_scale = Scale::Count;
+    ValueUnit m_scale = ValueUnit::Count;
     std::vector<Column> m_columns;
 };
 

@@ -15,7 +15,7 @@
 // What is painted on top of the lines.
 namespace lightcone::panels::charts {
 
-using common::theme::Type;
+using common::theme::FontSize;
 using render::ColorRole;
 using render::Typeface;
 
@@ -25,8 +25,8 @@ void PlotView::paintPercents(QPainter& painter, const QRectF& area) const
     static const std::array<QLatin1String, 6> percents{
         QLatin1String("0 %"),    QLatin1String("90 %"),    QLatin1String("99 %"),
         QLatin1String("99.9 %"), QLatin1String("99.99 %"), QLatin1String("99.999 %")};
-    painter.setFont(m_theme.font(Typeface::Data, Type::tiny));
-    painter.setPen(m_theme.colour(ColorRole::Muted));
+    painter.setFont(m_theme.font(Typeface::Data, FontSize::tiny));
+    painter.setPen(m_theme.colorOf(ColorRole::Muted));
     constexpr double gap = 6;
     const auto widthOf = [&](QLatin1String text) {
         return QFontMetricsF(painter.font()).horizontalAdvance(text);
@@ -51,8 +51,8 @@ void PlotView::paintPercents(QPainter& painter, const QRectF& area) const
 /// difference from the first.
 void PlotView::paintTimes(QPainter& painter, const QRectF& area) const
 {
-    painter.setFont(m_theme.font(Typeface::Data, Type::tiny));
-    painter.setPen(m_theme.colour(ColorRole::Muted));
+    painter.setFont(m_theme.font(Typeface::Data, FontSize::tiny));
+    painter.setPen(m_theme.colorOf(ColorRole::Muted));
     const auto step = m_timeStep.count();
     const auto first = std::llround(std::ceil(m_x->min() / static_cast<double>(step))) * step;
     std::string before;
@@ -85,12 +85,12 @@ void PlotView::drawForeground(QPainter* painter, const QRectF& rect)
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
     if (!m_drawn) {
-        paintNothing(*painter, area);
+        paintEmptyReason(*painter, area);
     }
-    if (overTime()) {
+    if (hasTimeAxis()) {
         paintTimes(*painter, area);
         paintIntervals(*painter, area);
-        paintMarks(*painter, area);
+        paintFaultMarkers(*painter, area);
     } else {
         paintPercents(*painter, area);
     }
@@ -101,12 +101,12 @@ void PlotView::drawForeground(QPainter* painter, const QRectF& rect)
 }
 
 /// Says in an empty plot what is missing.
-void PlotView::paintNothing(QPainter& painter, const QRectF& area) const
+void PlotView::paintEmptyReason(QPainter& painter, const QRectF& area) const
 {
-    painter.setFont(m_theme.font(Typeface::Ui, Type::tiny));
-    painter.setPen(m_theme.colour(ColorRole::Muted));
+    painter.setFont(m_theme.font(Typeface::Ui, FontSize::tiny));
+    painter.setPen(m_theme.colorOf(ColorRole::Muted));
     painter.drawText(area.adjusted(8, 16, -8, -8), Qt::AlignCenter | Qt::TextWordWrap,
-                     whyNothing());
+                     emptyReason());
 }
 
 /// The timeline's range, and the selection in progress.
@@ -118,20 +118,20 @@ void PlotView::paintIntervals(QPainter& painter, const QRectF& area) const
         const bool whole = from <= area.left() + 1 && to >= area.right() - 1;
         if (!whole && to - from >= 0) {
             painter.fillRect(QRectF(from, area.top(), std::max(to - from, 2.0), area.height()),
-                             m_theme.colour(ColorRole::Cursor, 0.12));
+                             m_theme.colorOf(ColorRole::Cursor, 0.12));
         }
     }
     if (m_pressed && m_hover) {
         painter.fillRect(QRectF(std::min(*m_pressed, *m_hover), area.top(),
                                 std::abs(*m_hover - *m_pressed), area.height()),
-                         m_theme.colour(ColorRole::Calm, 0.2));
+                         m_theme.colorOf(ColorRole::Calm, 0.2));
     }
 }
 
 /// The visible marks from left to right. Marks that both runs have appear once.
-std::vector<PlotView::ShownMark> PlotView::marksIn(const QRectF& area) const
+std::vector<PlotView::FaultMarker> PlotView::faultMarkersIn(const QRectF& area) const
 {
-    std::vector<ShownMark> shown;
+    std::vector<FaultMarker> shown;
     for (const auto& survey : {m_left, m_right}) {
         for (std::size_t i = 0; survey && i < survey->marks.size(); ++i) {
             const auto& mark = survey->marks[i];
@@ -147,17 +147,17 @@ std::vector<PlotView::ShownMark> PlotView::marksIn(const QRectF& area) const
             }
         }
     }
-    std::ranges::stable_sort(shown, {}, &ShownMark::x);
+    std::ranges::stable_sort(shown, {}, &FaultMarker::x);
     return shown;
 }
 
 /// Texts above the plot, where there are no lines.
-void PlotView::paintMarks(QPainter& painter, const QRectF& area) const
+void PlotView::paintFaultMarkers(QPainter& painter, const QRectF& area) const
 {
-    painter.setFont(m_theme.font(Typeface::Ui, Type::tiny));
+    painter.setFont(m_theme.font(Typeface::Ui, FontSize::tiny));
     const auto metrics = painter.fontMetrics();
-    auto marks = marksIn(area);
-    std::vector<MarkLabel> labels;
+    auto marks = faultMarkersIn(area);
+    std::vector<FaultLabel> labels;
     std::size_t kept = 0;
     for (auto& mark : marks) { // the gravest stands for all that share a pixel
         if (kept == 0 || mark.x - marks[kept - 1].x >= 1) {
@@ -175,17 +175,17 @@ void PlotView::paintMarks(QPainter& painter, const QRectF& area) const
     const double top = area.top() - faultLabelHeight;
     for (std::size_t i = 0; i < marks.size(); ++i) {
         const auto& mark = marks[i];
-        painter.setPen(QPen(m_theme.colour(ColorRole::Bad, mark.left ? 0.8 : 0.4), 1, Qt::DashLine));
+        painter.setPen(QPen(m_theme.colorOf(ColorRole::Bad, mark.left ? 0.8 : 0.4), 1, Qt::DashLine));
         painter.drawLine(QPointF(mark.x, places[i] ? top : area.top()),
                          QPointF(mark.x, area.bottom()));
         if (const auto left = places[i]) {
-            painter.setPen(m_theme.colour(ColorRole::Bad));
+            painter.setPen(m_theme.colorOf(ColorRole::Bad));
             painter.drawText(QRectF(*left, top, labels[i].width, faultLabelHeight),
                              Qt::AlignLeft | Qt::AlignVCenter, mark.text);
         }
     }
     if (m_moment && xOf(*m_moment) >= area.left() - 0.5 && xOf(*m_moment) <= area.right() + 0.5) {
-        painter.setPen(QPen(m_theme.colour(ColorRole::Cursor), 1.5));
+        painter.setPen(QPen(m_theme.colorOf(ColorRole::Cursor), 1.5));
         const auto x = xOf(*m_moment);
         painter.drawLine(QPointF(x, area.top()), QPointF(x, area.bottom()));
     }
@@ -197,9 +197,9 @@ void PlotView::paintReadout(QPainter& painter, const QRectF& area) const
     if (lines.isEmpty()) {
         return;
     }
-    painter.setPen(QPen(m_theme.colour(ColorRole::Muted), 1));
+    painter.setPen(QPen(m_theme.colorOf(ColorRole::Muted), 1));
     painter.drawLine(QPointF(*m_hover, area.top()), QPointF(*m_hover, area.bottom()));
-    painter.setFont(m_theme.font(Typeface::Data, Type::tiny));
+    painter.setFont(m_theme.font(Typeface::Data, FontSize::tiny));
     // Uses several columns if there are too many lines for the height.
     const double height = viewport()->height();
     const auto fit = std::max(1, static_cast<int>((height - 10) / painter.fontMetrics().height()));
@@ -218,10 +218,10 @@ void PlotView::paintReadout(QPainter& painter, const QRectF& area) const
     }
     box.moveLeft(std::max(box.left(), 0.0));
     box.moveTop(std::clamp(height - 1 - box.height(), 0.0, box.top()));
-    painter.setPen(m_theme.colour(ColorRole::Line));
-    painter.setBrush(m_theme.colour(ColorRole::Raised, 0.95));
+    painter.setPen(m_theme.colorOf(ColorRole::Line));
+    painter.setBrush(m_theme.colorOf(ColorRole::Raised, 0.95));
     painter.drawRoundedRect(box, 4, 4);
-    painter.setPen(m_theme.colour(ColorRole::Text));
+    painter.setPen(m_theme.colorOf(ColorRole::Text));
     QPointF at = box.topLeft() + QPointF(6, 4);
     for (const auto& [words, width] : columns) {
         painter.drawText(QRectF(at, box.size()), Qt::AlignLeft | Qt::AlignTop, words);

@@ -15,7 +15,7 @@
 
 namespace lightcone::panels::charts {
 
-using common::theme::Type;
+using common::theme::FontSize;
 using render::ColorRole;
 using render::Typeface;
 
@@ -54,7 +54,7 @@ double stepFor(double maximum, bool whole = false)
 
 } // namespace
 
-PlotView::PlotView(const common::theme::Theme& theme, Topic topic, QWidget* parent)
+PlotView::PlotView(const common::theme::Theme& theme, ChartTopic topic, QWidget* parent)
     : QChartView(new QChart, parent)
     , m_theme(theme)
     , m_topic(std::move(topic))
@@ -71,7 +71,7 @@ PlotView::PlotView(const common::theme::Theme& theme, Topic topic, QWidget* pare
     auto* drawn = chart();
     drawn->legend()->hide();
     // Reserves room for the painted labels, which Qt does not know about.
-    drawn->setMargins(QMargins(0, overTime() ? faultLabelHeight : 0, 0, 18));
+    drawn->setMargins(QMargins(0, hasTimeAxis() ? faultLabelHeight : 0, 0, 18));
     drawn->layout()->setContentsMargins(0, 0, 0, 0);
     drawn->setBackgroundRoundness(0);
     drawn->setAnimationOptions(QChart::NoAnimation);
@@ -84,35 +84,35 @@ PlotView::PlotView(const common::theme::Theme& theme, Topic topic, QWidget* pare
     m_logY->hide();
     // labels are painted by this class; Qt's have evenly spaced values with six digits
     m_x->setLabelsVisible(false);
-    dress();
+    applyTheme();
     connect(&theme, &common::theme::Theme::changed, this, [this] {
-        dress();
+        applyTheme();
         rebuild();
     });
 }
 
-void PlotView::dress()
+void PlotView::applyTheme()
 {
-    setBackgroundBrush(m_theme.colour(ColorRole::Panel));
+    setBackgroundBrush(m_theme.colorOf(ColorRole::Panel));
     chart()->setBackgroundVisible(false);
     for (auto* axis : std::initializer_list<QAbstractAxis*>{m_x, m_y, m_logY}) {
-        axis->setLabelsFont(m_theme.font(Typeface::Data, Type::tiny));
-        axis->setLabelsColor(m_theme.colour(ColorRole::Muted));
-        axis->setLinePen(QPen(m_theme.colour(ColorRole::Line)));
-        axis->setGridLinePen(QPen(m_theme.colour(ColorRole::Line, 0.7)));
+        axis->setLabelsFont(m_theme.font(Typeface::Data, FontSize::tiny));
+        axis->setLabelsColor(m_theme.colorOf(ColorRole::Muted));
+        axis->setLinePen(QPen(m_theme.colorOf(ColorRole::Line)));
+        axis->setGridLinePen(QPen(m_theme.colorOf(ColorRole::Line, 0.7)));
         axis->setTitleVisible(false);
     }
     m_x->setGridLineVisible(false);
 }
 
-void PlotView::show(const MeasurementsPtr& left, const MeasurementsPtr& right)
+void PlotView::setMeasurements(const MeasurementsPtr& left, const MeasurementsPtr& right)
 {
     m_left = left;
     m_right = right;
     rebuild();
 }
 
-void PlotView::setLog(bool log)
+void PlotView::setLogScale(bool log)
 {
     m_log = log;
     rebuild();
@@ -124,7 +124,7 @@ void PlotView::setMoment(Instant moment)
     viewport()->update();
 }
 
-void PlotView::setBand(std::optional<analysis::metrics::TimeWindow> band)
+void PlotView::setHighlightedRange(std::optional<analysis::metrics::TimeWindow> band)
 {
     m_band = band;
     viewport()->update();
@@ -132,7 +132,7 @@ void PlotView::setBand(std::optional<analysis::metrics::TimeWindow> band)
 
 render::ColorRole PlotView::colorRoleOf(const std::string& line)
 {
-    if (m_topic.kind == Topic::Kind::Plot) {
+    if (m_topic.kind == ChartTopic::Kind::Plot) {
         static const std::map<std::string, ColorRole> known{
             {"p50", ColorRole::Busy},
             {"p90", ColorRole::Strong},
@@ -160,28 +160,28 @@ render::ColorRole PlotView::colorRoleOf(const std::string& line)
     static constexpr std::array colors{ColorRole::Calm,  ColorRole::Strong, ColorRole::Good, ColorRole::Owner3, ColorRole::Owner4,
                                      ColorRole::Muted, ColorRole::Owner5, ColorRole::Busy, ColorRole::Owner6, ColorRole::Text};
     const auto place = m_colorIndexes.emplace(line, m_colorIndexes.size()).first->second;
-    if (m_topic.kind == Topic::Kind::Plot
+    if (m_topic.kind == ChartTopic::Kind::Plot
         && m_topic.chart == analysis::metrics::Chart::Throughput) {
         return place % 2 == 0 ? ColorRole::Cursor : ColorRole::Calm; // a failure, as in the timeline
     }
     return colors.at(place % colors.size());
 }
 
-void PlotView::collect(const Measurements& survey, const Figure& figure, bool dashed)
+void PlotView::collectLines(const Measurements& survey, const ChartData& figure, bool dashed)
 {
     const auto isZero = [](const analysis::metrics::PlotSeries& line) {
         return std::ranges::none_of(line.values, [](double each) { return each > 0; });
     };
     const bool anything = !std::ranges::all_of(figure.lines, isZero);
     // The parts of "done" are drawn in its place.
-    const bool hasParts = m_topic.kind == Topic::Kind::Plot
+    const bool hasParts = m_topic.kind == ChartTopic::Kind::Plot
         && m_topic.chart == analysis::metrics::Chart::Throughput
         && std::ranges::count(figure.lines, std::string(analysis::metrics::succeededRequests),
                               &analysis::metrics::PlotSeries::name)
             > 0;
     for (std::size_t place = hasParts ? 1 : 0; place < figure.lines.size(); ++place) {
         const auto& line = figure.lines[place];
-        Stroke stroke{ChartFormatter::line(m_topic, line.name, survey.protocol), colorRoleOf(line.name),
+        PlotLine stroke{ChartFormatter::lineName(m_topic, line.name, survey.protocol), colorRoleOf(line.name),
                       dashed};
         QList<QPointF> part;
         const auto isDrawn = [&](std::size_t i) {
@@ -209,16 +209,16 @@ void PlotView::collect(const Measurements& survey, const Figure& figure, bool da
         // Lines without any value are hidden, unless all are.
         const bool isMain =
             hasParts ? line.name == analysis::metrics::succeededRequests : place == 0;
-        const bool needed = m_topic.kind == Topic::Kind::Plot ? isMain : !anything;
+        const bool needed = m_topic.kind == ChartTopic::Kind::Plot ? isMain : !anything;
         if (needed || !isZero(line)) {
-            m_strokes.push_back(std::move(stroke));
+            m_plotLines.push_back(std::move(stroke));
         }
     }
 }
 
-void PlotView::collectDistribution(const Figure& figure, bool dashed)
+void PlotView::collectDistribution(const ChartData& figure, bool dashed)
 {
-    Stroke stroke{tr("latency"), ColorRole::Calm, dashed};
+    PlotLine stroke{tr("latency"), ColorRole::Calm, dashed};
     QList<QPointF> part;
     std::uint64_t seen = 0;
     const auto all = static_cast<double>(figure.latency.count());
@@ -232,28 +232,28 @@ void PlotView::collectDistribution(const Figure& figure, bool dashed)
     if (!part.isEmpty()) {
         stroke.parts.push_back(std::move(part));
     }
-    m_strokes.push_back(std::move(stroke));
+    m_plotLines.push_back(std::move(stroke));
 }
 
 void PlotView::rebuild()
 {
-    m_strokes.clear();
+    m_plotLines.clear();
     for (const auto& survey : {m_left, m_right}) {
-        const auto* figure = survey ? survey->figure(m_topic) : nullptr;
+        const auto* figure = survey ? survey->chartFor(m_topic) : nullptr;
         if (figure == nullptr) {
             continue;
         }
         const bool dashed = survey == m_right && m_left != m_right;
-        if (overTime()) {
-            collect(*survey, *figure, dashed);
+        if (hasTimeAxis()) {
+            collectLines(*survey, *figure, dashed);
         } else {
             collectDistribution(*figure, dashed);
         }
     }
     double maximum = 0;
     double minimum = std::numeric_limits<double>::infinity();
-    bool whole = ChartFormatter::scale(m_topic) == Scale::Count;
-    for (const auto& stroke : m_strokes) {
+    bool whole = ChartFormatter::valueUnit(m_topic) == ValueUnit::Count;
+    for (const auto& stroke : m_plotLines) {
         for (const auto& part : stroke.parts) {
             for (const auto& point : part) {
                 maximum = std::max(maximum, point.y());
@@ -263,15 +263,15 @@ void PlotView::rebuild()
         }
     }
     m_drawn =
-        std::ranges::any_of(m_strokes, [](const Stroke& stroke) { return !stroke.parts.empty(); });
-    layAxes(maximum, minimum, whole);
-    drawStrokes();
+        std::ranges::any_of(m_plotLines, [](const PlotLine& stroke) { return !stroke.parts.empty(); });
+    layOutAxes(maximum, minimum, whole);
+    updateSeries();
     viewport()->update();
 }
 
-void PlotView::layAxes(double maximum, double minimum, bool whole)
+void PlotView::layOutAxes(double maximum, double minimum, bool whole)
 {
-    m_unit = ChartFormatter::unit(ChartFormatter::scale(m_topic), maximum);
+    m_unit = ChartFormatter::axisUnit(ChartFormatter::valueUnit(m_topic), maximum);
     const auto top = maximum > 0 ? maximum / m_unit.size : 1;
     const auto step = stepFor(top, whole);
     m_y->setRange(0, step * std::ceil(top / step - 1e-9));
@@ -281,8 +281,8 @@ void PlotView::layAxes(double maximum, double minimum, bool whole)
     m_logY->setRange(low, std::max(std::pow(10.0, std::ceil(std::log10(top) - 1e-9)), low * 10));
     m_y->setVisible(!m_log && m_drawn);
     m_logY->setVisible(m_log && m_drawn);
-    if (!overTime()) {
-        layPercentiles();
+    if (!hasTimeAxis()) {
+        layOutPercentileAxis();
         return;
     }
     const auto window =
@@ -294,25 +294,25 @@ void PlotView::layAxes(double maximum, double minimum, bool whole)
     m_timeStep = Duration(std::max<std::int64_t>(std::llround(stepFor(to - from)), 1));
 }
 
-void PlotView::layPercentiles()
+void PlotView::layOutPercentileAxis()
 {
     m_x->setRange(0, percentileNines);
     m_x->setTickCount(static_cast<int>(percentileNines) + 1);
 }
 
-void PlotView::drawStrokes()
+void PlotView::updateSeries()
 {
     std::size_t used = 0;
     auto* y = m_log ? static_cast<QAbstractAxis*>(m_logY) : m_y;
     // If lines overlap, the first one of the legend is on top, and both runs stay visible.
-    std::vector<const Stroke*> order;
-    for (auto stroke = m_strokes.rbegin(); stroke != m_strokes.rend(); ++stroke) {
+    std::vector<const PlotLine*> order;
+    for (auto stroke = m_plotLines.rbegin(); stroke != m_plotLines.rend(); ++stroke) {
         order.push_back(&*stroke);
     }
-    std::ranges::stable_sort(order, {}, &Stroke::dashed);
+    std::ranges::stable_sort(order, {}, &PlotLine::dashed);
     for (const auto* each : order) {
         const auto& stroke = *each;
-        QPen pen(m_theme.colour(stroke.color), 1.6);
+        QPen pen(m_theme.colorOf(stroke.color), 1.6);
         if (stroke.dashed) {
             pen.setDashPattern({4, 3});
         }
@@ -353,18 +353,18 @@ void PlotView::drawStrokes()
 QString PlotView::legend() const
 {
     QStringList words;
-    for (const auto& stroke : m_strokes) {
+    for (const auto& stroke : m_plotLines) {
         if (!stroke.dashed && !stroke.parts.empty()) {
             static const QRegularExpression percentile(QStringLiteral("^p[0-9.]+$"));
             auto name = stroke.name.toHtmlEscaped();
-            if (!m_right && m_topic.kind == Topic::Kind::Plot
+            if (!m_right && m_topic.kind == ChartTopic::Kind::Plot
                 && m_topic.chart == analysis::metrics::Chart::Latency
                 && name.contains(percentile)) {
                 name = QStringLiteral(R"(<a href="%1" style="color:%2">p%1</a>)")
-                           .arg(name.mid(1), m_theme.colour(ColorRole::Text).name());
+                           .arg(name.mid(1), m_theme.colorOf(ColorRole::Text).name());
             }
             words << QStringLiteral("<span style=\"color:%1\">●</span>&nbsp;%2")
-                         .arg(m_theme.colour(stroke.color).name(), name);
+                         .arg(m_theme.colorOf(stroke.color).name(), name);
         }
     }
     return words.join(QStringLiteral("&nbsp;&nbsp; "));
@@ -385,12 +385,12 @@ Instant PlotView::instantAt(double x) const
     return Instant(Duration(std::llround(at)));
 }
 
-QString PlotView::whyNothing() const
+QString PlotView::emptyReason() const
 {
     if (m_drawn || !m_left) {
         return {};
     }
-    const auto* figure = m_left->figure(m_topic);
+    const auto* figure = m_left->chartFor(m_topic);
     const bool zeros =
         m_log && figure != nullptr
         && std::ranges::any_of(figure->lines, [](const analysis::metrics::PlotSeries& line) {
@@ -399,8 +399,8 @@ QString PlotView::whyNothing() const
     if (zeros) {
         return tr("A logarithmic scale cannot show zero.");
     }
-    const bool latency = !overTime()
-        || (m_topic.kind == Topic::Kind::Plot
+    const bool latency = !hasTimeAxis()
+        || (m_topic.kind == ChartTopic::Kind::Plot
             && m_topic.chart == analysis::metrics::Chart::Latency);
     return latency ? tr("No responses in this range.") : tr("No data in this range.");
 }
@@ -409,15 +409,15 @@ QStringList PlotView::valuesAt(const Measurements& survey, std::size_t bucket,
                                const QString& side) const
 {
     QStringList lines;
-    const auto* figure = survey.figure(m_topic);
+    const auto* figure = survey.chartFor(m_topic);
     if (figure == nullptr) {
         return lines;
     }
     for (const auto& line : figure->lines) {
         if (bucket < line.values.size() && std::isfinite(line.values[bucket])) {
             lines << QStringLiteral("%1%2  %3")
-                         .arg(ChartFormatter::line(m_topic, line.name, survey.protocol), side,
-                              ChartFormatter::value(ChartFormatter::scale(m_topic), line.values[bucket]));
+                         .arg(ChartFormatter::lineName(m_topic, line.name, survey.protocol), side,
+                              ChartFormatter::value(ChartFormatter::valueUnit(m_topic), line.values[bucket]));
         }
     }
     return lines;
@@ -428,14 +428,14 @@ QStringList PlotView::readout(double x) const
     if (!m_left || !chart()->plotArea().contains(x, chart()->plotArea().center().y())) {
         return {};
     }
-    if (!overTime()) {
+    if (!hasTimeAxis()) {
         const auto area = chart()->plotArea();
         const auto share = 1 - std::pow(10.0, -(x - area.left()) / area.width() * percentileNines);
         QStringList lines{QStringLiteral("%1 %").arg(100 * share, 0, 'g', 5)};
         for (const auto& survey : {m_left, m_right}) {
-            if (const auto* figure = survey ? survey->figure(m_topic) : nullptr) {
+            if (const auto* figure = survey ? survey->chartFor(m_topic) : nullptr) {
                 lines << ChartFormatter::value(
-                    Scale::Time, static_cast<double>(figure->latency.quantile(share).count()));
+                    ValueUnit::Time, static_cast<double>(figure->latency.quantile(share).count()));
             }
         }
         return lines;
@@ -443,7 +443,7 @@ QStringList PlotView::readout(double x) const
     const auto at = instantAt(x);
     QStringList lines{QString::fromStdString(toText(at))};
     constexpr qsizetype maxLines = 5; // some faults have no room for their labels
-    for (const auto& mark : marksIn(chart()->plotArea())) {
+    for (const auto& mark : faultMarkersIn(chart()->plotArea())) {
         if (std::abs(mark.x - x) <= 4 && lines.size() < maxLines) {
             lines << mark.text.left(40);
         }
@@ -465,7 +465,7 @@ std::optional<explain::episodes::RequestSelector> PlotView::requestAt(Instant mo
 {
     using analysis::metrics::Chart;
     const auto chart = m_topic.chart;
-    if (!m_left || m_topic.kind != Topic::Kind::Plot
+    if (!m_left || m_topic.kind != ChartTopic::Kind::Plot
         || (chart != Chart::Latency && chart != Chart::Throughput && chart != Chart::Waiting)) {
         return std::nullopt;
     }
@@ -476,7 +476,7 @@ std::optional<explain::episodes::RequestSelector> PlotView::requestAt(Instant mo
 
 void PlotView::mousePressEvent(QMouseEvent* event)
 {
-    if (event->button() == Qt::LeftButton && overTime()) {
+    if (event->button() == Qt::LeftButton && hasTimeAxis()) {
         setFocus(Qt::MouseFocusReason);
         m_pressed = event->position().x();
         m_hover = m_pressed;
@@ -502,9 +502,9 @@ void PlotView::mouseReleaseEvent(QMouseEvent* event)
     m_pressed.reset();
     viewport()->update();
     if (to - from <= clickReach) {
-        emit picked(instantAt(event->position().x()));
+        emit momentPicked(instantAt(event->position().x()));
     } else {
-        emit brushed(instantAt(from), instantAt(to));
+        emit rangeSelected(instantAt(from), instantAt(to));
     }
 }
 
@@ -527,13 +527,13 @@ void PlotView::keyPressEvent(QKeyEvent* event)
         // A large step with Ctrl, otherwise one or two pixels.
         const auto step = event->modifiers().testFlag(Qt::ControlModifier) ? area.width() / 20 : 2;
         const auto start =
-            m_hover.value_or(m_moment && overTime() ? xOf(*m_moment) : area.center().x());
+            m_hover.value_or(m_moment && hasTimeAxis() ? xOf(*m_moment) : area.center().x());
         const auto by = event->key() == Qt::Key_Left ? -step : step;
         m_hover = std::clamp(start + by, area.left(), area.right());
     } else if (event->key() == Qt::Key_Escape) {
         m_hover.reset();
-    } else if (m_hover && overTime()) {
-        emit picked(instantAt(*m_hover));
+    } else if (m_hover && hasTimeAxis()) {
+        emit momentPicked(instantAt(*m_hover));
     }
     viewport()->update();
 }

@@ -33,19 +33,19 @@ class PlotView final : public QChartView
     Q_OBJECT
 
 public:
-    PlotView(const common::theme::Theme& theme, Topic topic, QWidget* parent = nullptr);
+    PlotView(const common::theme::Theme& theme, ChartTopic topic, QWidget* parent = nullptr);
 
     /// `right` may be nullptr.
-    void show(const MeasurementsPtr& left, const MeasurementsPtr& right);
+    void setMeasurements(const MeasurementsPtr& left, const MeasurementsPtr& right);
 
-    void setLog(bool log);
-    [[nodiscard]] bool isLog() const { return m_log; }
+    void setLogScale(bool log);
+    [[nodiscard]] bool isLogScale() const { return m_log; }
 
     /// Marks the cursor's moment.
     void setMoment(Instant moment);
 
     /// Marks the range that the timeline shows; nothing: no mark.
-    void setBand(std::optional<analysis::metrics::TimeWindow> band);
+    void setHighlightedRange(std::optional<analysis::metrics::TimeWindow> band);
 
     /// The unit of the vertical axis: "ms".
     [[nodiscard]] QString unit() const { return m_unit.name; }
@@ -54,7 +54,7 @@ public:
     [[nodiscard]] QString legend() const;
 
     /// Why the chart is empty, in one sentence; empty if it is not.
-    [[nodiscard]] QString whyNothing() const;
+    [[nodiscard]] QString emptyReason() const;
 
     /// The values at x, one per line; empty outside the plot.
     [[nodiscard]] QStringList readout(double x) const;
@@ -69,8 +69,8 @@ public:
     [[nodiscard]] QSize minimumSizeHint() const override { return {180, 120}; }
 
 signals:
-    void brushed(Instant first, Instant last);
-    void picked(Instant moment);
+    void rangeSelected(Instant first, Instant last);
+    void momentPicked(Instant moment);
 
 protected:
     void drawForeground(QPainter* painter, const QRectF& rect) override;
@@ -82,7 +82,7 @@ protected:
 
 private:
     /// A line in the axes' units.
-    struct Stroke
+    struct PlotLine
     {
         QString name;
         render::ColorRole color = render::ColorRole::Calm;
@@ -91,7 +91,7 @@ private:
     };
 
     /// A fault or act and its position.
-    struct ShownMark
+    struct FaultMarker
     {
         double x = 0;
         QString text;
@@ -99,32 +99,32 @@ private:
         int weight = 0;
     };
 
-    void dress();
+    void applyTheme();
     void rebuild();
     /// whole: allow only whole numbers as labels.
-    void layAxes(double maximum, double minimum, bool whole);
-    void layPercentiles();
-    void collect(const Measurements& survey, const Figure& figure, bool dashed);
-    void collectDistribution(const Figure& figure, bool dashed);
-    void drawStrokes();
-    [[nodiscard]] std::vector<ShownMark> marksIn(const QRectF& area) const;
-    void paintNothing(QPainter& painter, const QRectF& area) const;
+    void layOutAxes(double maximum, double minimum, bool whole);
+    void layOutPercentileAxis();
+    void collectLines(const Measurements& survey, const ChartData& figure, bool dashed);
+    void collectDistribution(const ChartData& figure, bool dashed);
+    void updateSeries();
+    [[nodiscard]] std::vector<FaultMarker> faultMarkersIn(const QRectF& area) const;
+    void paintEmptyReason(QPainter& painter, const QRectF& area) const;
     void paintIntervals(QPainter& painter, const QRectF& area) const;
-    void paintMarks(QPainter& painter, const QRectF& area) const;
+    void paintFaultMarkers(QPainter& painter, const QRectF& area) const;
     void paintTimes(QPainter& painter, const QRectF& area) const;
     void paintPercents(QPainter& painter, const QRectF& area) const;
     void paintReadout(QPainter& painter, const QRectF& area) const;
     [[nodiscard]] render::ColorRole colorRoleOf(const std::string& line);
-    [[nodiscard]] bool overTime() const { return m_topic.kind != Topic::Kind::Distribution; }
+    [[nodiscard]] bool hasTimeAxis() const { return m_topic.kind != ChartTopic::Kind::Distribution; }
     [[nodiscard]] QStringList valuesAt(const Measurements& survey, std::size_t bucket,
                                        const QString& side) const;
 
     const common::theme::Theme& m_theme;
-    Topic m_topic;
+    ChartTopic m_topic;
     MeasurementsPtr m_left;
     MeasurementsPtr m_right;
     bool m_log = false;
-    ChartFormatter::Unit m_unit;
+    ChartFormatter::AxisUnit m_unit;
     Duration m_timeStep{1}; ///< the distance between two time labels
     std::optional<Instant> m_moment;
     std::optional<analysis::metrics::TimeWindow> m_band;
@@ -132,7 +132,7 @@ private:
     QValueAxis* m_y;
     QLogValueAxis* m_logY;
     std::vector<QLineSeries*> m_series;
-    std::vector<Stroke> m_strokes;
+    std::vector<PlotLine> m_plotLines;
     bool m_drawn = false; ///< whether any line has a point
     std::map<std::string, std::size_t> m_colorIndexes{}; ///< each line's index in the colours
     std::optional<double> m_hover;

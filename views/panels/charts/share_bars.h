@@ -8,15 +8,15 @@
 namespace lightcone::panels::charts {
 
 /// Each node's share of messages and requests, as one bar per run.
-class ShareBars final : public QWidget
+class NodeShareBars final : public QWidget
 {
     Q_OBJECT
 
 public:
-    explicit ShareBars(const common::theme::Theme& theme, QWidget* parent = nullptr);
+    explicit NodeShareBars(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
     /// `right` may be nullptr.
-    void show(const MeasurementsPtr& left, const MeasurementsPtr& right);
+    void setMeasurements(const MeasurementsPtr& left, const MeasurementsPtr& right);
 
     /// The texts beside the bars: "n1  20 % → 24 %".
     [[nodiscard]] QStringList texts() const;
@@ -28,18 +28,18 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    struct Row
+    struct ShareRow
     {
         QString name;
         std::optional<double> left; ///< from 0 to 1
         std::optional<double> right;
     };
-    void take(const MeasurementsPtr& survey, std::optional<double> Row::*side);
-    [[nodiscard]] QString textOf(const Row& row) const;
+    void readShares(const MeasurementsPtr& survey, std::optional<double> ShareRow::*side);
+    [[nodiscard]] QString textOf(const ShareRow& row) const;
 
     const common::theme::Theme& m_theme;
-    std::vector<Row> m_rows;
-    bool m_two = false;
+    std::vector<ShareRow> m_rows;
+    bool m_hasTwoRuns = false;
 };
 
 } // namespace lightcone::panels::charts

@@ -37,7 +37,7 @@ QString digits(double value)
 
 } // namespace
 
-QString Topic::key() const
+QString ChartTopic::key() const
 {
     switch (kind) {
     case Kind::Plot:
@@ -54,14 +54,14 @@ QString Topic::key() const
         + QLatin1String(ends.at(static_cast<std::size_t>(gauge.kind)));
 }
 
-QString ChartFormatter::title(const Topic& topic)
+QString ChartFormatter::title(const ChartTopic& topic)
 {
     switch (topic.kind) {
-    case Topic::Kind::Distribution:
+    case ChartTopic::Kind::Distribution:
         return tr("Latency by percentile");
-    case Topic::Kind::Share:
+    case ChartTopic::Kind::Share:
         return tr("Share per node");
-    case Topic::Kind::Gauge:
+    case ChartTopic::Kind::Gauge:
         switch (topic.gauge.kind) {
         case Gauge::Kind::Size:
             return tr("%1: count").arg(topic.field);
@@ -72,7 +72,7 @@ QString ChartFormatter::title(const Topic& topic)
             return topic.field;
         }
         break;
-    case Topic::Kind::Plot:
+    case ChartTopic::Kind::Plot:
         break;
     }
     switch (topic.chart) {
@@ -96,14 +96,14 @@ QString ChartFormatter::title(const Topic& topic)
     return {};
 }
 
-QString ChartFormatter::hint(const Topic& topic)
+QString ChartFormatter::hint(const ChartTopic& topic)
 {
     switch (topic.kind) {
-    case Topic::Kind::Distribution:
+    case ChartTopic::Kind::Distribution:
         return tr("The share of completed requests with at most this latency");
-    case Topic::Kind::Share:
+    case ChartTopic::Kind::Share:
         return tr("Each node's share of messages and requests");
-    case Topic::Kind::Gauge:
+    case ChartTopic::Kind::Gauge:
         switch (topic.gauge.kind) {
         case Gauge::Kind::Lag:
             return tr("How far each node is behind the most advanced one");
@@ -114,7 +114,7 @@ QString ChartFormatter::hint(const Topic& topic)
             break;
         }
         return tr("According to each node's state");
-    case Topic::Kind::Plot:
+    case ChartTopic::Kind::Plot:
         break;
     }
     switch (topic.chart) {
@@ -138,9 +138,9 @@ QString ChartFormatter::hint(const Topic& topic)
     return {};
 }
 
-QString ChartFormatter::line(const Topic& topic, const std::string& name, const std::string& protocol)
+QString ChartFormatter::lineName(const ChartTopic& topic, const std::string& name, const std::string& protocol)
 {
-    if (topic.kind != Topic::Kind::Plot) {
+    if (topic.kind != ChartTopic::Kind::Plot) {
         return q(name);
     }
     if (topic.chart == Chart::Latency) {
@@ -152,7 +152,7 @@ QString ChartFormatter::line(const Topic& topic, const std::string& name, const 
             : name == "unknown" ? tr("timed out")
             : name == analysis::metrics::succeededRequests
             ? tr("succeeded")
-            : common::run::Glossary::text(protocol, name);
+            : common::run::ProtocolTranslations::text(protocol, name);
     }
     if (topic.chart == Chart::Waiting) {
         return name == analysis::metrics::queuedOperations ? tr("queued") : tr("pending");
@@ -161,9 +161,9 @@ QString ChartFormatter::line(const Topic& topic, const std::string& name, const 
     return byType && name == analysis::metrics::otherKinds ? tr("others") : q(name);
 }
 
-QString ChartFormatter::column(const Topic& topic, const std::string& name, const std::string& protocol)
+QString ChartFormatter::column(const ChartTopic& topic, const std::string& name, const std::string& protocol)
 {
-    if (topic.kind == Topic::Kind::Plot) {
+    if (topic.kind == ChartTopic::Kind::Plot) {
         if (topic.chart == Chart::Latency && name == "most") {
             return tr("most");
         }
@@ -174,112 +174,112 @@ QString ChartFormatter::column(const Topic& topic, const std::string& name, cons
             return name == analysis::metrics::queuedOperations ? tr("in line") : tr("under way");
         }
     }
-    return line(topic, name, protocol);
+    return lineName(topic, name, protocol);
 }
 
-Scale ChartFormatter::scale(const Topic& topic)
+ValueUnit ChartFormatter::valueUnit(const ChartTopic& topic)
 {
     switch (topic.kind) {
-    case Topic::Kind::Distribution:
-        return Scale::Time;
-    case Topic::Kind::Share:
-        return Scale::Count;
-    case Topic::Kind::Gauge:
-        return topic.gauge.kind == Gauge::Kind::Share ? Scale::Part
-            : topic.gauge.isDuration                    ? Scale::Time
-                                                  : Scale::Count;
-    case Topic::Kind::Plot:
+    case ChartTopic::Kind::Distribution:
+        return ValueUnit::Time;
+    case ChartTopic::Kind::Share:
+        return ValueUnit::Count;
+    case ChartTopic::Kind::Gauge:
+        return topic.gauge.kind == Gauge::Kind::Share ? ValueUnit::Fraction
+            : topic.gauge.isDuration                    ? ValueUnit::Time
+                                                  : ValueUnit::Count;
+    case ChartTopic::Kind::Plot:
         break;
     }
     switch (topic.chart) {
     case Chart::Latency:
-        return Scale::Time;
+        return ValueUnit::Time;
     case Chart::Waiting:
-        return Scale::Count;
+        return ValueUnit::Count;
     case Chart::Bytes:
-        return Scale::BytesPerSecond;
+        return ValueUnit::BytesPerSecond;
     default:
-        return Scale::PerSecond;
+        return ValueUnit::PerSecond;
     }
 }
 
-ChartFormatter::Unit ChartFormatter::unit(Scale scale, double maximum)
+ChartFormatter::AxisUnit ChartFormatter::axisUnit(ValueUnit scale, double maximum)
 {
     switch (scale) {
-    case Scale::Time:
+    case ValueUnit::Time:
         // Without any duration, use the most common unit.
-        return maximum <= 0  ? Unit{QStringLiteral("ms"), 1e6}
-            : maximum < 1e3  ? Unit{QStringLiteral("ns"), 1}
-            : maximum < 1e6  ? Unit{QStringLiteral("µs"), 1e3}
-            : maximum < 1e10 ? Unit{QStringLiteral("ms"), 1e6}
-                          : Unit{QStringLiteral("s"), 1e9};
-    case Scale::BytesPerSecond:
-        return maximum < 1e4 ? Unit{tr("bytes per second"), 1}
-            : maximum < 1e7  ? Unit{tr("kB per second"), 1e3}
-                          : Unit{tr("MB per second"), 1e6};
-    case Scale::PerSecond:
+        return maximum <= 0  ? AxisUnit{QStringLiteral("ms"), 1e6}
+            : maximum < 1e3  ? AxisUnit{QStringLiteral("ns"), 1}
+            : maximum < 1e6  ? AxisUnit{QStringLiteral("µs"), 1e3}
+            : maximum < 1e10 ? AxisUnit{QStringLiteral("ms"), 1e6}
+                          : AxisUnit{QStringLiteral("s"), 1e9};
+    case ValueUnit::BytesPerSecond:
+        return maximum < 1e4 ? AxisUnit{tr("bytes per second"), 1}
+            : maximum < 1e7  ? AxisUnit{tr("kB per second"), 1e3}
+                          : AxisUnit{tr("MB per second"), 1e6};
+    case ValueUnit::PerSecond:
         return {tr("per second"), 1};
-    case Scale::Part:
+    case ValueUnit::Fraction:
         return {QStringLiteral("%"), 0.01};
-    case Scale::Count:
+    case ValueUnit::Count:
         break;
     }
     return {};
 }
 
-QString ChartFormatter::value(Scale scale, double value)
+QString ChartFormatter::value(ValueUnit scale, double value)
 {
     if (!std::isfinite(value)) {
         return QStringLiteral("–");
     }
     switch (scale) {
-    case Scale::Time: {
-        const auto unit = ChartFormatter::unit(scale, std::abs(value));
+    case ValueUnit::Time: {
+        const auto unit = ChartFormatter::axisUnit(scale, std::abs(value));
         return digits(value / unit.size) + QLatin1Char(' ') + unit.name;
     }
-    case Scale::BytesPerSecond:
+    case ValueUnit::BytesPerSecond:
         return std::abs(value) < 1e4 ? tr("%1 B/s").arg(digits(value))
             : std::abs(value) < 1e7  ? tr("%1 kB/s").arg(digits(value / 1e3))
                                      : tr("%1 MB/s").arg(digits(value / 1e6));
-    case Scale::PerSecond:
+    case ValueUnit::PerSecond:
         return tr("%1 /s").arg(digits(value));
-    case Scale::Part:
+    case ValueUnit::Fraction:
         return digits(100 * value) + QStringLiteral(" %");
-    case Scale::Count:
+    case ValueUnit::Count:
         break;
     }
     return digits(value);
 }
 
-std::vector<Topic> topicsOf(const describe::ShapePtr& state, const std::string& protocol)
+std::vector<ChartTopic> topicsOf(const describe::ShapePtr& state, const std::string& protocol)
 {
-    std::vector<Topic> topics;
+    std::vector<ChartTopic> topics;
     for (const auto chart : allCharts) {
-        topics.push_back({Topic::Kind::Plot, chart, {}});
+        topics.push_back({ChartTopic::Kind::Plot, chart, {}});
         if (chart == Chart::Latency) {
-            topics.push_back({Topic::Kind::Distribution, Chart::Latency, {}});
+            topics.push_back({ChartTopic::Kind::Distribution, Chart::Latency, {}});
         }
         if (chart == Chart::Load) {
-            topics.push_back({Topic::Kind::Share, Chart::Latency, {}});
+            topics.push_back({ChartTopic::Kind::Share, Chart::Latency, {}});
         }
     }
     for (auto& gauge : analysis::metrics::gaugesOf(state)) {
-        auto field = common::run::Glossary::field(protocol, gauge.path);
-        topics.push_back({Topic::Kind::Gauge, Chart::Latency, std::move(gauge), std::move(field)});
+        auto field = common::run::ProtocolTranslations::fieldLabel(protocol, gauge.path);
+        topics.push_back({ChartTopic::Kind::Gauge, Chart::Latency, std::move(gauge), std::move(field)});
     }
     return topics;
 }
 
-std::vector<Topic> usualTopics(const describe::ShapePtr& state, const std::string& protocol)
+std::vector<ChartTopic> defaultTopics(const describe::ShapePtr& state, const std::string& protocol)
 {
-    std::vector<Topic> topics{{Topic::Kind::Plot, Chart::Latency, {}},
-                              {Topic::Kind::Plot, Chart::Throughput, {}},
-                              {Topic::Kind::Plot, Chart::Messages, {}}};
+    std::vector<ChartTopic> topics{{ChartTopic::Kind::Plot, Chart::Latency, {}},
+                              {ChartTopic::Kind::Plot, Chart::Throughput, {}},
+                              {ChartTopic::Kind::Plot, Chart::Messages, {}}};
     const auto all = topicsOf(state, protocol);
     std::size_t gauges = 0;
     const auto take = [&](auto requested) {
         for (const auto& topic : all) {
-            if (topic.kind == Topic::Kind::Gauge && gauges < usualGauges && requested(topic.gauge)) {
+            if (topic.kind == ChartTopic::Kind::Gauge && gauges < usualGauges && requested(topic.gauge)) {
                 topics.push_back(topic);
                 ++gauges;
             }
@@ -291,21 +291,21 @@ std::vector<Topic> usualTopics(const describe::ShapePtr& state, const std::strin
         return gauge.facet == describe::Facet::Level && gauge.path.find('.') == std::string::npos;
     });
     take([](const Gauge& gauge) { return gauge.kind == Gauge::Kind::Lag; });
-    std::ranges::copy_if(all, std::back_inserter(topics), [](const Topic& topic) {
-        return topic.kind == Topic::Kind::Gauge && topic.gauge.kind == Gauge::Kind::Share;
+    std::ranges::copy_if(all, std::back_inserter(topics), [](const ChartTopic& topic) {
+        return topic.kind == ChartTopic::Kind::Gauge && topic.gauge.kind == Gauge::Kind::Share;
     });
-    topics.push_back({Topic::Kind::Share, Chart::Latency, {}});
+    topics.push_back({ChartTopic::Kind::Share, Chart::Latency, {}});
     return topics;
 }
 
-std::vector<Topic> polledTopics(const describe::ShapePtr& state, const std::string& protocol)
+std::vector<ChartTopic> polledTopics(const describe::ShapePtr& state, const std::string& protocol)
 {
     using describe::Facet;
     const auto all = topicsOf(state, protocol);
-    std::vector<Topic> topics;
+    std::vector<ChartTopic> topics;
     const auto take = [&](auto requested) {
-        std::ranges::copy_if(all, std::back_inserter(topics), [&](const Topic& topic) {
-            return topic.kind == Topic::Kind::Gauge && requested(topic.gauge);
+        std::ranges::copy_if(all, std::back_inserter(topics), [&](const ChartTopic& topic) {
+            return topic.kind == ChartTopic::Kind::Gauge && requested(topic.gauge);
         });
     };
     take([](const Gauge& gauge) { return gauge.facet == Facet::Epoch; });

@@ -15,7 +15,7 @@ namespace lightcone::panels::charts {
 
 /// The subject of a panel: one of the engine's charts, the latency distribution, the nodes' shares,
 /// or a number in the nodes' states.
-struct Topic
+struct ChartTopic
 {
     // With an underlying type here, lupdate 6.8 misses the classes that follow.
     enum class Kind { Plot, Distribution, Share, Gauge };
@@ -26,11 +26,11 @@ struct Topic
 
     /// The key in the settings: "latency", "gauge/commitIndex/lag".
     [[nodiscard]] QString key() const;
-    friend bool operator==(const Topic&, const Topic&) = default;
+    friend bool operator==(const ChartTopic&, const ChartTopic&) = default;
 };
 
 /// The unit of a topic's values; Part is a share from 0 to 1.
-enum class Scale : std::uint8_t { Time, PerSecond, BytesPerSecond, Count, Part };
+enum class ValueUnit : std::uint8_t { Time, PerSecond, BytesPerSecond, Count, Fraction };
 
 /// Texts for topics and their values.
 class ChartFormatter
@@ -38,39 +38,39 @@ class ChartFormatter
     Q_DECLARE_TR_FUNCTIONS(lightcone::panels::charts::ChartFormatter)
 
 public:
-    static QString title(const Topic& topic);
+    static QString title(const ChartTopic& topic);
 
     /// One sentence for a tooltip.
-    static QString hint(const Topic& topic);
+    static QString hint(const ChartTopic& topic);
 
     /// The name of a line: translated if it is the engine's, unchanged if it is a protocol's.
-    static QString line(const Topic& topic, const std::string& name,
+    static QString lineName(const ChartTopic& topic, const std::string& name,
                         const std::string& protocol = {});
 
     /// The name of a line as a CSV column. Scripts depend on it, so it stays when line() changes.
-    static QString column(const Topic& topic, const std::string& name, const std::string& protocol);
+    static QString column(const ChartTopic& topic, const std::string& name, const std::string& protocol);
 
-    static Scale scale(const Topic& topic);
+    static ValueUnit valueUnit(const ChartTopic& topic);
 
     /// Three significant digits: "12.3 ms", "811 /s".
-    static QString value(Scale scale, double value);
+    static QString value(ValueUnit scale, double value);
 
     /// The unit of an axis and its size in base units: {"ms", 1e6}.
-    struct Unit
+    struct AxisUnit
     {
         QString name;
         double size = 1;
     };
-    static Unit unit(Scale scale, double maximum);
+    static AxisUnit axisUnit(ValueUnit scale, double maximum);
 };
 
 /// All topics for a protocol with that state.
-std::vector<Topic> topicsOf(const describe::ShapePtr& state, const std::string& protocol = {});
+std::vector<ChartTopic> topicsOf(const describe::ShapePtr& state, const std::string& protocol = {});
 
 /// The default charts: operations, messages, and the protocol's gauges.
-std::vector<Topic> usualTopics(const describe::ShapePtr& state, const std::string& protocol = {});
+std::vector<ChartTopic> defaultTopics(const describe::ShapePtr& state, const std::string& protocol = {});
 
 /// The same for a run that has only polled states: epochs, how far members lag, and levels.
-std::vector<Topic> polledTopics(const describe::ShapePtr& state, const std::string& protocol);
+std::vector<ChartTopic> polledTopics(const describe::ShapePtr& state, const std::string& protocol);
 
 } // namespace lightcone::panels::charts

@@ -6,31 +6,31 @@
 
 namespace lightcone::panels::editor {
 
-Document::Document(common::run::RunView& run, QObject* parent)
+ScenarioDocument::ScenarioDocument(common::run::RunView& run, QObject* parent)
     : QObject(parent)
     , m_run(run)
 {
     m_pause.setSingleShot(true);
     m_pause.setInterval(std::chrono::milliseconds(300));
-    connect(&m_pause, &QTimer::timeout, this, &Document::simulate);
-    connect(&run, &common::run::RunView::branchChanged, this, &Document::takeBranch);
-    connect(&run, &common::run::RunView::changed, this, &Document::read);
+    connect(&m_pause, &QTimer::timeout, this, &ScenarioDocument::simulate);
+    connect(&run, &common::run::RunView::branchChanged, this, &ScenarioDocument::handleBranchChange);
+    connect(&run, &common::run::RunView::changed, this, &ScenarioDocument::readRunText);
 }
 
-void Document::setShown(bool shown)
+void ScenarioDocument::setShown(bool shown)
 {
     m_isShown = shown;
-    read();
+    readRunText();
 }
 
-void Document::report(State state, std::vector<Error> errors)
+void ScenarioDocument::setState(State state, std::vector<Error> errors)
 {
     m_state = state;
     m_errors = std::move(errors);
     emit changed();
 }
 
-void Document::start(std::function<Job(const Progress&)> work)
+void ScenarioDocument::startJob(std::function<Job(const Progress&)> work)
 {
     if (!m_worker) {
         m_worker = std::make_unique<common::run::Worker<Job>>([](Job& job) {
@@ -38,10 +38,10 @@ void Document::start(std::function<Job(const Progress&)> work)
             return false;
         });
     }
-    m_worker->order(
+    m_worker->submit(
         [this, worker = m_worker.get(), generation = ++m_generation, work = std::move(work)] {
             Progress progress;
-            progress.cancelled = [worker] { return worker->isStale(); };
+            progress.cancelled = [worker] { return worker->isSuperseded(); };
             const auto deliver = [this, generation, done = work(progress)] {
                 if (done && generation == m_generation) {
                     done();
@@ -51,23 +51,23 @@ void Document::start(std::function<Job(const Progress&)> work)
         });
 }
 
-void Document::cancel()
+void ScenarioDocument::cancel()
 {
     m_pause.stop();
     ++m_generation;
     if (m_worker) {
-        m_worker->order([] {});
+        m_worker->submit([] {});
     }
 }
 
-void Document::takeBranch()
+void ScenarioDocument::handleBranchChange()
 {
     if (const auto awaited = std::exchange(m_awaited, {});
         m_run.trace() && awaited == m_run.trace()->about().scenario) {
         m_typed = m_run.snapshot().current;
         m_readAt = m_run.snapshot().commands;
         if (m_text == m_runText) {
-            report(State::Current, m_errors);
+            setState(State::Current, m_errors);
         }
         emit applied();
         return;
@@ -75,29 +75,29 @@ void Document::takeBranch()
     cancel();
     m_typed = {};
     m_readAt.reset();
-    report(m_run.trace() && session::isEditable(m_run.snapshot().branch()) ? State::Current
+    setState(m_run.trace() && session::isEditable(m_run.snapshot().branch()) ? State::Current
                                                                            : State::ReadOnly);
 }
 
 /// Only a command can change the text of a branch.
-void Document::read()
+void ScenarioDocument::readRunText()
 {
     const auto commands = m_run.snapshot().commands;
-    if (!m_isShown || isAhead() || std::exchange(m_readAt, commands) == commands) {
+    if (!m_isShown || hasUnappliedEdits() || std::exchange(m_readAt, commands) == commands) {
         return;
     }
     const auto show = [this](const std::string& text, State state) {
         const auto plain = q(text).remove(u'\r');
         const bool isSame = plain == m_text || plain == m_text + u'\n';
         m_runText = m_text = isSame ? m_text : plain;
-        report(state, isSame ? m_errors : std::vector<Error>());
+        setState(state, isSame ? m_errors : std::vector<Error>());
     };
     if (!m_run.trace() || !session::isEditable(m_run.snapshot().branch())) {
         const auto text = m_run.trace() ? m_run.session().toScenarioText() : fail({});
         show(text ? *text : std::string(), State::ReadOnly);
         return;
     }
-    start([show, branch = m_run.snapshot().branch()](const Progress& progress) -> Job {
+    startJob([show, branch = m_run.snapshot().branch()](const Progress& progress) -> Job {
         const auto editor = session::RunEditor::create(session::RunPrefix::from(branch), progress);
         return [show, text = editor ? editor->text() : branch.trace->about().scenario] {
             show(text, State::Current);
@@ -105,7 +105,7 @@ void Document::read()
     });
 }
 
-void Document::edit(const QString& text)
+void ScenarioDocument::edit(const QString& text)
 {
     if (!m_run.trace() || !session::isEditable(m_run.snapshot().branch())) {
         return;
@@ -113,44 +113,44 @@ void Document::edit(const QString& text)
     cancel();
     m_text = text;
     if (text == m_runText && m_readAt == m_run.snapshot().commands) {
-        report(State::Current);
+        setState(State::Current);
     } else {
         m_pause.start();
-        report(State::Running, m_errors);
+        setState(State::Running, m_errors);
     }
 }
 
-void Document::replace(const QString& text)
+void ScenarioDocument::replace(const QString& text)
 {
     m_typed = {};
     edit(text);
 }
 
-void Document::simulate()
+void ScenarioDocument::simulate()
 {
     if (m_awaited && m_run.snapshot().commands < m_run.session().commandsQueued()) {
         m_pause.start(); // the edit before this one is its parent
         return;
     }
-    start([this, branch = m_run.snapshot().branch(),
+    startJob([this, branch = m_run.snapshot().branch(),
            text = m_text.toStdString()](const Progress& progress) -> Job {
         auto errors = scenario::parser::allErrorsIn(text, {});
         if (errors.empty()) {
             const auto run = session::runEditedText(session::RunPrefix::from(branch), text, progress);
             if (run) {
-                return [this, run] { keep(*run); };
+                return [this, run] { applyEditedRun(*run); };
             }
             errors.push_back(run.error());
         }
-        return [this, errors] { report(State::Wrong, errors); };
+        return [this, errors] { setState(State::Invalid, errors); };
     });
 }
 
-void Document::keep(const session::EditedRun& edited)
+void ScenarioDocument::applyEditedRun(const session::EditedRun& edited)
 {
     if (!session::addEditAsBranch(m_run.session(), m_run.trace(), edited, tr("edited text").toStdString(),
                            m_typed == m_run.snapshot().current)) {
-        report(State::Wrong,
+        setState(State::Invalid,
                {fail(tr("The scenario of this run cannot be edited.").toStdString())});
         return;
     }
@@ -167,7 +167,7 @@ void Document::keep(const session::EditedRun& edited)
             m_errors.push_back(fail(remark.text, remark.line));
         }
     }
-    m_run.soon();
+    m_run.pollSoon();
 }
 
 } // namespace lightcone::panels::editor

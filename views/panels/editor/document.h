@@ -12,7 +12,7 @@ namespace lightcone::panels::editor {
 
 /// The text of the current branch. It follows the run, and the run follows what is typed. It only
 /// ever simulates, and does that on another thread.
-class Document final : public QObject
+class ScenarioDocument final : public QObject
 {
     Q_OBJECT
 
@@ -21,16 +21,16 @@ public:
         ReadOnly, ///< no simulation repeats this run
         Current, ///< the text is that of the run
         Running, ///< the run of the text is on its way
-        Wrong, ///< the last good run stays
+        Invalid, ///< the last good run stays
     };
 
-    Document(common::run::RunView&, QObject* parent);
+    ScenarioDocument(common::run::RunView&, QObject* parent);
 
     [[nodiscard]] const QString& text() const { return m_text; }
     [[nodiscard]] State state() const { return m_state; }
-    [[nodiscard]] bool isAhead() const
+    [[nodiscard]] bool hasUnappliedEdits() const
     {
-        return m_state == State::Running || m_state == State::Wrong;
+        return m_state == State::Running || m_state == State::Invalid;
     }
 
     /// By line: why the text is wrong, or else the failures and remarks of its run.
@@ -56,13 +56,13 @@ private:
     using Job = std::function<void()>;
 
     void cancel();
-    void takeBranch();
-    void read();
+    void handleBranchChange();
+    void readRunText();
     void simulate();
-    void keep(const session::EditedRun&);
-    void report(State, std::vector<Error> = {});
+    void applyEditedRun(const session::EditedRun&);
+    void setState(State, std::vector<Error> = {});
     /// `work` runs on the worker. What it returns runs here, unless it is outdated by then.
-    void start(std::function<Job(const Progress&)> work);
+    void startJob(std::function<Job(const Progress&)> work);
 
     common::run::RunView& m_run;
     common::run::FileWatch m_file;

@@ -36,7 +36,7 @@ protected:
         for (const auto& token : scenario::parser::tokensOf(line, inText)) {
             setFormat(static_cast<int>(token.text.data() - line.data()),
                       static_cast<int>(token.text.size()),
-                      m_theme.colour(colors.at(static_cast<std::size_t>(token.kind))));
+                      m_theme.colorOf(colors.at(static_cast<std::size_t>(token.kind))));
         }
         setCurrentBlockState(inText ? 1 : 0);
     }
@@ -56,7 +56,7 @@ ScenarioEdit::ScenarioEdit(const common::theme::Theme& theme, const common::run:
     , m_completions(new QStringListModel(this))
     , m_completer(new QCompleter(m_completions, this))
 {
-    setFont(theme.font(render::Typeface::Data, common::theme::Type::body));
+    setFont(theme.font(render::Typeface::Data, common::theme::FontSize::body));
     setStyleSheet(
         QStringLiteral("QPlainTextEdit { background: transparent; border: 0; padding: 0 }"));
     setTabChangesFocus(true);
@@ -80,13 +80,13 @@ QTextCursor ScenarioEdit::cursorAt(std::size_t line, std::size_t column) const
     return cursor;
 }
 
-void ScenarioEdit::mark(std::vector<Error> errors, int tinted)
+void ScenarioEdit::markErrors(std::vector<Error> errors, int tinted)
 {
     m_errors = std::move(errors);
     QList<QTextEdit::ExtraSelection> marks;
     const auto tint = [&](std::size_t line, ColorRole color) {
         QTextEdit::ExtraSelection row{cursorAt(line, 1), {}};
-        row.format.setBackground(m_theme.colour(color, 0.14));
+        row.format.setBackground(m_theme.colorOf(color, 0.14));
         row.format.setProperty(QTextFormat::FullWidthSelection, true);
         marks << row;
     };
@@ -99,7 +99,7 @@ void ScenarioEdit::mark(std::vector<Error> errors, int tinted)
             QTextEdit::ExtraSelection word{cursorAt(error.line, error.column), {}};
             word.cursor.movePosition(QTextCursor::EndOfWord, QTextCursor::KeepAnchor);
             word.format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
-            word.format.setUnderlineColor(m_theme.colour(ColorRole::Bad));
+            word.format.setUnderlineColor(m_theme.colorOf(ColorRole::Bad));
             marks << word;
         }
     }
@@ -125,7 +125,7 @@ void ScenarioEdit::layOutLineNumbers()
                            contentsRect().height());
 }
 
-void ScenarioEdit::paintNumbers()
+void ScenarioEdit::paintLineNumbers()
 {
     QPainter painter(m_numbers);
     painter.setFont(font());
@@ -136,7 +136,7 @@ void ScenarioEdit::paintNumbers()
         }
         const auto number = static_cast<std::size_t>(block.blockNumber()) + 1;
         const bool isWrong = std::ranges::count(m_errors, number, &Error::line) > 0;
-        painter.setPen(m_theme.colour(isWrong ? ColorRole::Bad : ColorRole::Muted));
+        painter.setPen(m_theme.colorOf(isWrong ? ColorRole::Bad : ColorRole::Muted));
         painter.drawText(QRectF(0, top, m_numbers->width() - common::theme::Space::tight,
                                 fontMetrics().height()),
                          Qt::AlignRight, QString::number(number));
@@ -160,7 +160,7 @@ bool ScenarioEdit::event(QEvent* event)
 bool ScenarioEdit::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::Paint && watched == m_numbers) {
-        paintNumbers();
+        paintLineNumbers();
         return true;
     }
     if (event->type() == QEvent::KeyPress && watched == m_completer->popup()) {
@@ -209,7 +209,7 @@ void ScenarioEdit::complete(bool isAsked)
     m_completions->setStringList(words);
     m_completer->setCompletionPrefix(q(found.prefix));
     m_completer->popup()->setStyleSheet(QStringLiteral("QListView { border: 1px solid %1 }")
-                                            .arg(m_theme.colour(ColorRole::Faint).name()));
+                                            .arg(m_theme.colorOf(ColorRole::Faint).name()));
     auto box = cursorRect().translated(viewport()->pos());
     box.setWidth(m_completer->popup()->sizeHintForColumn(0) + 2 * common::theme::Space::section);
     m_completer->complete(box);

@@ -16,7 +16,7 @@ public:
     ScenarioEdit(const common::theme::Theme&, const common::run::RunView&, QWidget* parent);
 
     /// Marks the lines with errors, and tints one more line unless that is 0.
-    void mark(std::vector<Error> errors, int tinted);
+    void markErrors(std::vector<Error> errors, int tinted);
 
     /// At a line and a column, both from 1.
     [[nodiscard]] QTextCursor cursorAt(std::size_t line, std::size_t column) const;
@@ -29,7 +29,7 @@ protected:
 
 private:
     void layOutLineNumbers();
-    void paintNumbers();
+    void paintLineNumbers();
     void complete(bool isAsked);
     void insertCompletion(const QString& word);
 

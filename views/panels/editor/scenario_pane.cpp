@@ -17,7 +17,7 @@ ScenarioPane::ScenarioPane(const common::theme::Theme& theme, common::run::RunVi
     : QWidget(parent)
     , m_theme(theme)
     , m_run(run)
-    , m_document(new Document(run, this))
+    , m_document(new ScenarioDocument(run, this))
 {
 }
 
@@ -57,7 +57,7 @@ void ScenarioPane::build()
             m_edit->setFocus();
         });
     }
-    connect(m_document, &Document::changed, this, &ScenarioPane::refresh);
+    connect(m_document, &ScenarioDocument::changed, this, &ScenarioPane::refresh);
     connect(&m_theme, &common::theme::Theme::changed, this, &ScenarioPane::refresh);
     refresh();
 }
@@ -104,11 +104,11 @@ void ScenarioPane::refresh()
     const bool previews = !m_preview.isEmpty();
     const auto errors = previews || !m_run.trace() ? std::vector<Error>() : m_document->errors();
     showText(previews ? m_preview : m_document->text());
-    if (const bool locked = previews || m_document->state() == Document::State::ReadOnly;
+    if (const bool locked = previews || m_document->state() == ScenarioDocument::State::ReadOnly;
         locked != m_edit->isReadOnly()) {
         m_edit->setReadOnly(locked);
     }
-    m_edit->mark(errors, m_previewLine);
+    m_edit->markErrors(errors, m_previewLine);
     m_errors->clear();
     for (const auto& error : errors) {
         const auto sentence = common::run::errorMessage(error, m_run.trace()->about().card.id);
@@ -122,13 +122,13 @@ void ScenarioPane::refresh()
 QString ScenarioPane::statusText() const
 {
     switch (m_document->state()) {
-    case Document::State::ReadOnly:
+    case ScenarioDocument::State::ReadOnly:
         return tr("Only a simulation's scenario can be edited.");
-    case Document::State::Running:
+    case ScenarioDocument::State::Running:
         return tr("Simulating…");
-    case Document::State::Wrong:
+    case ScenarioDocument::State::Invalid:
         return tr("The last valid run is shown until the errors are fixed.");
-    case Document::State::Current:
+    case ScenarioDocument::State::Current:
         break;
     }
     return tr("The run updates as you edit.");

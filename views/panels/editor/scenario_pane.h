@@ -21,7 +21,7 @@ class ScenarioPane final : public QWidget
 public:
     ScenarioPane(const common::theme::Theme&, common::run::RunView&, QWidget* parent);
 
-    [[nodiscard]] Document& document() const { return *m_document; }
+    [[nodiscard]] ScenarioDocument& document() const { return *m_document; }
 
     /// Shows the text of a drag in progress, with the line of its fault. An empty text ends that.
     void showPreview(const QString& text, int line);
@@ -38,7 +38,7 @@ private:
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
-    Document* m_document;
+    ScenarioDocument* m_document;
     ScenarioEdit* m_edit = nullptr;
     QListWidget* m_errors = nullptr;
     QLabel* m_status = nullptr;

@@ -3,30 +3,30 @@
 namespace lightcone::panels::episodes {
 
 CostWorker::CostWorker()
-    : m_worker([this](const Order& order) { return work(order); })
+    : m_worker([this](const CostJob& order) { return runJob(order); })
 {
 }
 
-void CostWorker::ask(const session::Branch& branch, const explain::incidents::Incident* incident)
+void CostWorker::requestTable(const session::Branch& branch, const explain::incidents::Incident* incident)
 {
-    if (incident == nullptr ? !m_asked.table
-                            : m_asked.table && branch.trace == m_asked.branch.trace
-                && shareCostTable(*incident, m_asked.incident)) {
+    if (incident == nullptr ? !m_lastJob.table
+                            : m_lastJob.table && branch.trace == m_lastJob.branch.trace
+                && shareCostTable(*incident, m_lastJob.incident)) {
         return;
     }
-    m_asked = incident != nullptr
-        ? Order{branch, *incident, std::make_shared<explain::incidents::CostTable>()}
-        : Order{};
-    m_worker.order(m_asked);
+    m_lastJob = incident != nullptr
+        ? CostJob{branch, *incident, std::make_shared<explain::incidents::CostTable>()}
+        : CostJob{};
+    m_worker.submit(m_lastJob);
 }
 
 explain::incidents::CostTable CostWorker::table() const
 {
     const std::scoped_lock lock(m_mutex);
-    return m_asked.table ? *m_asked.table : explain::incidents::CostTable{};
+    return m_lastJob.table ? *m_lastJob.table : explain::incidents::CostTable{};
 }
 
-bool CostWorker::work(const Order& order)
+bool CostWorker::runJob(const CostJob& order)
 {
     if (!order.table) {
         return false;
@@ -36,7 +36,7 @@ bool CostWorker::work(const Order& order)
         *order.table = table;
     };
     Progress progress;
-    progress.cancelled = [this] { return m_worker.isStale(); };
+    progress.cancelled = [this] { return m_worker.isSuperseded(); };
     publish(explain::incidents::costTableOf(session::RunPrefix::from(order.branch), order.incident,
                                             progress, publish));
     return false;

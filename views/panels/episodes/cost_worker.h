@@ -12,14 +12,14 @@ public:
     CostWorker();
 
     /// Begins anew, unless it has the same incident of the same trace. nullptr ends the work.
-    void ask(const session::Branch&, const explain::incidents::Incident*);
+    void requestTable(const session::Branch&, const explain::incidents::Incident*);
 
     /// As far as it is known.
     [[nodiscard]] explain::incidents::CostTable table() const;
     [[nodiscard]] bool idle() const { return m_worker.idle(); }
 
 private:
-    struct Order
+    struct CostJob
     {
         session::Branch branch{};
         explain::incidents::Incident incident{};
@@ -27,11 +27,11 @@ private:
             table{}; ///< guarded by m_mutex; nullptr: no work
     };
 
-    bool work(const Order&);
+    bool runJob(const CostJob&);
 
-    Order m_asked;
+    CostJob m_lastJob;
     mutable std::mutex m_mutex;
-    common::run::Worker<Order> m_worker; ///< last, because its thread uses the rest
+    common::run::Worker<CostJob> m_worker; ///< last, because its thread uses the rest
 };
 
 } // namespace lightcone::panels::episodes

@@ -49,7 +49,7 @@ void presentEntry(EpisodeRow& row, const explain::incidents::RunOutline::Entry& 
 {
     if (const auto* episode = std::get_if<explain::episodes::Episode>(&entry)) {
         auto [title, lines, tone] = explain::episodes::formatEpisode(*episode, trace.about(), vocabulary);
-        return row.present({std::move(title), tone, std::move(lines)},
+        return row.setContent({std::move(title), tone, std::move(lines)},
                            timeOfRow(trace, episode->from));
     }
     const auto& incident = std::get<explain::incidents::Incident>(entry);
@@ -58,7 +58,7 @@ void presentEntry(EpisodeRow& row, const explain::incidents::RunOutline::Entry& 
         auto& time = text.lines[i].time;
         time = time.empty() ? time : timeOfRow(trace, incident.lines[i].at).toStdString();
     }
-    row.present(text, timeOfRow(trace, incident.begins));
+    row.setContent(text, timeOfRow(trace, incident.begins));
 }
 
 } // namespace
@@ -74,7 +74,7 @@ EpisodeList::EpisodeList(const common::theme::Theme& theme, common::run::RunView
     , m_list(new QVBoxLayout)
     , m_empty(new QLabel(this))
     , m_when(new QLabel(this))
-    , m_present(new QLabel(this))
+    , m_currentStatus(new QLabel(this))
     , m_checks(new QToolButton(this))
 {
     setFocusPolicy(Qt::StrongFocus);
@@ -95,7 +95,7 @@ EpisodeList::EpisodeList(const common::theme::Theme& theme, common::run::RunView
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(m_scroll, 1);
-    makePresent(*column);
+    makeCurrentStatus(*column);
 
     auto* bar = m_scroll->verticalScrollBar();
     connect(bar, &QScrollBar::valueChanged, this,
@@ -109,9 +109,9 @@ EpisodeList::EpisodeList(const common::theme::Theme& theme, common::run::RunView
             }
         });
     });
-    m_rest.setSingleShot(true);
-    m_rest.setInterval(200);
-    connect(&m_rest, &QTimer::timeout, this, [this] {
+    m_throttleTimer.setSingleShot(true);
+    m_throttleTimer.setInterval(200);
+    connect(&m_throttleTimer, &QTimer::timeout, this, [this] {
         if (m_stale) {
             invalidate();
         }
@@ -139,13 +139,13 @@ int EpisodeList::endOfScroll() const
     return m_rows.empty() ? end : std::min(end, m_rows.back()->y());
 }
 
-void EpisodeList::makePresent(QVBoxLayout& column)
+void EpisodeList::makeCurrentStatus(QVBoxLayout& column)
 {
     m_when->setProperty("kind", "section");
-    m_present->setProperty("kind", "present");
-    m_present->setTextFormat(Qt::PlainText);
-    m_present->setWordWrap(true);
-    m_present->setMinimumWidth(1);
+    m_currentStatus->setProperty("kind", "present");
+    m_currentStatus->setTextFormat(Qt::PlainText);
+    m_currentStatus->setWordWrap(true);
+    m_currentStatus->setMinimumWidth(1);
     m_checks->setProperty("link", true);
     m_checks->setProperty("flush", true);
     m_checks->setFocusPolicy(Qt::TabFocus);
@@ -156,7 +156,7 @@ void EpisodeList::makePresent(QVBoxLayout& column)
     block->setContentsMargins(Space::wide, Space::tight, Space::wide, 0);
     block->setSpacing(2);
     block->addWidget(m_when);
-    block->addWidget(m_present);
+    block->addWidget(m_currentStatus);
     block->addWidget(m_checks, 0, Qt::AlignLeft);
     column.addLayout(block);
 }
@@ -177,9 +177,9 @@ void EpisodeList::showChecks(int held, int broken, int suspect)
     }
 }
 
-QString EpisodeList::present() const
+QString EpisodeList::currentStatusText() const
 {
-    return m_present->text().replace(QChar(QChar::Nbsp), QChar(u' '));
+    return m_currentStatus->text().replace(QChar(QChar::Nbsp), QChar(u' '));
 }
 
 void EpisodeList::invalidate()
@@ -187,9 +187,9 @@ void EpisodeList::invalidate()
     m_stale = true;
     // A live run often gets a new trace. Its rows stay until that is being told.
     const bool waits = m_run.showsRealNodes() && !m_run.episodeLog() && !m_rows.empty();
-    if (!m_rest.isActive() && isVisible() && !waits) {
+    if (!m_throttleTimer.isActive() && isVisible() && !waits) {
         refresh();
-        m_rest.start();
+        m_throttleTimer.start();
     }
 }
 
@@ -218,7 +218,7 @@ void EpisodeList::addRow()
     for (auto* label : row->findChildren<QLabel*>()) {
         label->setFocusPolicy(Qt::NoFocus); // it gets the focus only in the current row
     }
-    connect(row, &EpisodeRow::chosen, this, [this, place] { choose(place); });
+    connect(row, &EpisodeRow::chosen, this, [this, place] { activateRow(place); });
     connect(row, &EpisodeRow::messagesRequested, this, [this, place] {
         if (const auto* episode = episodeOf(place)) {
             goTo(place, *episode, explain::episodes::focusOf(*episode, *m_run.trace()).event);
@@ -232,15 +232,15 @@ void EpisodeList::addRow()
         if (incident != nullptr && incident->typical) {
             const auto request = incident->typical->request.begin;
             selectRow(place);
-            m_run.selection().pick({request});
+            m_run.selection().selectRequest({request});
         } else if (const auto pick = episode != nullptr
                        ? explain::episodes::exampleRequestOf(*episode, m_run.trace()->about())
                        : std::nullopt) {
-            m_run.selection().pick(*pick);
+            m_run.selection().selectRequest(*pick);
         }
     });
     connect(row, &EpisodeRow::copyRequested, this, [this, place] {
-        incidentOf(place) != nullptr ? selectRow(place) : choose(place);
+        incidentOf(place) != nullptr ? selectRow(place) : activateRow(place);
         emit copyRequested();
     });
     connect(row, &EpisodeRow::whatIfRequested, this, [this, place] {
@@ -304,16 +304,16 @@ void EpisodeList::showTable(const render::Vocabulary& vocabulary)
         && !snapshot.question && snapshot.branch().trace == m_run.trace()
         && (!incident->open
             || (!snapshot.running && m_shown->episodeLog->last.value == snapshot.branch().events));
-    m_costs->ask(isMeasured ? snapshot.branch() : session::Branch{},
+    m_costs->requestTable(isMeasured ? snapshot.branch() : session::Branch{},
                  isMeasured ? incident : nullptr);
     if (isMeasured && !m_costs->idle()) {
         m_stale = true;
-        m_rest.start();
+        m_throttleTimer.start();
     }
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         m_rows[i]->setMitigationsOffered(i == row && incident != nullptr && incident->isSimulated
                                  && !snapshot.question);
-        m_rows[i]->presentTable(isMeasured && i == row ? std::optional(explain::incidents::textOf(
+        m_rows[i]->setCostTable(isMeasured && i == row ? std::optional(explain::incidents::textOf(
                                     *incident, m_costs->table(), m_run.trace()->about(), vocabulary))
                                                        : std::nullopt);
     }
@@ -325,7 +325,7 @@ void EpisodeList::refresh()
     const auto& trace = m_run.trace();
     const auto story = m_shown->episodeLog = m_run.episodeLog();
     render::Vocabulary vocabulary;
-    common::run::EventFormatter::translate(vocabulary, trace ? trace->about().card.id : std::string());
+    common::run::EventFormatter::translateVocabulary(vocabulary, trace ? trace->about().card.id : std::string());
     const auto before = std::exchange(m_shown->entries,
                                       story ? m_run.outline()->entries
                                             : std::vector<explain::incidents::RunOutline::Entry>());
@@ -346,15 +346,15 @@ void EpisodeList::refresh()
     }
     showTable(vocabulary);
     m_empty->setText(!trace                    ? tr("Start a new run, or drop a file here.")
-                         : m_run.events() == 0 ? tr("Nothing has happened yet.")
+                         : m_run.eventCount() == 0 ? tr("Nothing has happened yet.")
                          : story               ? tr("No incidents.")
                                                : tr("Reading the run…"));
     m_empty->setVisible(all.empty());
     markCurrent();
-    showPresent(story.get(), vocabulary);
+    showCurrentStatus(story.get(), vocabulary);
 }
 
-void EpisodeList::showPresent(const explain::episodes::EpisodeLog* episodeLog, const render::Vocabulary& vocabulary)
+void EpisodeList::showCurrentStatus(const explain::episodes::EpisodeLog* episodeLog, const render::Vocabulary& vocabulary)
 {
     QStringList sentences;
     // The present could reveal the answer to an open question.
@@ -364,18 +364,18 @@ void EpisodeList::showPresent(const explain::episodes::EpisodeLog* episodeLog, c
             sentences << q(sentence);
         }
     }
-    const bool isNow = m_run.can().grow
-        && (m_run.cursor().followsEnd() || m_run.cursor().event().value == m_run.events());
+    const bool isNow = m_run.abilities().grow
+        && (m_run.cursor().followsEnd() || m_run.cursor().event().value == m_run.eventCount());
     m_when->setText(isNow ? tr("NOW") : tr("AT THE END"));
-    m_present->setText(withWholeDurations(sentences.join(u' ')));
+    m_currentStatus->setText(withNonBreakingDurations(sentences.join(u' ')));
     m_when->setVisible(!sentences.isEmpty());
-    m_present->setVisible(!sentences.isEmpty());
+    m_currentStatus->setVisible(!sentences.isEmpty());
     // Checks say nothing of health, so none is green below an alarm.
     const bool hasAlarm = episodeLog != nullptr
         && std::ranges::count(episodeLog->status.symptoms, trace::Symptom::Level::Alarm,
                               &trace::Symptom::level)
             > 0;
-    m_checks->setVisible(m_run.events() > 0
+    m_checks->setVisible(m_run.eventCount() > 0
                          && !(hasAlarm && m_checks->property("verdict").toString() == u"good"));
 }
 
@@ -417,7 +417,7 @@ void EpisodeList::selectRow(std::size_t row)
 }
 
 /// Choosing the selected incident again opens its first episode.
-void EpisodeList::choose(std::size_t row)
+void EpisodeList::activateRow(std::size_t row)
 {
     if (incidentOf(row) != nullptr
         && (row != currentRow()
@@ -445,7 +445,7 @@ void EpisodeList::chooseLine(std::size_t row, std::size_t line)
 
 void EpisodeList::goTo(std::size_t row, const explain::episodes::Episode& shown, EventId step)
 {
-    if (!m_run.has(step)) {
+    if (!m_run.hasEvent(step)) {
         return;
     }
     const auto episode = shown; // the signals below can make the list anew
@@ -469,11 +469,11 @@ void EpisodeList::keyPressEvent(QKeyEvent* event)
 {
     switch (event->modifiers() == Qt::NoModifier ? event->key() : 0) {
     case Qt::Key_Up:
-        return choose(currentRow() - 1);
+        return activateRow(currentRow() - 1);
     case Qt::Key_Down:
-        return choose(currentRow() + 1);
+        return activateRow(currentRow() + 1);
     case Qt::Key_Return:
-        return choose(currentRow());
+        return activateRow(currentRow());
     default:
         QWidget::keyPressEvent(event);
     }

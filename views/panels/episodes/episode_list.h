@@ -35,9 +35,9 @@ public:
     void showChecks(int held, int broken, int suspect);
 
     [[nodiscard]] const std::vector<EpisodeRow*>& rows() const { return m_rows; }
-    [[nodiscard]] QString present() const;
+    [[nodiscard]] QString currentStatusText() const;
     /// Whether it shows the run's newest story.
-    [[nodiscard]] bool settled() const { return !m_stale || !isVisible(); }
+    [[nodiscard]] bool isUpToDate() const { return !m_stale || !isVisible(); }
 
 signals:
     void messagesRequested(lightcone::Instant from, lightcone::Instant to);
@@ -53,25 +53,25 @@ protected:
 
 private:
     /// What the rows were made of.
-    struct Shown
+    struct RowSource
     {
         std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog{};
         std::vector<explain::incidents::RunOutline::Entry> entries{};
     };
 
     [[nodiscard]] int endOfScroll() const;
-    void makePresent(QVBoxLayout& column);
+    void makeCurrentStatus(QVBoxLayout& column);
     void invalidate();
     void refresh();
     void showTable(const render::Vocabulary& vocabulary);
     [[nodiscard]] const explain::episodes::Episode* episodeOf(std::size_t row) const;
     [[nodiscard]] const explain::incidents::Incident* incidentOf(std::size_t row) const;
     [[nodiscard]] EventId undoableActOf(std::size_t row) const;
-    void showPresent(const explain::episodes::EpisodeLog* episodeLog, const render::Vocabulary& vocabulary);
+    void showCurrentStatus(const explain::episodes::EpisodeLog* episodeLog, const render::Vocabulary& vocabulary);
     void addRow();
     [[nodiscard]] std::size_t currentRow() const;
     void markCurrent();
-    void choose(std::size_t row);
+    void activateRow(std::size_t row);
     void chooseLine(std::size_t row, std::size_t line);
     void selectRow(std::size_t row);
     void goTo(std::size_t row, const explain::episodes::Episode&, EventId step);
@@ -79,16 +79,16 @@ private:
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
     std::function<bool(EventId)> m_canUndo;
-    common::run::OfTrace<Shown> m_shown{m_run};
+    common::run::TraceScoped<RowSource> m_shown{m_run};
     std::unique_ptr<CostWorker> m_costs;
     std::vector<EpisodeRow*> m_rows;
     QScrollArea* m_scroll;
     QVBoxLayout* m_list;
     QLabel* m_empty;
     QLabel* m_when;
-    QLabel* m_present;
+    QLabel* m_currentStatus;
     QToolButton* m_checks;
-    QTimer m_rest; ///< nobody can read a text that changes in each frame
+    QTimer m_throttleTimer; ///< nobody can read a text that changes in each frame
     bool m_stale = false;
     bool m_followsEnd = true;
 };

@@ -40,7 +40,7 @@ ColorRole dotColorRole(describe::Tone tone)
 
 QString htmlOf(const std::string& text)
 {
-    return withWholeDurations(q(text)).toHtmlEscaped().replace(u'\n', QStringLiteral("<br>"));
+    return withNonBreakingDurations(q(text)).toHtmlEscaped().replace(u'\n', QStringLiteral("<br>"));
 }
 
 /// A gap shows where a sentence begins.
@@ -62,7 +62,7 @@ QString tableOf(const QString& rows)
 
 } // namespace
 
-QString withWholeDurations(QString text)
+QString withNonBreakingDurations(QString text)
 {
     static const QRegularExpression gap(QStringLiteral("(?<=[0-9]) (?=([nµm]?s|min|h)\\b)"));
     return text.replace(gap, QString(QChar(QChar::Nbsp)));
@@ -94,7 +94,7 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     m_mitigations->hide();
     connect(&theme, &common::theme::Theme::changed, this, [this] { // the colours stand in the HTML
         showSteps();
-        presentTable(m_table);
+        setCostTable(m_table);
     });
     connect(m_mitigations, &QPushButton::clicked, this, &EpisodeRow::mitigationsRequested);
     m_costs->setProperty("kind", "costs");
@@ -102,7 +102,7 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
         label->setTextFormat(label == m_title ? Qt::PlainText : Qt::RichText);
         label->setTextInteractionFlags(Qt::NoTextInteraction);
         label->setVisible(label == m_title);
-        connect(label, &QLabel::linkActivated, this, &EpisodeRow::follow, Qt::QueuedConnection);
+        connect(label, &QLabel::linkActivated, this, &EpisodeRow::followLink, Qt::QueuedConnection);
         label->setWordWrap(true);
         label->setMinimumSize(1, 1); // Qt overestimates the least height of a table
     }
@@ -145,10 +145,10 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
 QString EpisodeRow::linkTo(const QString& target, const QString& html, ColorRole color) const
 {
     return QStringLiteral("<a href='%1' style='text-decoration:none;color:%2'>%3</a>")
-        .arg(target, m_theme.colour(color).name(), html);
+        .arg(target, m_theme.colorOf(color).name(), html);
 }
 
-void EpisodeRow::follow(const QString& link)
+void EpisodeRow::followLink(const QString& link)
 {
     const auto number = link.mid(1).toULongLong();
     if (link.startsWith(u'l')) {
@@ -163,7 +163,7 @@ void EpisodeRow::follow(const QString& link)
     }
 }
 
-void EpisodeRow::present(const explain::incidents::IncidentText& text, const QString& time)
+void EpisodeRow::setContent(const explain::incidents::IncidentText& text, const QString& time)
 {
     m_text = text;
     const auto* kind = text.lines.empty()  ? "episodeTitle"
@@ -174,7 +174,7 @@ void EpisodeRow::present(const explain::incidents::IncidentText& text, const QSt
         style()->unpolish(m_title);
         style()->polish(m_title);
     }
-    m_title->setText(withWholeDurations(q(text.headline)));
+    m_title->setText(withNonBreakingDurations(q(text.headline)));
     m_time->setText(time);
     QStringList sentences;
     for (const auto& each : text.summary) {
@@ -190,7 +190,7 @@ void EpisodeRow::showSteps()
 {
     const auto inked = [this](const QString& html, ColorRole color) {
         return QStringLiteral("<span style='color:%1'>%2</span>")
-            .arg(m_theme.colour(color).name(), html);
+            .arg(m_theme.colorOf(color).name(), html);
     };
     QString rows;
     const auto add = [&](const QString& time, const QString& dot, const QString& html) {
@@ -225,7 +225,7 @@ void EpisodeRow::showSteps()
     update();
 }
 
-void EpisodeRow::presentTable(const std::optional<explain::incidents::CostTableText>& table)
+void EpisodeRow::setCostTable(const std::optional<explain::incidents::CostTableText>& table)
 {
     m_table = table;
     m_costs->setVisible(table.has_value());
@@ -248,7 +248,7 @@ void EpisodeRow::presentTable(const std::optional<explain::incidents::CostTableT
     }
     m_costs->setText(QStringLiteral("<b>%1</b>%2<span style='color:%3'>%4</span>")
                          .arg(htmlOf(table->conclusion), tableOf(rows),
-                              m_theme.colour(ColorRole::Muted).name(), htmlOf(table->seeds)));
+                              m_theme.colorOf(ColorRole::Muted).name(), htmlOf(table->seeds)));
 }
 
 void EpisodeRow::setMitigationsOffered(bool offered)
@@ -256,7 +256,7 @@ void EpisodeRow::setMitigationsOffered(bool offered)
     m_mitigations->setVisible(offered && m_text.tone == describe::Tone::Bad);
 }
 
-void EpisodeRow::setCurrent(bool current, Links links)
+void EpisodeRow::setCurrent(bool current, EnabledLinks links)
 {
     m_messages->setVisible(current && links.messages);
     m_whatIf->setVisible(current && links.whatIf);
@@ -301,15 +301,15 @@ void EpisodeRow::paintEvent(QPaintEvent*)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     if (m_current) {
-        painter.setBrush(m_theme.colour(ColorRole::Calm, 0.1));
+        painter.setBrush(m_theme.colorOf(ColorRole::Calm, 0.1));
         if (const auto* list = QApplication::focusWidget();
             list != nullptr && list->isAncestorOf(this)) {
-            painter.setPen(m_theme.colour(ColorRole::Calm));
+            painter.setPen(m_theme.colorOf(ColorRole::Calm));
         }
         painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 7, 7);
         painter.setPen(Qt::NoPen);
     }
-    painter.setBrush(m_theme.colour(dotColorRole(m_text.tone)));
+    painter.setBrush(m_theme.colorOf(dotColorRole(m_text.tone)));
     painter.drawEllipse(
         QPointF(dotMargin / 2.0, m_title->y() + m_title->fontMetrics().height() / 2.0), 4.5,
         4.5);

@@ -12,7 +12,7 @@ class QToolButton;
 namespace lightcone::panels::episodes {
 
 /// Keeps each duration on one line with its unit.
-QString withWholeDurations(QString text);
+QString withNonBreakingDurations(QString text);
 
 /// One incident or episode in the list: a dot, its title and time, and what followed.
 class EpisodeRow final : public QFrame
@@ -21,7 +21,7 @@ class EpisodeRow final : public QFrame
 
 public:
     /// What the current row offers.
-    struct Links
+    struct EnabledLinks
     {
         bool messages = false;
         bool whatIf = false;
@@ -31,11 +31,11 @@ public:
     EpisodeRow(const common::theme::Theme& theme, QWidget* parent);
 
     /// An episode has only a headline and a summary.
-    void present(const explain::incidents::IncidentText& text, const QString& time);
-    void presentTable(const std::optional<explain::incidents::CostTableText>& table);
+    void setContent(const explain::incidents::IncidentText& text, const QString& time);
+    void setCostTable(const std::optional<explain::incidents::CostTableText>& table);
     /// Only an incident that did harm shows the button.
     void setMitigationsOffered(bool offered);
-    void setCurrent(bool current, Links links);
+    void setCurrent(bool current, EnabledLinks links);
 
     /// All that it has, also what is folded, as plain text.
     [[nodiscard]] QString text() const;
@@ -56,7 +56,7 @@ protected:
 
 private:
     void showSteps();
-    void follow(const QString& link);
+    void followLink(const QString& link);
     [[nodiscard]] QString linkTo(const QString& target, const QString& html, render::ColorRole) const;
 
     const common::theme::Theme& m_theme;

@@ -60,7 +60,7 @@ EventList::EventList(const common::theme::Theme& theme, EventModel& model, QWidg
     arrange();
 }
 
-int EventList::page() const
+int EventList::rowsPerPage() const
 {
     return std::max(1, viewport()->height() / rowHeight);
 }
@@ -74,8 +74,8 @@ void EventList::arrange()
         m_header->resizeSection(EventModel::Time, m_wideTime ? 210 : 88);
     }
     auto* bar = verticalScrollBar();
-    bar->setRange(0, std::max(0, m_model.rowCount() - page()));
-    bar->setPageStep(page());
+    bar->setRange(0, std::max(0, m_model.rowCount() - rowsPerPage()));
+    bar->setPageStep(rowsPerPage());
     bar->setSingleStep(1);
     viewport()->update();
 }
@@ -93,7 +93,7 @@ void EventList::resizeEvent(QResizeEvent* event)
     arrange();
 }
 
-void EventList::setCurrent(int row)
+void EventList::setCurrentRow(int row)
 {
     if (row == m_current) {
         return;
@@ -102,23 +102,23 @@ void EventList::setCurrent(int row)
     auto* bar = verticalScrollBar();
     if (row >= 0 && row < bar->value()) {
         bar->setValue(row);
-    } else if (row >= bar->value() + page()) {
-        bar->setValue(row - page() + 1);
+    } else if (row >= bar->value() + rowsPerPage()) {
+        bar->setValue(row - rowsPerPage() + 1);
     }
     viewport()->update();
 }
 
-void EventList::choose(int row)
+void EventList::selectRow(int row)
 {
     row = std::clamp(row, 0, m_model.rowCount() - 1);
     if (row >= 0) {
-        setCurrent(row);
-        emit chosen(row);
-        announce();
+        setCurrentRow(row);
+        emit rowChosen(row);
+        announceCurrentRow();
     }
 }
 
-void EventList::announce()
+void EventList::announceCurrentRow()
 {
     if (m_current < 0) {
         return;
@@ -163,14 +163,14 @@ QString EventList::rowText(int row) const
 void EventList::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(viewport());
-    painter.fillRect(viewport()->rect(), m_theme.colour(ColorRole::Panel));
+    painter.fillRect(viewport()->rect(), m_theme.colorOf(ColorRole::Panel));
     const int first = verticalScrollBar()->value();
-    const int last = std::min(m_model.rowCount() - 1, first + page() + 1);
+    const int last = std::min(m_model.rowCount() - 1, first + rowsPerPage() + 1);
     for (int row = first; row <= last; ++row) {
         paintRow(painter, row, (row - first) * rowHeight);
     }
     if (m_model.rowCount() == 0) {
-        painter.setPen(m_theme.colour(ColorRole::Muted));
+        painter.setPen(m_theme.colorOf(ColorRole::Muted));
         painter.drawText(viewport()->rect(), Qt::AlignCenter,
                          m_model.filter().isEmpty() ? tr("Nothing has happened yet.")
                              : m_model.progress()   ? tr("Searching…")
@@ -182,9 +182,9 @@ void EventList::paintRow(QPainter& painter, int row, int y)
 {
     const QRect line(0, y, viewport()->width(), rowHeight);
     if (row == m_current) {
-        painter.fillRect(line, m_theme.colour(ColorRole::Selected));
+        painter.fillRect(line, m_theme.colorOf(ColorRole::Selected));
         painter.fillRect(QRect(0, y, barWidth, rowHeight),
-                         m_theme.colour(hasFocus() ? ColorRole::Cursor : ColorRole::Faint));
+                         m_theme.colorOf(hasFocus() ? ColorRole::Cursor : ColorRole::Faint));
     }
     for (int column = 0; column < EventModel::ColumnCount; ++column) {
         if (m_header->isSectionHidden(column)) {
@@ -195,7 +195,7 @@ void EventList::paintRow(QPainter& painter, int row, int y)
         const auto index = m_model.index(row, column);
         const QRect cell(m_header->sectionViewportPosition(column) + margin, y,
                          m_header->sectionSize(column) - 2 * margin, rowHeight);
-        const auto font = brief ? m_theme.font(render::Typeface::Ui, common::theme::Type::small)
+        const auto font = brief ? m_theme.font(render::Typeface::Ui, common::theme::FontSize::small)
                                 : index.data(Qt::FontRole).value<QFont>();
         painter.setFont(font);
         painter.setPen(index.data(Qt::ForegroundRole).value<QColor>());
@@ -210,7 +210,7 @@ void EventList::mousePressEvent(QMouseEvent* event)
 {
     const int row = rowAt(event->pos().y());
     if (row >= 0) {
-        choose(row);
+        selectRow(row);
     }
 }
 
@@ -220,7 +220,7 @@ void EventList::contextMenuEvent(QContextMenuEvent* event)
         ? m_model.index(m_current, EventModel::Content)
         : indexAt(event->pos());
     if (index.isValid()) {
-        emit menuAsked(index, event->globalPos());
+        emit contextMenuRequested(index, event->globalPos());
     }
 }
 
@@ -232,17 +232,17 @@ void EventList::keyPressEvent(QKeyEvent* event)
     }
     switch (event->key()) {
     case Qt::Key_Up:
-        return choose(m_current - 1);
+        return selectRow(m_current - 1);
     case Qt::Key_Down:
-        return choose(m_current + 1);
+        return selectRow(m_current + 1);
     case Qt::Key_PageUp:
-        return choose(m_current - page());
+        return selectRow(m_current - rowsPerPage());
     case Qt::Key_PageDown:
-        return choose(m_current + page());
+        return selectRow(m_current + rowsPerPage());
     case Qt::Key_Home:
-        return choose(0);
+        return selectRow(0);
     case Qt::Key_End:
-        return choose(m_model.rowCount() - 1);
+        return selectRow(m_model.rowCount() - 1);
     default:
         QAbstractScrollArea::keyPressEvent(event);
     }
@@ -251,7 +251,7 @@ void EventList::keyPressEvent(QKeyEvent* event)
 void EventList::focusInEvent(QFocusEvent* event)
 {
     QAbstractScrollArea::focusInEvent(event);
-    announce();
+    announceCurrentRow();
     viewport()->update();
 }
 

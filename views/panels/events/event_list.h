@@ -16,20 +16,20 @@ class EventList final : public QAbstractScrollArea
 public:
     EventList(const common::theme::Theme& theme, EventModel& model, QWidget* parent = nullptr);
 
-    [[nodiscard]] int current() const { return m_current; }
+    [[nodiscard]] int currentRow() const { return m_current; }
 
     /// Marks the row and scrolls to it; -1: no row.
-    void setCurrent(int row);
+    void setCurrentRow(int row);
 
     [[nodiscard]] QString rowText(int row) const;
 
     /// Tells a screen reader which event is marked.
-    void announce();
+    void announceCurrentRow();
 
 signals:
     /// The user has selected a row.
-    void chosen(int row);
-    void menuAsked(const QModelIndex& index, const QPoint& at);
+    void rowChosen(int row);
+    void contextMenuRequested(const QModelIndex& index, const QPoint& at);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -46,9 +46,9 @@ private:
     void arrange();
     void paintRow(QPainter& painter, int row, int y);
     [[nodiscard]] int rowAt(int y) const;
-    [[nodiscard]] int page() const;
+    [[nodiscard]] int rowsPerPage() const;
     [[nodiscard]] QModelIndex indexAt(const QPoint& at) const;
-    void choose(int row);
+    void selectRow(int row);
 
     const common::theme::Theme& m_theme;
     EventModel& m_model;

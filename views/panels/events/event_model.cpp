@@ -70,10 +70,10 @@ EventModel::EventModel(const common::theme::Theme& theme, common::run::RunView& 
     , m_theme(theme)
     , m_run(run)
 {
-    m_rows->all = std::min(run.events(), maxRows);
+    m_rows->all = std::min(run.eventCount(), maxRows);
     connect(&run, &common::run::RunView::branchChanged, this, &EventModel::restart);
-    connect(&run, &common::run::RunView::grew, this, [this](quint64, quint64 to) { grew(to); });
-    connect(&m_search, &Search::progressed, this, &EventModel::take);
+    connect(&run, &common::run::RunView::eventsAppended, this, [this](quint64, quint64 to) { appendEvents(to); });
+    connect(&m_search, &EventSearch::progressed, this, &EventModel::fetchMatches);
 }
 
 Result<void> EventModel::setFilter(const QString& question)
@@ -90,7 +90,7 @@ Result<void> EventModel::setFilter(const QString& question)
         parsed = *result;
     }
     m_filter = text;
-    m_question = std::move(parsed);
+    m_query = std::move(parsed);
     restart();
     return {};
 }
@@ -100,29 +100,29 @@ void EventModel::restart()
 {
     beginResetModel();
     m_search.stop();
-    *m_rows = {.all = std::min(m_run.events(), maxRows)};
+    *m_rows = {.all = std::min(m_run.eventCount(), maxRows)};
     if (!m_filter.isEmpty() && m_run.trace()) {
         const auto context =
             analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Events);
         auto parsed = analysis::query::Query::parse(m_filter.toStdString(), context);
         if (parsed) {
-            m_question = *parsed;
-            m_search.start(*m_question, m_run.trace(), m_run.events());
+            m_query = *parsed;
+            m_search.start(*m_query, m_run.trace(), m_run.eventCount());
         } else {
-            m_question.reset();
+            m_query.reset();
             m_filter.clear();
         }
     } else {
-        m_question.reset();
+        m_query.reset();
     }
     endResetModel();
     emit progressed();
 }
 
-void EventModel::grew(quint64 to)
+void EventModel::appendEvents(quint64 to)
 {
-    if (m_question) {
-        m_search.grow(to);
+    if (m_query) {
+        m_search.setEventCount(to);
         return;
     }
     const auto all = std::min<std::uint64_t>(to, maxRows);
@@ -133,10 +133,10 @@ void EventModel::grew(quint64 to)
     }
 }
 
-void EventModel::take()
+void EventModel::fetchMatches()
 {
     std::vector<std::uint64_t> found;
-    m_rows->checked = m_search.take(found);
+    m_rows->checked = m_search.takeMatches(found);
     if (!found.empty()) {
         const auto first = static_cast<int>(m_rows->matches.size());
         beginInsertRows({}, first, first + static_cast<int>(found.size()) - 1);
@@ -148,7 +148,7 @@ void EventModel::take()
 
 std::optional<double> EventModel::progress() const
 {
-    if (!m_question) {
+    if (!m_query) {
         return std::nullopt;
     }
     const auto requested = m_search.targetCount();
@@ -163,14 +163,14 @@ EventId EventModel::eventAt(int row) const
         return {};
     }
     const auto place = static_cast<std::size_t>(row);
-    const auto event = m_question ? m_rows->matches[place] : place + 1;
+    const auto event = m_query ? m_rows->matches[place] : place + 1;
     // A lesson can hide events again, and a view can ask before restart() was called.
-    return EventId(event <= m_run.events() ? event : 0);
+    return EventId(event <= m_run.eventCount() ? event : 0);
 }
 
 int EventModel::rowOf(EventId event) const
 {
-    if (!m_question) {
+    if (!m_query) {
         return static_cast<int>(std::min(event.value, m_rows->all)) - 1;
     }
     const auto after = std::ranges::upper_bound(m_rows->matches, event.value);
@@ -182,7 +182,7 @@ int EventModel::rowCount(const QModelIndex& parent) const
     if (parent.isValid()) {
         return 0;
     }
-    return static_cast<int>(m_question ? m_rows->matches.size() : m_rows->all);
+    return static_cast<int>(m_query ? m_rows->matches.size() : m_rows->all);
 }
 
 int EventModel::columnCount(const QModelIndex& parent) const
@@ -190,20 +190,20 @@ int EventModel::columnCount(const QModelIndex& parent) const
     return parent.isValid() ? 0 : ColumnCount;
 }
 
-QString EventModel::cell(EventId id, int column) const
+QString EventModel::cellText(EventId id, int column) const
 {
     const auto& trace = *m_run.trace();
     const auto& event = trace[id];
     const auto& about = trace.about();
     switch (column) {
     case Number:
-        return EventFormatter::count(id.value);
+        return EventFormatter::countText(id.value);
     case Time:
-        return common::run::bothTimes(trace, event.at);
+        return common::run::runAndLocalTimeText(trace, event.at);
     case Node:
         return event.node ? q(about.nameOf(event.node)) : QString();
     case Kind:
-        return EventFormatter::kind(event.kind);
+        return EventFormatter::kindName(event.kind);
     case Peer: {
         if (!event.peer) {
             return {};
@@ -214,38 +214,38 @@ QString EventModel::cell(EventId id, int column) const
         return arrow + q(about.nameOf(event.peer));
     }
     case Content: {
-        auto text = EventFormatter::content(about, event);
+        auto text = EventFormatter::payloadText(about, event);
         if (const auto words = EventFormatter::messageLabel(trace, id); words.startsWith(text)) {
             text = words;
         } else if (!words.isEmpty()) {
             text = words + QStringLiteral(" · ") + text;
         }
         if (event.kind == Kind::Drop) {
-            text += QStringLiteral(" · ") + EventFormatter::reason(event);
+            text += QStringLiteral(" · ") + EventFormatter::dropReason(event);
         }
         return text;
     }
     default:
         return !event.cause                    ? QString()
-            : trace::isCauseGuessed(trace, id) ? EventFormatter::count(event.cause.value) + u'?'
-                                               : EventFormatter::count(event.cause.value);
+            : trace::isCauseGuessed(trace, id) ? EventFormatter::countText(event.cause.value) + u'?'
+                                               : EventFormatter::countText(event.cause.value);
     }
 }
 
-QString EventModel::brief(EventId id) const
+QString EventModel::briefText(EventId id) const
 {
     const auto& trace = *m_run.trace();
     const auto kind = trace[id].kind;
     if (kind == Kind::Send || kind == Kind::Deliver) {
-        return cell(id, Peer) + QStringLiteral("  ") + EventFormatter::messageLabel(trace, id);
+        return cellText(id, Peer) + QStringLiteral("  ") + EventFormatter::messageLabel(trace, id);
     }
-    QStringList parts{kind == Kind::Note ? QString() : cell(id, Kind), cell(id, Peer),
-                      cell(id, Content)};
+    QStringList parts{kind == Kind::Note ? QString() : cellText(id, Kind), cellText(id, Peer),
+                      cellText(id, Content)};
     parts.removeAll(QString());
     return parts.join(QStringLiteral("  "));
 }
 
-QString EventModel::question(EventId id, int column) const
+QString EventModel::cellFilter(EventId id, int column) const
 {
     const auto& trace = *m_run.trace();
     const auto& event = trace[id];
@@ -285,14 +285,14 @@ QVariant EventModel::data(const QModelIndex& index, int role) const
     const auto& event = (*m_run.trace())[id];
     switch (role) {
     case Qt::DisplayRole:
-        return cell(id, index.column());
+        return cellText(id, index.column());
     case Qt::ToolTipRole:
         if (index.column() == Content && event.payload) {
             const auto names = m_run.trace()->about().names();
-            return plainTip(cell(id, Content) + u'\n'
+            return plainTooltip(cellText(id, Content) + u'\n'
                             + q(describe::toText(event.payload->describe(), names)));
         }
-        return index.column() == Cause ? common::run::Evidence::guessedCause(*m_run.trace(), id)
+        return index.column() == Cause ? common::run::EventProvenance::guessedCauseText(*m_run.trace(), id)
                                        : QString();
     case Qt::TextAlignmentRole:
         return static_cast<int>(
@@ -305,20 +305,20 @@ QVariant EventModel::data(const QModelIndex& index, int role) const
         case Number:
         case Time:
         case Cause:
-            return m_theme.colour(ColorRole::Muted);
+            return m_theme.colorOf(ColorRole::Muted);
         case Kind:
         case Content:
-            return m_theme.colour(colorRoleOf(*m_run.trace(), id));
+            return m_theme.colorOf(colorRoleOf(*m_run.trace(), id));
         default:
-            return m_theme.colour(ColorRole::Text);
+            return m_theme.colorOf(ColorRole::Text);
         }
     case Qt::FontRole:
         return m_theme.font(index.column() == Kind ? render::Typeface::Ui : render::Typeface::Data,
-                            common::theme::Type::small);
+                            common::theme::FontSize::small);
     case BriefRole:
-        return brief(id);
+        return briefText(id);
     case FilterRole:
-        return question(id, index.column());
+        return cellFilter(id, index.column());
     case EventRole:
         return static_cast<qulonglong>(id.value);
     default:

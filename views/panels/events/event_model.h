@@ -38,7 +38,7 @@ public:
     [[nodiscard]] std::optional<double> progress() const;
 
     /// The error from evaluating the query for an event; empty if there is none.
-    [[nodiscard]] QString problem() const { return QString::fromStdString(m_search.problem()); }
+    [[nodiscard]] QString queryError() const { return QString::fromStdString(m_search.queryError()); }
 
     [[nodiscard]] EventId eventAt(int row) const;
 
@@ -55,7 +55,7 @@ signals:
     void progressed();
 
 private:
-    struct Rows
+    struct MatchedRows
     {
         std::vector<std::uint64_t> matches{};
         std::uint64_t checked = 0; ///< all matches up to this event are known
@@ -63,18 +63,18 @@ private:
     };
 
     void restart();
-    void grew(quint64 to);
-    void take();
-    [[nodiscard]] QString cell(EventId id, int column) const;
-    [[nodiscard]] QString brief(EventId id) const;
-    [[nodiscard]] QString question(EventId id, int column) const;
+    void appendEvents(quint64 to);
+    void fetchMatches();
+    [[nodiscard]] QString cellText(EventId id, int column) const;
+    [[nodiscard]] QString briefText(EventId id) const;
+    [[nodiscard]] QString cellFilter(EventId id, int column) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
     QString m_filter;
-    std::optional<analysis::query::Query> m_question;
-    Search m_search;
-    common::run::OfTrace<Rows> m_rows{m_run};
+    std::optional<analysis::query::Query> m_query;
+    EventSearch m_search;
+    common::run::TraceScoped<MatchedRows> m_rows{m_run};
 };
 
 } // namespace lightcone::panels::events

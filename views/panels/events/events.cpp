@@ -14,7 +14,7 @@ namespace lightcone::panels::events {
 using common::run::EventFormatter;
 using common::theme::Space;
 
-Events::Events(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+EventsView::EventsView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
                common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_cursor(cursor)
@@ -45,58 +45,58 @@ Events::Events(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     m_count->setIndent(Space::small);
     layout->addWidget(m_count);
 
-    connect(m_list, &EventList::chosen, this, [this](int chosen) {
+    connect(m_list, &EventList::rowChosen, this, [this](int chosen) {
         if (const auto event = m_model.eventAt(chosen)) {
             m_cursor.setEvent(event, m_run.timeOf(event));
-            if (m_run.has(event) && (*m_run.trace())[event].kind == trace::Kind::Send) {
+            if (m_run.hasEvent(event) && (*m_run.trace())[event].kind == trace::Kind::Send) {
                 m_cursor.setMessage(event);
             }
         }
     });
-    connect(m_list, &EventList::menuAsked, this, &Events::showMenu);
-    connect(&cursor, &common::theme::Cursor::changed, this, &Events::follow);
-    connect(&m_model, &EventModel::progressed, this, &Events::showProgress);
-    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &Events::showProgress);
+    connect(m_list, &EventList::contextMenuRequested, this, &EventsView::showMenu);
+    connect(&cursor, &common::theme::Cursor::changed, this, &EventsView::followCursor);
+    connect(&m_model, &EventModel::progressed, this, &EventsView::showProgress);
+    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &EventsView::showProgress);
     showProgress();
 }
 
-void Events::filterBy(const QString& question)
+void EventsView::filterBy(const QString& question)
 {
     if (m_model.setFilter(question)) {
-        follow();
+        followCursor();
     }
 }
 
-void Events::follow()
+void EventsView::followCursor()
 {
-    m_list->setCurrent(m_model.rowOf(m_cursor.event()));
+    m_list->setCurrentRow(m_model.rowOf(m_cursor.event()));
     // After a step, but not for each event that passes while the run plays.
-    if (m_list->hasFocus() && !m_run.snapshot().running && m_run.has(m_cursor.event())
+    if (m_list->hasFocus() && !m_run.snapshot().running && m_run.hasEvent(m_cursor.event())
         && (*m_run.trace())[m_cursor.event()].at == m_cursor.instant()) {
-        m_list->announce();
+        m_list->announceCurrentRow();
     }
 }
 
-void Events::showProgress()
+void EventsView::showProgress()
 {
-    const auto rows = EventFormatter::count(static_cast<std::uint64_t>(m_model.rowCount()));
+    const auto rows = EventFormatter::countText(static_cast<std::uint64_t>(m_model.rowCount()));
     m_count->setText(
         m_model.filter().isEmpty()
             ? tr("%Ln events", nullptr, m_model.rowCount())
-            : tr("%1 of %Ln events", nullptr, static_cast<int>(m_run.events())).arg(rows));
-    m_error->setText(common::run::errorMessage(fail(m_model.problem().toStdString())));
-    m_error->setHidden(m_model.problem().isEmpty());
+            : tr("%1 of %Ln events", nullptr, static_cast<int>(m_run.eventCount())).arg(rows));
+    m_error->setText(common::run::errorMessage(fail(m_model.queryError().toStdString())));
+    m_error->setHidden(m_model.queryError().isEmpty());
     const auto progress = m_model.progress();
     m_progress->setVisible(progress.has_value());
     if (progress) {
         m_progress->setValue(static_cast<int>(*progress * 1000));
     }
-    if (m_cursor.followsEnd() || m_list->current() < 0) {
-        follow();
+    if (m_cursor.followsEnd() || m_list->currentRow() < 0) {
+        followCursor();
     }
 }
 
-void Events::showMenu(const QModelIndex& index, const QPoint& at)
+void EventsView::showMenu(const QModelIndex& index, const QPoint& at)
 {
     QMenu menu;
     const auto question = index.data(EventModel::FilterRole).toString();
@@ -126,13 +126,13 @@ void Events::showMenu(const QModelIndex& index, const QPoint& at)
     menu.addAction(tr("Copy the cell"), this, [cell] { QApplication::clipboard()->setText(cell); });
     menu.addAction(tr("Copy the line"), this, [line] { QApplication::clipboard()->setText(line); });
     const EventId event(index.data(EventModel::EventRole).toULongLong());
-    const auto cause = m_run.has(event) ? (*m_run.trace())[event].cause : EventId{};
+    const auto cause = m_run.hasEvent(event) ? (*m_run.trace())[event].cause : EventId{};
     if (cause) {
         menu.addSeparator();
         menu.addAction(trace::isCauseGuessed(*m_run.trace(), event) ? tr("Go to its inferred cause")
                                                                     : tr("Go to its cause"),
-                       this, common::run::onThisTrace(m_run, [this, cause] {
-                           if (m_run.has(cause)) {
+                       this, common::run::guardedByTrace(m_run, [this, cause] {
+                           if (m_run.hasEvent(cause)) {
                                m_cursor.setEvent(cause, m_run.timeOf(cause));
                            }
                        }));

@@ -14,12 +14,12 @@
 namespace lightcone::panels::events {
 
 /// The list of events. It follows the cursor and can move it.
-class Events final : public QWidget
+class EventsView final : public QWidget
 {
     Q_OBJECT
 
 public:
-    Events(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+    EventsView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
            common::run::RunView& run, QWidget* parent = nullptr);
 
     [[nodiscard]] EventModel& model() { return m_model; }
@@ -32,7 +32,7 @@ signals:
     void filterRequested(const QString& question);
 
 private:
-    void follow();
+    void followCursor();
 
     void showProgress();
     void showMenu(const QModelIndex& index, const QPoint& at);

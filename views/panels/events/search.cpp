@@ -11,17 +11,17 @@ constexpr std::uint64_t chunk = 8192;
 
 } // namespace
 
-Search::Search(QObject* parent)
+EventSearch::EventSearch(QObject* parent)
     : QObject(parent)
 {
 }
 
-Search::~Search()
+EventSearch::~EventSearch()
 {
     stop();
 }
 
-void Search::start(const analysis::query::Query& question, const trace::TracePtr& trace,
+void EventSearch::start(const analysis::query::Query& question, const trace::TracePtr& trace,
                    std::uint64_t events)
 {
     stop();
@@ -29,7 +29,7 @@ void Search::start(const analysis::query::Query& question, const trace::TracePtr
     m_thread = std::thread([this, question, trace] { work(question, trace); });
 }
 
-void Search::grow(std::uint64_t events)
+void EventSearch::setEventCount(std::uint64_t events)
 {
     {
         const std::scoped_lock lock(m_mutex);
@@ -38,7 +38,7 @@ void Search::grow(std::uint64_t events)
     m_wake.notify_one();
 }
 
-void Search::stop()
+void EventSearch::stop()
 {
     if (!m_thread.joinable()) {
         return;
@@ -58,7 +58,7 @@ void Search::stop()
     m_problem.clear();
 }
 
-std::uint64_t Search::take(std::vector<std::uint64_t>& found)
+std::uint64_t EventSearch::takeMatches(std::vector<std::uint64_t>& found)
 {
     const std::scoped_lock lock(m_mutex);
     found.insert(found.end(), m_found.begin(), m_found.end());
@@ -67,19 +67,19 @@ std::uint64_t Search::take(std::vector<std::uint64_t>& found)
     return m_checkedCount;
 }
 
-std::string Search::problem() const
+std::string EventSearch::queryError() const
 {
     const std::scoped_lock lock(m_mutex);
     return m_problem;
 }
 
-std::uint64_t Search::targetCount() const
+std::uint64_t EventSearch::targetCount() const
 {
     const std::scoped_lock lock(m_mutex);
     return m_targetCount;
 }
 
-void Search::work(analysis::query::Query question, trace::TracePtr trace)
+void EventSearch::work(analysis::query::Query question, trace::TracePtr trace)
 {
     analysis::query::EventFilter filter(std::move(question), std::move(trace));
     std::vector<std::uint64_t> found;
@@ -105,7 +105,7 @@ void Search::work(analysis::query::Query question, trace::TracePtr trace)
         m_problem = filter.problem() ? filter.problem()->message : std::string();
         if (!m_progressQueued) {
             m_progressQueued = true;
-            QMetaObject::invokeMethod(this, &Search::progressed, Qt::QueuedConnection);
+            QMetaObject::invokeMethod(this, &EventSearch::progressed, Qt::QueuedConnection);
         }
     }
 }

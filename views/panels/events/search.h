@@ -18,29 +18,29 @@ namespace lightcone::panels::events {
 
 /// Evaluates a query for every event of a trace on a separate thread, and continues as the trace
 /// grows. The window fetches the results.
-class Search final : public QObject
+class EventSearch final : public QObject
 {
     Q_OBJECT
 
 public:
-    explicit Search(QObject* parent = nullptr);
-    ~Search() override;
+    explicit EventSearch(QObject* parent = nullptr);
+    ~EventSearch() override;
 
     /// Starts a new search. `events`: how many may be read.
     void start(const analysis::query::Query& question, const trace::TracePtr& trace,
                std::uint64_t events);
 
     /// More events may be read.
-    void grow(std::uint64_t events);
+    void setEventCount(std::uint64_t events);
 
     /// Stops the search.
     void stop();
 
     /// Appends new results to `found`. Returns how many events were evaluated.
-    std::uint64_t take(std::vector<std::uint64_t>& found);
+    std::uint64_t takeMatches(std::vector<std::uint64_t>& found);
 
     /// The error from evaluating the query for an event; empty if there is none.
-    [[nodiscard]] std::string problem() const;
+    [[nodiscard]] std::string queryError() const;
 
     /// The number of events that should be evaluated.
     [[nodiscard]] std::uint64_t targetCount() const;

@@ -19,13 +19,13 @@ bool isRawPart(ExplanationText::Section part)
 
 } // namespace
 
-AccountView::AccountView(const common::theme::Theme& theme, common::run::RunView& run,
+ExplanationView::ExplanationView(const common::theme::Theme& theme, common::run::RunView& run,
                          QWidget* parent)
     : QLabel(parent)
     , m_theme(theme)
     , m_run(run)
-    , m_worker([this](Order& order) {
-        work(order);
+    , m_worker([this](ExplanationJob& order) {
+        runJob(order);
         return false;
     })
 {
@@ -33,51 +33,51 @@ AccountView::AccountView(const common::theme::Theme& theme, common::run::RunView
     setWordWrap(true);
     setMinimumWidth(1);
     setTextInteractionFlags(Qt::TextBrowserInteraction);
-    m_rest.setSingleShot(true);
-    m_rest.setInterval(700);
-    connect(&m_rest, &QTimer::timeout, this, &AccountView::order);
-    connect(&run, &common::run::RunView::changed, this, &AccountView::order);
-    connect(&run, &common::run::RunView::branchChanged, this, &AccountView::write);
-    connect(&theme, &common::theme::Theme::changed, this, &AccountView::write);
-    connect(this, &QLabel::linkActivated, this, &AccountView::follow);
+    m_throttleTimer.setSingleShot(true);
+    m_throttleTimer.setInterval(700);
+    connect(&m_throttleTimer, &QTimer::timeout, this, &ExplanationView::submitJob);
+    connect(&run, &common::run::RunView::changed, this, &ExplanationView::submitJob);
+    connect(&run, &common::run::RunView::branchChanged, this, &ExplanationView::renderText);
+    connect(&theme, &common::theme::Theme::changed, this, &ExplanationView::renderText);
+    connect(this, &QLabel::linkActivated, this, &ExplanationView::followLink);
 }
 
-void AccountView::tell(const Topic& topic)
+void ExplanationView::setTopic(const Topic& topic)
 {
     if (topic.message != m_topic->message || topic.node != m_topic->node) {
-        m_rest.stop();
+        m_throttleTimer.stop();
     }
     *m_topic = topic;
     setVisible(topic != Topic());
-    order();
+    submitJob();
 }
 
-void AccountView::showEvent(QShowEvent* event)
+void ExplanationView::showEvent(QShowEvent* event)
 {
     QLabel::showEvent(event);
-    *m_ordered = {};
-    *m_account = {};
-    write();
-    m_rest.stop();
-    order();
+    *m_submitted = {};
+    *m_explanation = {};
+    renderText();
+    m_throttleTimer.stop();
+    submitJob();
 }
 
-void AccountView::order()
+void ExplanationView::submitJob()
 {
-    const std::pair requested(*m_topic, EventId(m_run.events()));
+    const std::pair requested(*m_topic, EventId(m_run.eventCount()));
     const auto& topic = requested.first;
-    if (!isVisible() || requested == *m_ordered || (m_rest.isActive() && m_isPlaying)
-        || !m_run.has(std::max({topic.message, topic.step, topic.now}))) {
+    if (!isVisible() || requested == *m_submitted || (m_throttleTimer.isActive() && m_isPlaying)
+        || !m_run.hasEvent(std::max({topic.message, topic.step, topic.now}))) {
         return;
     }
-    *m_ordered = requested;
-    m_rest.start();
-    Order made{topic, m_run.trace(), m_run.states(), requested.second};
-    common::run::EventFormatter::translate(made.vocabulary, made.trace->about().card.id);
-    m_worker.order(std::move(made));
+    *m_submitted = requested;
+    m_throttleTimer.start();
+    ExplanationJob made{topic, m_run.trace(), m_run.states(), requested.second};
+    common::run::EventFormatter::translateVocabulary(made.vocabulary, made.trace->about().card.id);
+    m_worker.submit(std::move(made));
 }
 
-void AccountView::work(const Order& order)
+void ExplanationView::runJob(const ExplanationJob& order)
 {
     render::ExplanationContext source{*order.trace, order.states.get(), order.last, order.vocabulary};
     if (m_analysed != order.trace) {
@@ -92,13 +92,13 @@ void AccountView::work(const Order& order)
         : topic.node             ? explainNode(source, topic.node, topic.step, topic.now)
                                  : explainStep(source, topic.step);
     QMetaObject::invokeMethod(this, [this, trace = order.trace, account = std::move(account)] {
-        if (m_account.take(trace, account)) {
-            write();
+        if (m_explanation.setIfCurrent(trace, account)) {
+            renderText();
         }
     });
 }
 
-QString AccountView::headingOf(ExplanationText::Section part)
+QString ExplanationView::headingOf(ExplanationText::Section part)
 {
     switch (part) {
     case ExplanationText::Section::Summary:
@@ -129,9 +129,9 @@ QString AccountView::headingOf(ExplanationText::Section part)
     return {};
 }
 
-QString AccountView::htmlOf(std::size_t index) const
+QString ExplanationView::htmlOf(std::size_t index) const
 {
-    const auto& line = m_account->lines[index];
+    const auto& line = m_explanation->lines[index];
     const auto escaped = [&line](const std::string& plain) {
         const qsizetype longest = line.part == ExplanationText::Section::Changed ? 120 : 4000;
         const auto all = q(plain);
@@ -139,49 +139,49 @@ QString AccountView::htmlOf(std::size_t index) const
     };
     const auto muted = [this](const QString& html) {
         return QStringLiteral("<span style=\"color:%1\">%2</span>")
-            .arg(m_theme.colour(render::ColorRole::Muted).name(), html);
+            .arg(m_theme.colorOf(render::ColorRole::Muted).name(), html);
     };
     auto head = escaped(line.head);
     const auto text = escaped(line.text);
     if (line.part == ExplanationText::Section::Changed || isRawPart(line.part)) {
-        const auto font = m_theme.font(render::Typeface::Data, common::theme::Type::small);
+        const auto font = m_theme.font(render::Typeface::Data, common::theme::FontSize::small);
         return QStringLiteral(
                    "<div style=\"margin-top:2px;font-family:'%1';font-size:%2pt\">%3 %4</div>")
             .arg(font.families().first(), QString::number(font.pointSizeF()), muted(head), text);
     }
     if (line.link != ExplanationText::LinkKind::None) {
         head = QStringLiteral("<a href=\"%1\" style=\"text-decoration:none;color:%2\">%3</a>")
-                   .arg(QString::number(index), m_theme.colour(render::ColorRole::Calm).name(), head);
+                   .arg(QString::number(index), m_theme.colorOf(render::ColorRole::Calm).name(), head);
     }
     if (line.link == ExplanationText::LinkKind::Event) {
         head += u' '
             + muted(QStringLiteral("· %1")
-                        .arg(common::run::timeIn(*m_run.trace(), m_run.timeOf(line.event)))
+                        .arg(common::run::runTimeText(*m_run.trace(), m_run.timeOf(line.event)))
                         .replace(u' ', QChar::Nbsp));
     }
     return QStringLiteral("<div style=\"margin-top:5px\">%1%2%3</div>")
         .arg(head, head.isEmpty() || text.isEmpty() ? QString() : QStringLiteral("<br>"), text);
 }
 
-void AccountView::write()
+void ExplanationView::renderText()
 {
     const auto points = [this](double pixels) {
         return QString::number(m_theme.font(render::Typeface::Ui, pixels).pointSizeF());
     };
     QString html;
-    if (!m_account->title.empty()) {
+    if (!m_explanation->title.empty()) {
         html = QStringLiteral("<div style=\"font-weight:600;font-size:%1pt\">%2</div>")
-                   .arg(points(common::theme::Type::large),
-                        q(m_account->title).left(300).toHtmlEscaped());
+                   .arg(points(common::theme::FontSize::large),
+                        q(m_explanation->title).left(300).toHtmlEscaped());
     }
     auto part = ExplanationText::Section::Summary;
-    for (std::size_t i = 0; i < m_account->lines.size(); ++i) {
-        if (m_account->lines[i].part != part) {
-            part = m_account->lines[i].part;
+    for (std::size_t i = 0; i < m_explanation->lines.size(); ++i) {
+        if (m_explanation->lines[i].part != part) {
+            part = m_explanation->lines[i].part;
             html +=
                 QStringLiteral("<div style=\"margin-top:12px;color:%1;font-size:%2pt\">%3</div>")
-                    .arg(m_theme.colour(render::ColorRole::Muted).name(),
-                         points(common::theme::Type::tiny),
+                    .arg(m_theme.colorOf(render::ColorRole::Muted).name(),
+                         points(common::theme::FontSize::tiny),
                          !isRawPart(part)
                              ? headingOf(part)
                              : QStringLiteral(
@@ -195,19 +195,19 @@ void AccountView::write()
     setText(html);
 }
 
-void AccountView::follow(const QString& link)
+void ExplanationView::followLink(const QString& link)
 {
-    if (link.toUInt() >= m_account->lines.size()) {
+    if (link.toUInt() >= m_explanation->lines.size()) {
         return;
     }
-    const auto line = m_account->lines[link.toUInt()];
+    const auto line = m_explanation->lines[link.toUInt()];
     auto& cursor = m_run.cursor();
     if (isRawPart(line.part)) {
         m_showsContent = !m_showsContent;
-        write();
+        renderText();
     } else if (line.link == ExplanationText::LinkKind::Rule) {
         emit ruleRequested(q(line.rule));
-    } else if (m_run.has(line.event)) {
+    } else if (m_run.hasEvent(line.event)) {
         if (line.link == ExplanationText::LinkKind::Event) {
             const auto& event = (*m_run.trace())[line.event];
             cursor.setNode(cursor.node() ? event.node : NodeId());
@@ -215,7 +215,7 @@ void AccountView::follow(const QString& link)
         } else {
             cursor.setMessage(line.event);
         }
-        emit moved();
+        emit linkFollowed();
     }
 }
 

@@ -30,15 +30,15 @@ CheckModel::CheckModel(const common::theme::Theme& theme, common::run::RunView& 
     refresh();
 }
 
-std::vector<CheckModel::Row> CheckModel::gathered() const
+std::vector<CheckModel::CheckRow> CheckModel::collectRows() const
 {
-    std::vector<Row> rows;
+    std::vector<CheckRow> rows;
     if (!m_run.trace()) {
         return rows;
     }
     for (const auto& check : m_run.snapshot().checks) {
         const auto& about = m_run.trace()->about();
-        Row row;
+        CheckRow row;
         row.name = EventFormatter::protocolText(about, check.card.name);
         if (!row.name.isEmpty()) {
             row.name[0] = row.name[0].toUpper();
@@ -57,7 +57,7 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
             return check.card.name == "linearizability";
         });
     if (m_run.linearizability() && !(hasItsOwn && !m_run.linearizability()->applies)) {
-        rows.push_back(linearizable(*m_run.linearizability()));
+        rows.push_back(linearizabilityRow(*m_run.linearizability()));
     }
     using Lesson = session::LineResult;
     for (const auto& lesson : m_run.snapshot().lineResults) {
@@ -65,13 +65,13 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
         if (lesson.kind != Lesson::Kind::Expect || lesson.state == Lesson::State::Narrated) {
             continue;
         }
-        Row row;
+        CheckRow row;
         row.name = q(lesson.text);
         row.text = tr("Expected by line %1 of the scenario").arg(lesson.line);
         row.state = lesson.state == Lesson::State::Passed ? State::Holds
-            : lesson.state == Lesson::State::Failed     ? State::Broken
+            : lesson.state == Lesson::State::Failed     ? State::Violated
             : lesson.state == Lesson::State::NotChecked  ? State::NotChecked
-                                                        : State::Ahead;
+                                                        : State::Pending;
         row.at = lesson.at;
         row.how = q(lesson.failureReason);
         row.expectation = true;
@@ -90,11 +90,11 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
 
 /// A check that is judged at the end of a run can name many earlier events. Each gets a row.
 /// One event can be part of several anomalies, so the row of an anomaly leads to its violation.
-void CheckModel::addFindings(std::vector<Row>& rows, EventId first) const
+void CheckModel::addFindings(std::vector<CheckRow>& rows, EventId first) const
 {
     const auto& trace = *m_run.trace();
     for (auto id = first;
-         id && id.value <= m_run.events() && trace[id].kind == trace::Kind::Violation; ++id.value) {
+         id && id.value <= m_run.eventCount() && trace[id].kind == trace::Kind::Violation; ++id.value) {
         const auto& event = trace[id];
         const bool earlier = event.cause && trace[event.cause].at < event.at;
         const bool anomaly = trace::explanationOf(id, event).has_value();
@@ -110,10 +110,10 @@ void CheckModel::addFindings(std::vector<Row>& rows, EventId first) const
     }
 }
 
-CheckModel::Row CheckModel::linearizable(const session::LinearizabilityResult& linearizability) const
+CheckModel::CheckRow CheckModel::linearizabilityRow(const session::LinearizabilityResult& linearizability) const
 {
     const auto& verdict = linearizability.verdict;
-    Row row;
+    CheckRow row;
     row.name = tr("Linearizable");
     row.text = tr("Each client operation takes effect at one instant between its request and its "
                   "response.")
@@ -121,11 +121,11 @@ CheckModel::Row CheckModel::linearizable(const session::LinearizabilityResult& l
     const bool gaveUp =
         verdict.status() == analysis::checkers::VerdictStatus::NotChecked && !verdict.isVacuous();
     row.state = !linearizability.applies ? State::NotApplicable
-        : gaveUp                         ? State::GaveUp
+        : gaveUp                         ? State::Inconclusive
                                          : stateOf({{},
                                                     verdict,
                                                     {},
-                                                    linearizability.pending || (verdict.isVacuous() && m_run.can().grow)});
+                                                    linearizability.pending || (verdict.isVacuous() && m_run.abilities().grow)});
     row.at = verdict.event;
     row.examined = verdict.examined();
     row.how = EventFormatter::protocolText(m_run.trace()->about(), verdict.text);
@@ -134,7 +134,7 @@ CheckModel::Row CheckModel::linearizable(const session::LinearizabilityResult& l
 
 void CheckModel::refresh()
 {
-    auto rows = gathered();
+    auto rows = collectRows();
     *m_hasEvents = true;
     if (rows == m_rows) {
         return;
@@ -151,17 +151,17 @@ void CheckModel::refresh()
 
 int CheckModel::count(State state) const
 {
-    return static_cast<int>(std::ranges::count(m_rows, state, &Row::state));
+    return static_cast<int>(std::ranges::count(m_rows, state, &CheckRow::state));
 }
 
-int CheckModel::held() const
+int CheckModel::holdingCount() const
 {
     return count(State::Holds);
 }
 
-int CheckModel::settled() const
+int CheckModel::decidedCount() const
 {
-    return held() + count(State::Broken);
+    return holdingCount() + count(State::Violated);
 }
 
 int CheckModel::uncheckedCount() const
@@ -172,11 +172,11 @@ int CheckModel::uncheckedCount() const
 CheckModel::State CheckModel::stateOf(const analysis::checkers::Check& check)
 {
     if (check.pending) {
-        return State::Ahead;
+        return State::Pending;
     }
     using analysis::checkers::VerdictStatus;
     const auto status = check.verdict.status();
-    return status == VerdictStatus::Violated ? State::Broken
+    return status == VerdictStatus::Violated ? State::Violated
         : status == VerdictStatus::Suspect ? State::Suspect
         : status == VerdictStatus::Holds   ? State::Holds
                                         : State::NotChecked;
@@ -187,7 +187,7 @@ QIcon CheckModel::icon(const common::theme::Theme& theme, State state)
     switch (state) {
     case State::Holds:
         return theme.icon(QStringLiteral("held"), ColorRole::Good);
-    case State::Broken:
+    case State::Violated:
         return theme.icon(QStringLiteral("broken"), ColorRole::Bad);
     case State::NotChecked:
         return theme.icon(QStringLiteral("not-judged"), ColorRole::Muted);
@@ -201,30 +201,30 @@ QIcon CheckModel::icon(const common::theme::Theme& theme, State state)
     }
 }
 
-QString CheckModel::outcome(const Row& row) const
+QString CheckModel::outcomeText(const CheckRow& row) const
 {
     switch (row.state) {
     case State::Holds:
-        return row.expectation && row.at ? tr("held at event %1").arg(EventFormatter::count(row.at.value))
+        return row.expectation && row.at ? tr("held at event %1").arg(EventFormatter::countText(row.at.value))
                                          : tr("holds");
-    case State::Broken:
-        return row.at ? tr("violated at event %1").arg(EventFormatter::count(row.at.value))
+    case State::Violated:
+        return row.at ? tr("violated at event %1").arg(EventFormatter::countText(row.at.value))
                       : tr("violated");
     case State::NotChecked:
         // A log lacks its evidence from the beginning.
         return !row.at || row.expectation
                 || (m_run.trace() && trace::capabilitiesOf(m_run.trace()->about()).readsLines)
             ? tr("not checked")
-            : tr("not checked from event %1").arg(EventFormatter::count(row.at.value));
+            : tr("not checked from event %1").arg(EventFormatter::countText(row.at.value));
     case State::Suspect:
-        return row.at ? tr("suspect at event %1").arg(EventFormatter::count(row.at.value)) : tr("suspect");
-    case State::Ahead:
+        return row.at ? tr("suspect at event %1").arg(EventFormatter::countText(row.at.value)) : tr("suspect");
+    case State::Pending:
         return tr("not yet checked");
     case State::Finding:
-        return tr("event %1").arg(EventFormatter::count(row.at.value));
+        return tr("event %1").arg(EventFormatter::countText(row.at.value));
     case State::Remark:
         return tr("remark");
-    case State::GaveUp:
+    case State::Inconclusive:
         return tr("undecided");
     case State::NotApplicable:
         return tr("not applicable");
@@ -250,21 +250,21 @@ QVariant CheckModel::data(const QModelIndex& index, int role) const
     const auto& row = m_rows[static_cast<std::size_t>(index.row())];
     switch (role) {
     case Qt::DisplayRole:
-        return index.column() == What ? row.name : outcome(row);
+        return index.column() == What ? row.name : outcomeText(row);
     case Qt::ToolTipRole:
-        return plainTip(data(index, TextRole).toString());
+        return plainTooltip(data(index, TextRole).toString());
     case TextRole:
         if (row.state == State::Holds && row.examined > 0) {
             return row.text + QStringLiteral("\n\n")
-                + tr("Times checked: %1").arg(EventFormatter::count(row.examined));
+                + tr("Times checked: %1").arg(EventFormatter::countText(row.examined));
         }
         return row.how.isEmpty() ? row.text : row.how + QStringLiteral("\n\n") + row.text;
     case Qt::ForegroundRole:
-        if (row.state == State::Broken) {
-            return m_theme.colour(ColorRole::Bad);
+        if (row.state == State::Violated) {
+            return m_theme.colorOf(ColorRole::Bad);
         }
         return index.column() == Outcome || row.state == State::NotChecked
-            ? QVariant(m_theme.colour(ColorRole::Muted))
+            ? QVariant(m_theme.colorOf(ColorRole::Muted))
             : QVariant();
     case Qt::DecorationRole:
         return index.column() == What ? QVariant(icon(m_theme, row.state)) : QVariant();

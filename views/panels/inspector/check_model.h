@@ -20,11 +20,11 @@ public:
     enum Column { What, Outcome, ColumnCount };
     enum class State : std::uint8_t {
         Holds,
-        Broken,
+        Violated,
         NotChecked, ///< part of the run is unknown, or nothing bears on it
         Suspect, ///< the evidence contradicts it, but not beyond doubt
-        Ahead,
-        GaveUp, ///< no result within the limits
+        Pending,
+        Inconclusive, ///< no result within the limits
         NotApplicable,
         Finding, ///< one of the places where the check above it broke
         Remark, ///< nothing has failed, but people should know
@@ -35,7 +35,7 @@ public:
         FindingRole, ///< the Violation event of a finding; 0 for other rows
     };
 
-    struct Row
+    struct CheckRow
     {
         QString name;
         QString text; ///< the condition and its source
@@ -45,15 +45,15 @@ public:
         bool expectation = false;
         EventId finding{};
         std::uint64_t examined = 0;
-        friend bool operator==(const Row&, const Row&) = default;
+        friend bool operator==(const CheckRow&, const CheckRow&) = default;
     };
 
     CheckModel(const common::theme::Theme& theme, common::run::RunView& run,
                QObject* parent = nullptr);
 
     [[nodiscard]] int count(State state) const;
-    [[nodiscard]] int held() const;
-    [[nodiscard]] int settled() const; ///< how many are decided
+    [[nodiscard]] int holdingCount() const;
+    [[nodiscard]] int decidedCount() const; ///< how many are decided
     [[nodiscard]] int uncheckedCount() const;
 
     static State stateOf(const analysis::checkers::Check& check);
@@ -68,16 +68,16 @@ public:
 
 private:
     void refresh();
-    [[nodiscard]] std::vector<Row> gathered() const;
-    void addFindings(std::vector<Row>& rows, EventId first) const;
-    [[nodiscard]] Row linearizable(const session::LinearizabilityResult& linearizability) const;
+    [[nodiscard]] std::vector<CheckRow> collectRows() const;
+    void addFindings(std::vector<CheckRow>& rows, EventId first) const;
+    [[nodiscard]] CheckRow linearizabilityRow(const session::LinearizabilityResult& linearizability) const;
 
-    [[nodiscard]] QString outcome(const Row& row) const;
+    [[nodiscard]] QString outcomeText(const CheckRow& row) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
-    std::vector<Row> m_rows;
-    common::run::OfTrace<bool> m_hasEvents{
+    std::vector<CheckRow> m_rows;
+    common::run::TraceScoped<bool> m_hasEvents{
         m_run}; ///< false while the rows are those of another trace
 };
 

@@ -7,7 +7,7 @@ namespace lightcone::panels::inspector {
 
 using common::theme::Space;
 
-Checks::Checks(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+ChecksView::ChecksView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
                common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_cursor(cursor)
@@ -34,22 +34,22 @@ Checks::Checks(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     m_about->setTextFormat(Qt::PlainText);
     m_about->setTextInteractionFlags(Qt::TextSelectableByMouse);
     layout->addWidget(m_about);
-    connect(m_list, &QTreeView::clicked, this, &Checks::go);
-    connect(m_list, &QTreeView::activated, this, &Checks::go);
-    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this, &Checks::explain);
-    connect(&run, &common::run::RunView::changed, this, &Checks::refresh);
-    connect(&run, &common::run::RunView::linearizabilityChanged, this, &Checks::refresh);
+    connect(m_list, &QTreeView::clicked, this, &ChecksView::goToCheck);
+    connect(m_list, &QTreeView::activated, this, &ChecksView::goToCheck);
+    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this, &ChecksView::showExplanation);
+    connect(&run, &common::run::RunView::changed, this, &ChecksView::refresh);
+    connect(&run, &common::run::RunView::linearizabilityChanged, this, &ChecksView::refresh);
     refresh();
-    explain();
+    showExplanation();
 }
 
-void Checks::refresh()
+void ChecksView::refresh()
 {
-    emit counted();
-    explain();
+    emit countsChanged();
+    showExplanation();
 }
 
-void Checks::explain()
+void ChecksView::showExplanation()
 {
     const auto index = m_list->currentIndex();
     m_about->setText(
@@ -59,10 +59,10 @@ void Checks::explain()
                  "the event that violated it."));
 }
 
-void Checks::go(const QModelIndex& index)
+void ChecksView::goToCheck(const QModelIndex& index)
 {
     const EventId at(index.data(CheckModel::EventRole).toULongLong());
-    if (at && m_run.trace() && at.value <= m_run.events()) {
+    if (at && m_run.trace() && at.value <= m_run.eventCount()) {
         m_cursor.setEvent(at, (*m_run.trace())[at].at);
     }
     if (const EventId finding(index.data(CheckModel::FindingRole).toULongLong()); finding) {

@@ -10,24 +10,24 @@
 namespace lightcone::panels::inspector {
 
 /// The list of checks. A click on a broken one goes to the event that broke it.
-class Checks final : public QWidget
+class ChecksView final : public QWidget
 {
     Q_OBJECT
 
 public:
-    Checks(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+    ChecksView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
            common::run::RunView& run, QWidget* parent = nullptr);
 
     [[nodiscard]] const CheckModel& model() const { return m_model; }
 
 signals:
-    void counted();
+    void countsChanged();
     void findingChosen(EventId violation);
 
 private:
     void refresh();
-    void explain();
-    void go(const QModelIndex& index);
+    void showExplanation();
+    void goToCheck(const QModelIndex& index);
 
     common::theme::Cursor& m_cursor;
     common::run::RunView& m_run;

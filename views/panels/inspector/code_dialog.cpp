@@ -13,10 +13,10 @@
 namespace lightcone::panels::inspector {
 namespace {
 
-class CodeColours final : public QSyntaxHighlighter
+class CodeHighlighter final : public QSyntaxHighlighter
 {
 public:
-    CodeColours(const common::theme::Theme& theme, QTextDocument* document)
+    CodeHighlighter(const common::theme::Theme& theme, QTextDocument* document)
         : QSyntaxHighlighter(document)
         , m_theme(theme)
     {
@@ -33,7 +33,7 @@ protected:
         for (const auto& match : parts.globalMatch(line)) {
             setFormat(static_cast<int>(match.capturedStart()),
                       static_cast<int>(match.capturedLength()),
-                      m_theme.colour(colors.at(static_cast<std::size_t>(match.lastCapturedIndex()))));
+                      m_theme.colorOf(colors.at(static_cast<std::size_t>(match.lastCapturedIndex()))));
         }
     }
 
@@ -69,8 +69,8 @@ CodeDialog::CodeDialog(const common::theme::Theme& theme, const QString& rule,
     m_code->setAccessibleName(windowTitle());
     m_code->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_code->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_code->setFont(theme.font(render::Typeface::Data, common::theme::Type::body));
-    auto* colours = new CodeColours(theme, m_code->document());
+    m_code->setFont(theme.font(render::Typeface::Data, common::theme::FontSize::body));
+    auto* colours = new CodeHighlighter(theme, m_code->document());
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     auto* foot = new QHBoxLayout;
     foot->addWidget(choice);
@@ -98,7 +98,7 @@ void CodeDialog::showLocation(int index)
     QTextEdit::ExtraSelection highlighted;
     highlighted.cursor =
         QTextCursor(m_code->document()->findBlockByNumber(static_cast<int>(place.line) - 1));
-    highlighted.format.setBackground(m_theme.colour(render::ColorRole::Calm, 0.2));
+    highlighted.format.setBackground(m_theme.colorOf(render::ColorRole::Calm, 0.2));
     highlighted.format.setProperty(QTextFormat::FullWidthSelection, true);
     m_code->setExtraSelections({highlighted});
     m_code->setTextCursor(highlighted.cursor);

@@ -11,7 +11,7 @@ using describe::Facet;
 using describe::ShapeKind;
 using describe::Value;
 
-struct FieldModel::Part
+struct FieldModel::ChildSpec
 {
     QString name;
     QString step;
@@ -119,12 +119,12 @@ std::uint64_t firstNumberOf(const Value* record)
 
 FieldModel::FieldModel(QObject* parent)
     : QAbstractItemModel(parent)
-    , m_root(std::make_unique<Row>())
+    , m_root(std::make_unique<FieldRow>())
 {
-    m_root->made = true;
+    m_root->hasBuiltChildren = true;
 }
 
-void FieldModel::show(Value now, Value before, describe::NodeNames names)
+void FieldModel::setValues(Value now, Value before, describe::NodeNames names)
 {
     const bool anotherShape = !m_now.exists() || !now.exists() || m_now.shape() != now.shape();
     m_names = std::move(names);
@@ -132,10 +132,10 @@ void FieldModel::show(Value now, Value before, describe::NodeNames names)
         beginResetModel();
         m_now = std::move(now);
         m_before = std::move(before);
-        m_root = std::make_unique<Row>();
+        m_root = std::make_unique<FieldRow>();
         m_root->now = m_now.exists() ? &m_now : nullptr;
         m_root->before = m_before.exists() ? &m_before : nullptr;
-        make(*m_root);
+        buildChildren(*m_root);
         endResetModel();
         return;
     }
@@ -147,15 +147,15 @@ void FieldModel::show(Value now, Value before, describe::NodeNames names)
     update(*m_root);
 }
 
-bool FieldModel::opens(const Row& row)
+bool FieldModel::isExpandable(const FieldRow& row)
 {
     const auto* value = heldOf(row.now != nullptr ? row.now : row.before);
     return value != nullptr && row.hidden == 0 && !value->children().empty();
 }
 
-std::vector<FieldModel::Part> FieldModel::partsOf(const Row& row) const
+std::vector<FieldModel::ChildSpec> FieldModel::childSpecsOf(const FieldRow& row) const
 {
-    std::vector<Part> parts;
+    std::vector<ChildSpec> parts;
     const auto* now = heldOf(row.now);
     const auto* before = m_before.exists() ? heldOf(row.before) : nullptr;
     const auto* shaped = now != nullptr ? now : before;
@@ -186,7 +186,7 @@ std::vector<FieldModel::Part> FieldModel::partsOf(const Row& row) const
     const auto count = isMap ? nows.size() / 2 : nows.size();
     const auto first = count > static_cast<std::size_t>(row.shown) ? count - row.shown : 0;
     if (first > 0) {
-        Part part;
+        ChildSpec part;
         part.hidden = first;
         parts.push_back(part);
     }
@@ -210,15 +210,15 @@ std::vector<FieldModel::Part> FieldModel::partsOf(const Row& row) const
     return parts;
 }
 
-void FieldModel::make(Row& row) const
+void FieldModel::buildChildren(FieldRow& row) const
 {
-    row.made = true;
-    for (auto& part : partsOf(row)) {
-        auto child = std::make_unique<Row>();
+    row.hasBuiltChildren = true;
+    for (auto& part : childSpecsOf(row)) {
+        auto child = std::make_unique<FieldRow>();
         child->parent = &row;
         child->indexInParent = static_cast<int>(row.children.size());
         child->name = part.name;
-        child->step = part.step;
+        child->pathSegment = part.step;
         child->now = part.now;
         child->before = part.before;
         child->facet = part.facet;
@@ -230,12 +230,12 @@ void FieldModel::make(Row& row) const
     }
 }
 
-void FieldModel::update(Row& row)
+void FieldModel::update(FieldRow& row)
 {
-    if (!row.made) {
+    if (!row.hasBuiltChildren) {
         return;
     }
-    const auto parts = partsOf(row);
+    const auto parts = childSpecsOf(row);
     const auto had = row.children.size();
     const auto parent = &row == m_root.get() ? QModelIndex() : indexOf(row);
     if (parts.size() < had) {
@@ -248,7 +248,7 @@ void FieldModel::update(Row& row)
         auto& child = *row.children[i];
         const auto& part = parts[i];
         child.name = part.name;
-        child.step = part.step;
+        child.pathSegment = part.step;
         child.now = part.now;
         child.before = part.before;
         child.firstNumber = part.firstNumber;
@@ -263,11 +263,11 @@ void FieldModel::update(Row& row)
     if (parts.size() > common) {
         beginInsertRows(parent, static_cast<int>(common), static_cast<int>(parts.size()) - 1);
         for (auto i = common; i < parts.size(); ++i) {
-            auto child = std::make_unique<Row>();
+            auto child = std::make_unique<FieldRow>();
             child->parent = &row;
             child->indexInParent = static_cast<int>(i);
             child->name = parts[i].name;
-            child->step = parts[i].step;
+            child->pathSegment = parts[i].step;
             child->now = parts[i].now;
             child->before = parts[i].before;
             child->facet = parts[i].facet;
@@ -288,18 +288,18 @@ void FieldModel::reveal(const QModelIndex& index)
     if (row == nullptr || row->hidden == 0) {
         return;
     }
-    row->parent->shown += revealed;
+    row->parent->shown += revealStep;
     update(*row->parent);
 }
 
-FieldModel::Row* FieldModel::rowOf(const QModelIndex& index) const
+FieldModel::FieldRow* FieldModel::rowOf(const QModelIndex& index) const
 {
-    return index.isValid() ? static_cast<Row*>(index.internalPointer()) : m_root.get();
+    return index.isValid() ? static_cast<FieldRow*>(index.internalPointer()) : m_root.get();
 }
 
-QModelIndex FieldModel::indexOf(const Row& row, int column) const
+QModelIndex FieldModel::indexOf(const FieldRow& row, int column) const
 {
-    return createIndex(row.indexInParent, column, const_cast<Row*>(&row));
+    return createIndex(row.indexInParent, column, const_cast<FieldRow*>(&row));
 }
 
 QModelIndex FieldModel::index(int row, int column, const QModelIndex& parent) const
@@ -327,8 +327,8 @@ int FieldModel::rowCount(const QModelIndex& parent) const
         return 0;
     }
     auto* row = rowOf(parent);
-    if (!row->made) {
-        make(*row);
+    if (!row->hasBuiltChildren) {
+        buildChildren(*row);
     }
     return static_cast<int>(row->children.size());
 }
@@ -344,10 +344,10 @@ bool FieldModel::hasChildren(const QModelIndex& parent) const
         return false;
     }
     const auto* row = rowOf(parent);
-    return row->made ? !row->children.empty() : opens(*row);
+    return row->hasBuiltChildren ? !row->children.empty() : isExpandable(*row);
 }
 
-QString FieldModel::text(const Value* value, const Row& row) const
+QString FieldModel::text(const Value* value, const FieldRow& row) const
 {
     if (value == nullptr || !value->exists()) {
         return QStringLiteral("—");
@@ -362,7 +362,7 @@ QString FieldModel::text(const Value* value, const Row& row) const
         return QStringLiteral("[%1]").arg(count);
     }
     if (const auto& all = held.children();
-        held.kind() == ShapeKind::List && all.size() > static_cast<std::size_t>(window)) {
+        held.kind() == ShapeKind::List && all.size() > static_cast<std::size_t>(visibleElements)) {
         QStringList newest{QStringLiteral("…")};
         for (auto i = all.size() - newestInLine; i < all.size(); ++i) {
             newest << q(describe::toText(all[i], m_names));
@@ -400,7 +400,7 @@ QVariant FieldModel::data(const QModelIndex& index, int role) const
             return {};
         }
         auto whole = QString::fromStdString(describe::toText(*value, m_names));
-        return plainTip(whole.size() > 2000 ? whole.left(2000) + QStringLiteral("…") : whole);
+        return plainTooltip(whole.size() > 2000 ? whole.left(2000) + QStringLiteral("…") : whole);
     }
     case ChangedRole:
         return row.changed;
@@ -417,7 +417,7 @@ QVariant FieldModel::data(const QModelIndex& index, int role) const
         QString path;
         for (const auto* each = &row; each != nullptr && each->parent != nullptr;
              each = each->parent) {
-            path = path.isEmpty() ? each->step : each->step + QStringLiteral(".") + path;
+            path = path.isEmpty() ? each->pathSegment : each->pathSegment + QStringLiteral(".") + path;
         }
         return path;
     }

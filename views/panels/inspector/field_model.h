@@ -31,8 +31,8 @@ public:
 
     /// The number of visible elements of a large container: its newest. Another row shows the
     /// number of hidden ones and can reveal them, `revealed` at a time.
-    static constexpr int window = 5;
-    static constexpr int revealed = 40;
+    static constexpr int visibleElements = 5;
+    static constexpr int revealStep = 40;
 
     /// How many of a state's fields are not minor. Facets decide which.
     static constexpr std::size_t majorFields = 12;
@@ -40,7 +40,7 @@ public:
     explicit FieldModel(QObject* parent = nullptr);
 
     /// If `before` equals `now`, nothing is marked as changed. An absent value is not compared.
-    void show(describe::Value now, describe::Value before, describe::NodeNames names);
+    void setValues(describe::Value now, describe::Value before, describe::NodeNames names);
 
     /// Shows more of the elements that a HiddenRole row stands for.
     void reveal(const QModelIndex& index);
@@ -56,39 +56,39 @@ public:
                                       int role) const override;
 
 private:
-    struct Row
+    struct FieldRow
     {
-        Row* parent = nullptr;
+        FieldRow* parent = nullptr;
         int indexInParent = 0;
         QString name;
-        QString step; ///< its part of the path; may be empty
+        QString pathSegment; ///< its part of the path; may be empty
         const describe::Value* now = nullptr; ///< points into m_now; nullptr if it was removed
         const describe::Value* before = nullptr; ///< points into m_before
         bool changed = false;
         describe::Facet facet = describe::Facet::None;
         std::uint64_t firstNumber = 0; ///< for a log: the number of its first entry
-        int shown = window;
+        int shown = visibleElements;
         std::uint64_t hidden = 0; ///< for the row that stands for hidden entries
         bool minor = false;
-        bool made = false; ///< whether its children were created
-        std::vector<std::unique_ptr<Row>> children;
+        bool hasBuiltChildren = false; ///< whether its children were created
+        std::vector<std::unique_ptr<FieldRow>> children;
     };
 
     /// What a child row will contain.
-    struct Part;
+    struct ChildSpec;
 
-    [[nodiscard]] Row* rowOf(const QModelIndex& index) const;
-    [[nodiscard]] QModelIndex indexOf(const Row& row, int column = 0) const;
-    [[nodiscard]] static bool opens(const Row& row);
-    [[nodiscard]] std::vector<Part> partsOf(const Row& row) const;
-    void make(Row& row) const;
-    void update(Row& row);
-    [[nodiscard]] QString text(const describe::Value* value, const Row& row) const;
+    [[nodiscard]] FieldRow* rowOf(const QModelIndex& index) const;
+    [[nodiscard]] QModelIndex indexOf(const FieldRow& row, int column = 0) const;
+    [[nodiscard]] static bool isExpandable(const FieldRow& row);
+    [[nodiscard]] std::vector<ChildSpec> childSpecsOf(const FieldRow& row) const;
+    void buildChildren(FieldRow& row) const;
+    void update(FieldRow& row);
+    [[nodiscard]] QString text(const describe::Value* value, const FieldRow& row) const;
 
     describe::Value m_now;
     describe::Value m_before;
     describe::NodeNames m_names = describe::plainNames();
-    std::unique_ptr<Row> m_root;
+    std::unique_ptr<FieldRow> m_root;
 };
 
 } // namespace lightcone::panels::inspector

@@ -15,7 +15,7 @@
 namespace lightcone::panels::inspector {
 
 using common::theme::Space;
-using common::theme::Type;
+using common::theme::FontSize;
 using render::ColorRole;
 using render::Typeface;
 
@@ -37,7 +37,7 @@ public:
                const QModelIndex& index) const override
     {
         const bool changed = index.data(FieldModel::ChangedRole).toBool();
-        auto font = m_theme.font(Typeface::Data, Type::small);
+        auto font = m_theme.font(Typeface::Data, FontSize::small);
         auto color = ColorRole::Text;
         auto alignment = Qt::AlignVCenter | Qt::AlignLeft;
         switch (index.column()) {
@@ -57,7 +57,7 @@ public:
         }
         painter->save();
         painter->setFont(font);
-        painter->setPen(m_theme.colour(color));
+        painter->setPen(m_theme.colorOf(color));
         // Without an old value the new one can use its room.
         auto room = option.rect.adjusted(2, 0, -4, 0);
         if (index.column() == FieldModel::Now && !changed && option.widget != nullptr) {
@@ -121,13 +121,13 @@ void FieldTree::setModel(QAbstractItemModel* model)
     connect(model, &QAbstractItemModel::rowsRemoved, this, &FieldTree::refit);
     connect(model, &QAbstractItemModel::dataChanged, this, [this](const QModelIndex& first) {
         if (!first.parent().isValid()) {
-            fold();
+            hideMinorFields();
         }
     });
     connect(model, &QAbstractItemModel::modelReset, this, [this] {
-        openLogs();
-        fold();
-        layColumns();
+        expandLogs();
+        hideMinorFields();
+        layOutColumns();
         refit();
     });
 }
@@ -135,11 +135,11 @@ void FieldTree::setModel(QAbstractItemModel* model)
 void FieldTree::showAll(bool all)
 {
     m_all = all;
-    fold();
-    layColumns();
+    hideMinorFields();
+    layOutColumns();
 }
 
-int FieldTree::minorFields() const
+int FieldTree::minorFieldCount() const
 {
     int minor = 0;
     for (int row = 0; model() != nullptr && row < model()->rowCount(); ++row) {
@@ -149,7 +149,7 @@ int FieldTree::minorFields() const
     return minor;
 }
 
-void FieldTree::fold()
+void FieldTree::hideMinorFields()
 {
     bool any = false;
     for (int row = 0; row < model()->rowCount(); ++row) {
@@ -163,10 +163,10 @@ void FieldTree::fold()
     if (any) {
         refit();
     }
-    emit folded();
+    emit minorFieldsChanged();
 }
 
-void FieldTree::openLogs()
+void FieldTree::expandLogs()
 {
     for (int row = 0; row < model()->rowCount(); ++row) {
         const auto index = model()->index(row, 0);
@@ -210,7 +210,7 @@ void FieldTree::refit()
 /// The width of the field names, as long as the values keep most of the room.
 int FieldTree::nameWidth() const
 {
-    const QFontMetrics metrics(m_theme.font(Typeface::Data, Type::small));
+    const QFontMetrics metrics(m_theme.font(Typeface::Data, FontSize::small));
     int needed = 0;
     for (int row = 0; model() != nullptr && row < model()->rowCount(); ++row) {
         if (isRowHidden(row, {})) {
@@ -225,11 +225,11 @@ int FieldTree::nameWidth() const
 
 void FieldTree::resizeEvent(QResizeEvent* event)
 {
-    layColumns();
+    layOutColumns();
     QTreeView::resizeEvent(event);
 }
 
-void FieldTree::layColumns()
+void FieldTree::layOutColumns()
 {
     const int width = viewport()->width();
     const int name = nameWidth();
@@ -244,12 +244,12 @@ void FieldTree::drawRow(QPainter* painter, const QStyleOptionViewItem& option,
 {
     const QRect whole(0, option.rect.y(), viewport()->width(), option.rect.height());
     if (index.data(FieldModel::ChangedRole).toBool()) {
-        painter->fillRect(whole, m_theme.colour(ColorRole::Cursor, 0.13));
+        painter->fillRect(whole, m_theme.colorOf(ColorRole::Cursor, 0.13));
         painter->fillRect(QRect(0, whole.y(), barWidth, whole.height()),
-                          m_theme.colour(ColorRole::Cursor));
+                          m_theme.colorOf(ColorRole::Cursor));
     } else if (index.row() == currentIndex().row() && index.parent() == currentIndex().parent()
                && hasFocus()) {
-        painter->fillRect(whole, m_theme.colour(ColorRole::Selected));
+        painter->fillRect(whole, m_theme.colorOf(ColorRole::Selected));
     }
     QTreeView::drawRow(painter, option, index);
 }
@@ -280,7 +280,7 @@ void FieldTree::contextMenuEvent(QContextMenuEvent* event)
     menu.addAction(tr("Copy the path"), this, [path] { QApplication::clipboard()->setText(path); });
     menu.addSeparator();
     menu.addAction(tr("Run until this value changes…"), this,
-                   [this, path, value] { emit filterAsked(path, value); });
+                   [this, path, value] { emit filterRequested(path, value); });
     menu.exec(event->globalPos());
 }
 

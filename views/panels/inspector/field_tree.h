@@ -22,17 +22,17 @@ public:
     void showAll(bool all);
 
     /// How many fields are folded away, or would be if not all were shown.
-    [[nodiscard]] int minorFields() const;
+    [[nodiscard]] int minorFieldCount() const;
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override { return {100, sizeHint().height()}; }
 
 signals:
     /// The user wants to filter by that field: "term", "==", "3".
-    void filterAsked(const QString& path, const QString& value);
+    void filterRequested(const QString& path, const QString& value);
 
     /// minorFields() may have changed.
-    void folded();
+    void minorFieldsChanged();
 
 protected:
     void drawRow(QPainter* painter, const QStyleOptionViewItem& option,
@@ -43,10 +43,10 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void fold();
+    void hideMinorFields();
     void refit();
-    void openLogs();
-    void layColumns();
+    void expandLogs();
+    void layOutColumns();
     [[nodiscard]] int nameWidth() const;
     [[nodiscard]] int rowsBelow(const QModelIndex& parent) const;
 

@@ -11,13 +11,13 @@ namespace lightcone::panels::inspector {
 using common::run::EventFormatter;
 using render::ColorRole;
 
-FlightModel::FlightModel(const common::theme::Theme& theme, common::run::RunView& run,
+PendingEventModel::PendingEventModel(const common::theme::Theme& theme, common::run::RunView& run,
                          QObject* parent)
     : QAbstractTableModel(parent)
     , m_theme(theme)
     , m_run(run)
 {
-    connect(&run, &common::run::RunView::stateChanged, this, &FlightModel::refresh);
+    connect(&run, &common::run::RunView::stateChanged, this, &PendingEventModel::refresh);
     connect(&run, &common::run::RunView::branchChanged, this, [this] {
         beginResetModel();
         m_rows->clear();
@@ -27,15 +27,15 @@ FlightModel::FlightModel(const common::theme::Theme& theme, common::run::RunView
     refresh();
 }
 
-std::vector<FlightModel::Next> FlightModel::gathered() const
+std::vector<PendingEventModel::PendingEvent> PendingEventModel::collectRows() const
 {
-    std::vector<Next> rows;
+    std::vector<PendingEvent> rows;
     const auto& state = m_run.state();
     if (!state || !m_run.trace()) {
         return rows;
     }
     for (const auto& flight : state->flights) {
-        Next next;
+        PendingEvent next;
         next.message = flight.message;
         next.from = flight.from;
         next.to = flight.to;
@@ -49,7 +49,7 @@ std::vector<FlightModel::Next> FlightModel::gathered() const
     }
     for (const auto& node : state->nodes) {
         for (const auto& timer : node.timers) {
-            Next next;
+            PendingEvent next;
             next.to = node.id;
             next.timer = timer.name;
             next.about = timer.about;
@@ -57,20 +57,20 @@ std::vector<FlightModel::Next> FlightModel::gathered() const
             rows.push_back(std::move(next));
         }
     }
-    std::ranges::stable_sort(rows, {}, &Next::due);
+    std::ranges::stable_sort(rows, {}, &PendingEvent::due);
     return rows;
 }
 
 // Keeps the selection: existing rows stay in place as far as the order allows.
-void FlightModel::refresh()
+void PendingEventModel::refresh()
 {
-    auto rows = gathered();
+    auto rows = collectRows();
     m_now = m_run.state() ? m_run.state()->now : Instant{};
     m_messages = static_cast<int>(
-        std::ranges::count_if(rows, [](const Next& next) { return next.timer.empty(); }));
+        std::ranges::count_if(rows, [](const PendingEvent& next) { return next.timer.empty(); }));
     const bool sameRows = rows.size() == m_rows->size()
         && std::ranges::equal(rows, *m_rows,
-                              [](const Next& a, const Next& b) { return a.same(b); });
+                              [](const PendingEvent& a, const PendingEvent& b) { return a.isSameEvent(b); });
     if (sameRows) {
         *m_rows = std::move(rows);
         if (!m_rows->empty()) {
@@ -83,7 +83,7 @@ void FlightModel::refresh()
     QModelIndexList moved;
     for (const auto& old : persistent) {
         const auto found =
-            std::ranges::find_if(rows, [&](const Next& next) { return next.same(at(old.row())); });
+            std::ranges::find_if(rows, [&](const PendingEvent& next) { return next.isSameEvent(at(old.row())); });
         moved << (found == rows.end()
                       ? QModelIndex()
                       : createIndex(static_cast<int>(found - rows.begin()), old.column()));
@@ -93,33 +93,33 @@ void FlightModel::refresh()
     emit layoutChanged();
 }
 
-QString FlightModel::name(NodeId node) const
+QString PendingEventModel::name(NodeId node) const
 {
     return node && m_run.trace() ? QString::fromStdString(m_run.trace()->about().nameOf(node))
                                  : QString();
 }
 
-std::string FlightModel::timerLabel(const Next& next) const
+std::string PendingEventModel::timerLabel(const PendingEvent& next) const
 {
     auto words = m_run.trace()->about().nameOf(next.to) + " " + next.timer;
     return next.about == 0 ? words : words + " about=" + std::to_string(next.about);
 }
 
-std::string FlightModel::pickLine(int row) const
+std::string PendingEventModel::pickLine(int row) const
 {
     const auto& next = at(row);
     return next.timer.empty() ? "pick #" + std::to_string(next.message.value)
                               : "pick " + timerLabel(next);
 }
 
-std::string FlightModel::nowLine(int row) const
+std::string PendingEventModel::executeNowLine(int row) const
 {
     const auto& next = at(row);
     return next.timer.empty() ? "deliver #" + std::to_string(next.message.value)
                               : "fire " + timerLabel(next);
 }
 
-QString FlightModel::whenText(const Next& next) const
+QString PendingEventModel::whenText(const PendingEvent& next) const
 {
     if (next.held) {
         return tr("held by a message rule");
@@ -127,20 +127,20 @@ QString FlightModel::whenText(const Next& next) const
     if (next.cut) {
         return tr("will be lost: the link is cut");
     }
-    return next.due > m_now ? tr("in %1").arg(EventFormatter::time(next.due - m_now)) : tr("now");
+    return next.due > m_now ? tr("in %1").arg(EventFormatter::durationText(next.due - m_now)) : tr("now");
 }
 
-int FlightModel::rowCount(const QModelIndex& parent) const
+int PendingEventModel::rowCount(const QModelIndex& parent) const
 {
     return parent.isValid() ? 0 : static_cast<int>(m_rows->size());
 }
 
-int FlightModel::columnCount(const QModelIndex& parent) const
+int PendingEventModel::columnCount(const QModelIndex& parent) const
 {
     return parent.isValid() ? 0 : ColumnCount;
 }
 
-QVariant FlightModel::data(const QModelIndex& index, int role) const
+QVariant PendingEventModel::data(const QModelIndex& index, int role) const
 {
     if (!index.isValid() || index.row() >= rowCount()) {
         return {};
@@ -164,15 +164,15 @@ QVariant FlightModel::data(const QModelIndex& index, int role) const
             return whenText(next);
         }
     case Qt::ToolTipRole:
-        return next.payload ? plainTip(
+        return next.payload ? plainTooltip(
                    q(describe::toText(next.payload->describe(), m_run.trace()->about().names())))
                             : QString();
     case Qt::ForegroundRole:
         if (index.column() == When) {
-            return m_theme.colour(next.cut ? ColorRole::Bad : next.held ? ColorRole::Cursor : ColorRole::Muted);
+            return m_theme.colorOf(next.cut ? ColorRole::Bad : next.held ? ColorRole::Cursor : ColorRole::Muted);
         }
         if (index.column() == What) {
-            return m_theme.colour(next.timer.empty() ? render::colorOf(EventFormatter::toneOf(next.payload))
+            return m_theme.colorOf(next.timer.empty() ? render::colorOf(EventFormatter::toneOf(next.payload))
                                                      : ColorRole::Cursor);
         }
         return {};
@@ -181,7 +181,7 @@ QVariant FlightModel::data(const QModelIndex& index, int role) const
     }
 }
 
-QVariant FlightModel::headerData(int section, Qt::Orientation orientation, int role) const
+QVariant PendingEventModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};

@@ -13,7 +13,7 @@
 namespace lightcone::panels::inspector {
 
 /// The possible next events, soonest first: messages under way and armed timers.
-class FlightModel final : public QAbstractTableModel
+class PendingEventModel final : public QAbstractTableModel
 {
     Q_OBJECT
 
@@ -21,7 +21,7 @@ public:
     enum Column { What, From, To, When, ColumnCount };
 
     /// One of them.
-    struct Next
+    struct PendingEvent
     {
         EventId message{}; ///< none for a timer
         NodeId from{};
@@ -34,28 +34,28 @@ public:
         node::PayloadPtr payload{};
 
         /// Whether both are the same message or timer, to keep the selection.
-        [[nodiscard]] bool same(const Next& other) const
+        [[nodiscard]] bool isSameEvent(const PendingEvent& other) const
         {
             return message == other.message && to == other.to && timer == other.timer
                 && about == other.about;
         }
     };
 
-    FlightModel(const common::theme::Theme& theme, common::run::RunView& run,
+    PendingEventModel(const common::theme::Theme& theme, common::run::RunView& run,
                 QObject* parent = nullptr);
 
     /// Reads the run view's current state.
     void refresh();
 
     /// row < rowCount()
-    [[nodiscard]] const Next& at(int row) const { return (*m_rows)[static_cast<std::size_t>(row)]; }
-    [[nodiscard]] int messages() const { return m_messages; }
+    [[nodiscard]] const PendingEvent& at(int row) const { return (*m_rows)[static_cast<std::size_t>(row)]; }
+    [[nodiscard]] int messageCount() const { return m_messages; }
 
     /// The scenario line that makes this the next event: "pick #12", "pick n3 election".
     [[nodiscard]] std::string pickLine(int row) const;
 
     /// The scenario line that executes it at once: "deliver #12", "fire n3 election".
-    [[nodiscard]] std::string nowLine(int row) const;
+    [[nodiscard]] std::string executeNowLine(int row) const;
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
@@ -64,14 +64,14 @@ public:
                                       int role) const override;
 
 private:
-    [[nodiscard]] std::vector<Next> gathered() const;
+    [[nodiscard]] std::vector<PendingEvent> collectRows() const;
     [[nodiscard]] QString name(NodeId node) const;
-    [[nodiscard]] QString whenText(const Next& next) const;
-    [[nodiscard]] std::string timerLabel(const Next& next) const;
+    [[nodiscard]] QString whenText(const PendingEvent& next) const;
+    [[nodiscard]] std::string timerLabel(const PendingEvent& next) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
-    common::run::OfTrace<std::vector<Next>> m_rows{m_run};
+    common::run::TraceScoped<std::vector<PendingEvent>> m_rows{m_run};
     Instant m_now{};
     int m_messages = 0;
 };

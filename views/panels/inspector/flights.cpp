@@ -12,7 +12,7 @@ namespace lightcone::panels::inspector {
 
 using common::theme::Space;
 
-Flights::Flights(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+PendingEventsView::PendingEventsView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
                  common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_cursor(cursor)
@@ -31,9 +31,9 @@ Flights::Flights(const common::theme::Theme& theme, common::theme::Cursor& curso
     m_list->setContextMenuPolicy(Qt::CustomContextMenu);
     m_list->setAccessibleName(tr("Next events"));
     m_list->header()->setStretchLastSection(true);
-    m_list->header()->resizeSection(FlightModel::What, 150);
-    m_list->header()->resizeSection(FlightModel::From, 48);
-    m_list->header()->resizeSection(FlightModel::To, 48);
+    m_list->header()->resizeSection(PendingEventModel::What, 150);
+    m_list->header()->resizeSection(PendingEventModel::From, 48);
+    m_list->header()->resizeSection(PendingEventModel::To, 48);
     layout->addWidget(m_list, 1);
 
     auto* buttons = new QHBoxLayout;
@@ -54,65 +54,65 @@ Flights::Flights(const common::theme::Theme& theme, common::theme::Cursor& curso
     m_hint->setWordWrap(true);
     layout->addWidget(m_hint);
 
-    connect(m_now, &QPushButton::clicked, this, [this] { act(m_model.nowLine(row())); });
+    connect(m_now, &QPushButton::clicked, this, [this] { act(m_model.executeNowLine(selectedRow())); });
     connect(m_drop, &QPushButton::clicked, this, [this] { act(messageLine("drop")); });
     connect(m_duplicate, &QPushButton::clicked, this, [this] { act(messageLine("duplicate")); });
-    connect(m_delay, &QPushButton::clicked, this, &Flights::askDelay);
+    connect(m_delay, &QPushButton::clicked, this, &PendingEventsView::askDelay);
     connect(m_list, &QTreeView::clicked, this, [this](const QModelIndex& index) {
         m_cursor.setMessage(m_model.at(index.row()).message);
     });
-    connect(m_list, &QTreeView::activated, this, &Flights::pick);
-    connect(m_list, &QTreeView::customContextMenuRequested, this, &Flights::fillMenu);
+    connect(m_list, &QTreeView::activated, this, &PendingEventsView::pickSelected);
+    connect(m_list, &QTreeView::customContextMenuRequested, this, &PendingEventsView::fillMenu);
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
-            &Flights::refresh);
-    connect(&m_model, &QAbstractItemModel::layoutChanged, this, &Flights::refresh);
-    connect(&m_model, &QAbstractItemModel::modelReset, this, &Flights::refresh);
-    connect(&run, &common::run::RunView::changed, this, &Flights::refresh);
+            &PendingEventsView::refresh);
+    connect(&m_model, &QAbstractItemModel::layoutChanged, this, &PendingEventsView::refresh);
+    connect(&m_model, &QAbstractItemModel::modelReset, this, &PendingEventsView::refresh);
+    connect(&run, &common::run::RunView::changed, this, &PendingEventsView::refresh);
     refresh();
 }
 
-int Flights::row() const
+int PendingEventsView::selectedRow() const
 {
     const int current = m_list->currentIndex().row();
     return current < m_model.rowCount() ? current : -1;
 }
 
-std::string Flights::messageLine(const char* verb) const
+std::string PendingEventsView::messageLine(const char* verb) const
 {
-    return std::string(verb) + " #" + std::to_string(m_model.at(row()).message.value);
+    return std::string(verb) + " #" + std::to_string(m_model.at(selectedRow()).message.value);
 }
 
-void Flights::act(const std::string& line)
+void PendingEventsView::act(const std::string& line)
 {
     m_run.act(line, m_cursor.event());
 }
 
-void Flights::pick()
+void PendingEventsView::pickSelected()
 {
-    if (row() >= 0) {
-        act(m_model.pickLine(row()));
+    if (selectedRow() >= 0) {
+        act(m_model.pickLine(selectedRow()));
     }
 }
 
-void Flights::askDelay()
+void PendingEventsView::askDelay()
 {
     const auto text = common::run::askDuration(
         this, tr("Delay the message"), tr("Delay, such as 20ms or 1.5s:"), QStringLiteral("20ms"));
     const auto time = parseDuration(text.toStdString());
-    if (!time || row() < 0) {
+    if (!time || selectedRow() < 0) {
         return;
     }
     act(messageLine("delay") + " " + toScenarioText(*time));
 }
 
-void Flights::fillMenu(const QPoint& at)
+void PendingEventsView::fillMenu(const QPoint& at)
 {
-    if (row() < 0) {
+    if (selectedRow() < 0) {
         return;
     }
-    const bool message = m_model.at(row()).timer.empty();
+    const bool message = m_model.at(selectedRow()).timer.empty();
     QMenu menu;
-    menu.addAction(tr("Do this next"), this, &Flights::pick)->setShortcut(Qt::Key_Return);
+    menu.addAction(tr("Do this next"), this, &PendingEventsView::pickSelected)->setShortcut(Qt::Key_Return);
     menu.addSeparator();
     menu.addAction(message ? tr("Deliver now") : tr("Fire now"), m_now, &QPushButton::click);
     if (message) {
@@ -120,10 +120,10 @@ void Flights::fillMenu(const QPoint& at)
         menu.addAction(tr("Duplicate"), m_duplicate, &QPushButton::click);
         menu.addAction(tr("Delay…"), m_delay, &QPushButton::click);
         menu.addSeparator();
-        const auto sent = m_model.at(row()).message;
+        const auto sent = m_model.at(selectedRow()).message;
         menu.addAction(tr("Go to the send event"), this,
-                       common::run::onThisTrace(m_run, [this, sent] {
-                           if (m_run.has(sent)) {
+                       common::run::guardedByTrace(m_run, [this, sent] {
+                           if (m_run.hasEvent(sent)) {
                                m_cursor.setEvent(sent, (*m_run.trace())[sent].at);
                            }
                        }));
@@ -131,10 +131,10 @@ void Flights::fillMenu(const QPoint& at)
     menu.exec(m_list->viewport()->mapToGlobal(at));
 }
 
-void Flights::refresh()
+void PendingEventsView::refresh()
 {
-    const bool any = row() >= 0;
-    const bool message = any && m_model.at(row()).timer.empty();
+    const bool any = selectedRow() >= 0;
+    const bool message = any && m_model.at(selectedRow()).timer.empty();
     m_now->setEnabled(any);
     m_now->setText(any && !message ? tr("Fire now") : tr("Deliver"));
     m_drop->setEnabled(message);
@@ -146,7 +146,7 @@ void Flights::refresh()
             : byHand
             ? tr("Manual stepping: select a row and press Enter to make it the next event.")
             : tr("Press Enter to make the selected row the next event."));
-    emit counted(m_model.messages());
+    emit messageCountChanged(m_model.messageCount());
 }
 
 } // namespace lightcone::panels::inspector

@@ -11,34 +11,34 @@
 namespace lightcone::panels::inspector {
 
 /// The list of possible next events with commands for each.
-class Flights final : public QWidget
+class PendingEventsView final : public QWidget
 {
     Q_OBJECT
 
 public:
-    Flights(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+    PendingEventsView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
             common::run::RunView& run, QWidget* parent = nullptr);
 
-    [[nodiscard]] const FlightModel& model() const { return m_model; }
+    [[nodiscard]] const PendingEventModel& model() const { return m_model; }
 
     /// Executes the selected event next, in by-hand mode.
-    void pick();
+    void pickSelected();
 
 signals:
     /// The number of messages under way has changed.
-    void counted(int messages);
+    void messageCountChanged(int messages);
 
 private:
     void refresh();
     void fillMenu(const QPoint& at);
     void askDelay();
     void act(const std::string& line);
-    [[nodiscard]] int row() const;
+    [[nodiscard]] int selectedRow() const;
     [[nodiscard]] std::string messageLine(const char* verb) const;
 
     common::theme::Cursor& m_cursor;
     common::run::RunView& m_run;
-    FlightModel m_model;
+    PendingEventModel m_model;
     QTreeView* m_list;
     QLabel* m_hint;
     QPushButton* m_now;

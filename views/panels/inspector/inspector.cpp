@@ -25,7 +25,7 @@ namespace lightcone::panels::inspector {
 
 using common::run::EventFormatter;
 using common::theme::Space;
-using common::theme::Type;
+using common::theme::FontSize;
 using render::ColorRole;
 using render::Typeface;
 
@@ -38,7 +38,7 @@ constexpr qsizetype longestCause = 240; ///< in characters; the tooltip has the 
 QString roleOf(const trace::RunInfo& about, const trace::NodeState& node)
 {
     render::Vocabulary vocabulary;
-    EventFormatter::translate(vocabulary, about.card.id);
+    EventFormatter::translateVocabulary(vocabulary, about.card.id);
     return q(render::roleOf(about, node, vocabulary).name);
 }
 
@@ -103,11 +103,11 @@ Inspector::Inspector(const common::theme::Theme& theme, common::theme::Cursor& c
         m_followed = {};
         refresh();
     });
-    connect(&run, &common::run::RunView::stateChanged, this, &Inspector::choose);
-    connect(&run, &common::run::RunView::beforeChanged, this, &Inspector::refresh);
+    connect(&run, &common::run::RunView::stateChanged, this, &Inspector::showCurrentNode);
+    connect(&run, &common::run::RunView::beforeStateChanged, this, &Inspector::refresh);
     connect(&run, &common::run::RunView::changed, this, [this] {
-        if (follow()) {
-            choose();
+        if (updateFollowedNode()) {
+            showCurrentNode();
         }
         refreshSafety();
     });
@@ -119,7 +119,7 @@ QLabel* Inspector::addSection(const QString& title)
 {
     auto* label = new QLabel(title, m_body);
     label->setProperty("kind", "section");
-    auto font = m_theme.font(Typeface::Ui, Type::tiny);
+    auto font = m_theme.font(Typeface::Ui, FontSize::tiny);
     font.setLetterSpacing(QFont::AbsoluteSpacing, 0.4);
     label->setFont(font);
     return label;
@@ -166,9 +166,9 @@ void Inspector::build()
     m_stale = label(top);
     m_stale->setProperty("kind", "small");
     m_layout->addWidget(m_head);
-    m_account = new AccountView(m_theme, m_run, m_content);
-    m_layout->addWidget(m_account);
-    connect(m_account, &AccountView::moved, this, [this] {
+    m_explanation = new ExplanationView(m_theme, m_run, m_content);
+    m_layout->addWidget(m_explanation);
+    connect(m_explanation, &ExplanationView::linkFollowed, this, [this] {
         m_isPicked = false;
         verticalScrollBar()->setValue(0);
         refresh();
@@ -177,15 +177,15 @@ void Inspector::build()
     m_stateTitle->setTextFormat(Qt::PlainText);
     m_stateTitle->setContentsMargins(0, Space::section - 4, 0, 0);
     body->addWidget(m_stateTitle);
-    m_message = new Reasons(m_theme, m_run, m_body);
+    m_message = new MessageReasonsLabel(m_theme, m_run, m_body);
     body->addWidget(m_message);
     body->addSpacing(Space::medium);
     m_tree = new FieldTree(m_theme, m_body);
     m_tree->setModel(&m_model);
-    connect(m_tree, &FieldTree::filterAsked, this, [this](const QString& path, const QString& now) {
-        if (const auto* node = shown(); node != nullptr && m_run.trace()) {
+    connect(m_tree, &FieldTree::filterRequested, this, [this](const QString& path, const QString& now) {
+        if (const auto* node = shownState(); node != nullptr && m_run.trace()) {
             const auto name = q(m_run.trace()->about().nameOf(node->id));
-            emit untilAsked(QStringLiteral("%1.%2 != %3").arg(name, path, now));
+            emit runUntilRequested(QStringLiteral("%1.%2 != %3").arg(name, path, now));
         }
     });
     body->addWidget(m_tree);
@@ -193,7 +193,7 @@ void Inspector::build()
     m_moreFields->setProperty("link", true);
     m_moreFields->setFocusPolicy(Qt::TabFocus);
     body->addWidget(m_moreFields, 0, Qt::AlignLeft);
-    connect(m_tree, &FieldTree::folded, this, &Inspector::refreshMoreFields);
+    connect(m_tree, &FieldTree::minorFieldsChanged, this, &Inspector::refreshMoreFields);
     connect(m_moreFields, &QToolButton::clicked, this, [this] {
         showAllFields(!m_allFields);
         emit allFieldsChanged(m_allFields);
@@ -211,7 +211,7 @@ void Inspector::build()
     m_reasonsTitle = addSection(tr("REFUSED OR IGNORED EARLIER"));
     m_reasonsTitle->setContentsMargins(0, Space::section - 4, 0, 0);
     body->addWidget(m_reasonsTitle);
-    m_reasons = new Reasons(m_theme, m_run, m_body);
+    m_reasons = new MessageReasonsLabel(m_theme, m_run, m_body);
     m_reasons->setObjectName(QStringLiteral("reasons"));
     body->addWidget(m_reasons);
     section(m_nextTitle, tr("NEXT TO ARRIVE"), m_nextLayout);
@@ -226,12 +226,12 @@ void Inspector::build()
 
 /// While stepping, the inspector follows each step's node; while playing that would change too
 /// often. Returns whether the node has changed.
-bool Inspector::follow()
+bool Inspector::updateFollowedNode()
 {
-    const bool plays = m_run.snapshot().running || m_account->isPlaying();
+    const bool plays = m_run.snapshot().running || m_explanation->isPlaying();
     auto requested = plays ? NodeId{} : m_followed;
     const auto event = m_cursor.event();
-    if (!plays && event && event.value <= m_run.events()) {
+    if (!plays && event && event.value <= m_run.eventCount()) {
         const auto at = (*m_run.trace())[event].node;
         requested = at && !isClient(at) ? at : requested;
     }
@@ -243,14 +243,14 @@ NodeId Inspector::node() const
     return m_cursor.node() ? m_cursor.node() : m_followed;
 }
 
-const trace::NodeState* Inspector::shown() const
+const trace::NodeState* Inspector::shownState() const
 {
     return m_run.state() ? m_run.state()->node(node()) : nullptr;
 }
 
 EventId Inspector::step() const
 {
-    const auto* node = shown();
+    const auto* node = shownState();
     return node != nullptr ? node->lastStep : EventId{};
 }
 
@@ -259,21 +259,21 @@ void Inspector::followCursor()
     const bool moves = std::exchange(m_event, m_cursor.event()) != m_cursor.event();
     const bool picks = std::exchange(m_selected, m_cursor.node()) != m_cursor.node();
     m_isPicked = !moves && m_selected && (picks || m_isPicked);
-    choose();
+    showCurrentNode();
 }
 
-bool Inspector::refreshAccount()
+bool Inspector::refreshExplanation()
 {
-    AccountView::Topic topic;
+    ExplanationView::Topic topic;
     const auto& trace = m_run.trace();
     const auto& state = m_run.state();
-    if (trace && !m_covered && m_run.has(m_cursor.message())) {
+    if (trace && !m_covered && m_run.hasEvent(m_cursor.message())) {
         topic.message = render::sendEventOf(*trace, m_cursor.message());
     }
-    if (!topic.message && !m_covered && state && m_run.has(state->event)
+    if (!topic.message && !m_covered && state && m_run.hasEvent(state->event)
         && trace->marks().rules().size() > 0) {
         const auto& event = (*trace)[state->event];
-        const bool isHere = !m_isPicked && !m_account->isPlaying()
+        const bool isHere = !m_isPicked && !m_explanation->isPlaying()
             && (!m_cursor.node() || m_cursor.node() == event.node);
         if (isHere && event.node == node()) {
             topic.step = render::shownStep(*trace, *state, std::array{node()});
@@ -281,33 +281,33 @@ bool Inspector::refreshAccount()
         if (isHere && !topic.step) {
             topic.message = render::sendEventOf(*trace, state->event);
         }
-        if (topic == AccountView::Topic() && step() && !isClient(node())) {
+        if (topic == ExplanationView::Topic() && step() && !isClient(node())) {
             topic = {{}, node(), step(), state->event};
         }
     }
-    m_account->tell(topic);
+    m_explanation->setTopic(topic);
     return bool(topic.message);
 }
 
-void Inspector::choose()
+void Inspector::showCurrentNode()
 {
-    follow();
+    updateFollowedNode();
     if (const auto last = step(); last && m_run.isOpen()) {
-        m_run.compareWith(EventId(last.value - 1));
+        m_run.requestBeforeState(EventId(last.value - 1));
     }
     refresh();
 }
 
 void Inspector::refresh()
 {
-    const bool isMessage = refreshAccount();
-    const bool any = shown() != nullptr && m_run.trace() && !m_covered;
+    const bool isMessage = refreshExplanation();
+    const bool any = shownState() != nullptr && m_run.trace() && !m_covered;
     m_nobody->setText(m_covered
                           ? tr("Answer the question first: this panel would reveal the answer.")
                           : tr("Select a node in the topology or the timeline to see its state."));
     m_nobody->setVisible(!any && !isMessage);
     m_head->setVisible(any && !isMessage);
-    m_stateTitle->setHidden(m_account->isHidden());
+    m_stateTitle->setHidden(m_explanation->isHidden());
     m_body->setVisible(any);
     if (any) {
         refreshHeader();
@@ -326,13 +326,13 @@ void Inspector::refresh()
 
 void Inspector::setPlaying(bool plays)
 {
-    if (plays != m_account->isPlaying()) {
-        m_account->setPlaying(plays);
-        choose();
+    if (plays != m_explanation->isPlaying()) {
+        m_explanation->setPlaying(plays);
+        showCurrentNode();
     }
 }
 
-void Inspector::setCovered(bool covered)
+void Inspector::setStatesHidden(bool covered)
 {
     if (m_covered != covered) {
         m_covered = covered;
@@ -342,28 +342,28 @@ void Inspector::setCovered(bool covered)
 
 void Inspector::refreshHeader()
 {
-    const auto& node = *shown();
+    const auto& node = *shownState();
     const auto& about = m_run.trace()->about();
-    m_name->setFont(m_theme.font(Typeface::UiBold, Type::title));
+    m_name->setFont(m_theme.font(Typeface::UiBold, FontSize::title));
     m_name->setText(q(about.nameOf(node.id)));
     const auto last = node.lastStep;
     auto role = roleOf(about, node);
     const bool here = last && render::enclosingStep(*m_run.trace(), m_cursor.event()) == last;
-    if (here && m_run.before() && m_run.beforeEvent().value + 1 == last.value) {
-        const auto* before = m_run.before()->node(node.id);
+    if (here && m_run.beforeState() && m_run.beforeEvent().value + 1 == last.value) {
+        const auto* before = m_run.beforeState()->node(node.id);
         const auto old = before != nullptr ? roleOf(about, *before) : QString();
-        if (!old.isEmpty() && old != role && m_account->isHidden()) {
+        if (!old.isEmpty() && old != role && m_explanation->isHidden()) {
             role = tr("%1 → %2").arg(old, role);
         }
     }
     if (node.life != trace::Life::Up) {
-        role = EventFormatter::life(*m_run.trace(), node, m_run.state()->event);
+        role = EventFormatter::lifeText(*m_run.trace(), node, m_run.state()->event);
     }
     m_role->setText(role);
     const auto color = node.life == trace::Life::Crashed ? ColorRole::Bad : ColorRole::Strong;
-    m_role->setStyleSheet(QStringLiteral("color: %1;").arg(m_theme.colour(color).name()));
-    m_when->setFont(m_theme.font(Typeface::Data, Type::small));
-    m_when->setText(common::run::timeIn(*m_run.trace(), m_run.state()->now));
+    m_role->setStyleSheet(QStringLiteral("color: %1;").arg(m_theme.colorOf(color).name()));
+    m_when->setFont(m_theme.font(Typeface::Data, FontSize::small));
+    m_when->setText(common::run::runTimeText(*m_run.trace(), m_run.state()->now));
     if (!last) {
         m_because->setText(tr("This node has taken no step yet."));
         m_because->setVisible(!isClient(node.id)); // clients take no steps
@@ -373,21 +373,21 @@ void Inspector::refreshHeader()
     const auto& trace = *m_run.trace();
     // The last step of a node that is down is not why it is down.
     const bool stopped = node.life == trace::Life::Crashed || node.life == trace::Life::Paused;
-    if (!stopped && !m_account->isHidden()) {
+    if (!stopped && !m_explanation->isHidden()) {
         m_because->hide();
         m_stale->hide();
         return;
     }
     const auto reason = stopped ? stoppedAt(trace, node, m_run.state()->event) : last;
-    const auto data = m_theme.font(Typeface::Data, Type::small);
-    const auto because = reason ? EventFormatter::because(trace, reason) : QString();
+    const auto data = m_theme.font(Typeface::Data, FontSize::small);
+    const auto because = reason ? EventFormatter::causeText(trace, reason) : QString();
     // A program's state and its end are only known to come after the step.
     const bool guessed = stopped ? reason && trace::isCauseGuessed(trace, reason)
                                  : !trace::capabilitiesOf(about).seesCauses;
     m_because->setVisible(!because.isEmpty());
     m_because->setText(QStringLiteral("<span style=\"color:%1\">%2</span> "
                                       "<span style=\"font-family:'%3';font-size:%4pt\">%5</span>")
-                           .arg(m_theme.colour(ColorRole::Muted).name(),
+                           .arg(m_theme.colorOf(ColorRole::Muted).name(),
                                 (guessed ? tr("after") : tr("because")).toHtmlEscaped(),
                                 data.families().first(), QString::number(data.pointSizeF()),
                                 shortened(because).toHtmlEscaped()));
@@ -399,27 +399,27 @@ void Inspector::refreshHeader()
     if (stopped) {
         m_stale->setText(since == Duration{}
                              ? tr("at the cursor")
-                             : tr("%1 before the cursor").arg(EventFormatter::time(since)));
+                             : tr("%1 before the cursor").arg(EventFormatter::durationText(since)));
         return;
     }
     m_stale->setText(since == Duration{}
                          ? tr("last step: at the cursor")
-                         : tr("last step: %1 before the cursor").arg(EventFormatter::time(since)));
+                         : tr("last step: %1 before the cursor").arg(EventFormatter::durationText(since)));
 }
 
 void Inspector::refreshFields()
 {
-    const auto& node = *shown();
+    const auto& node = *shownState();
     const auto last = node.lastStep;
     const bool here = last && render::enclosingStep(*m_run.trace(), m_cursor.event()) == last;
     describe::Value before;
-    if (here && m_run.before() && m_run.beforeEvent().value + 1 == last.value) {
-        if (const auto* old = m_run.before()->node(node.id)) {
+    if (here && m_run.beforeState() && m_run.beforeEvent().value + 1 == last.value) {
+        if (const auto* old = m_run.beforeState()->node(node.id)) {
             before = old->state;
         }
     }
     m_tree->setVisible(node.state.exists());
-    m_model.show(node.state, before, lastingNames(m_run.trace()));
+    m_model.setValues(node.state, before, lastingNames(m_run.trace()));
 }
 
 void Inspector::showAllFields(bool all)
@@ -430,7 +430,7 @@ void Inspector::showAllFields(bool all)
 
 void Inspector::refreshMoreFields()
 {
-    const int minor = m_tree->minorFields();
+    const int minor = m_tree->minorFieldCount();
     m_moreFields->setVisible(minor > 0);
     m_moreFields->setText(m_allFields ? tr("Show fewer fields")
                                       : tr("Show %n more fields", nullptr, minor));
@@ -441,7 +441,7 @@ void Inspector::refreshNext()
     const auto& state = *m_run.state();
     const auto& about = m_run.trace()->about();
     const auto names = about.names();
-    const bool atEnd = m_cursor.event().value == m_run.events();
+    const bool atEnd = m_cursor.event().value == m_run.eventCount();
     std::size_t used = 0;
     std::size_t all = 0;
     for (const auto& flight : state.flights) {
@@ -453,25 +453,25 @@ void Inspector::refreshNext()
             continue;
         }
         if (used == m_next.size()) {
-            m_next.push_back(new UpcomingEvent(m_theme, m_body));
+            m_next.push_back(new UpcomingEventRow(m_theme, m_body));
             m_nextLayout->addWidget(m_next.back());
         }
         const bool cut = linkIsCut(state, flight.from, flight.to);
-        const auto brief = flight.message.value <= m_run.events()
+        const auto brief = flight.message.value <= m_run.eventCount()
             ? EventFormatter::messageLabel(*m_run.trace(), flight.message)
             : QString();
         const auto what =
             tr("%1 %2 → %3").arg(brief, q(about.nameOf(flight.from)), q(about.nameOf(flight.to)));
         const auto when = flight.held ? tr("held")
             : cut                     ? tr("cut")
-            : flight.due >= state.now ? tr("in %1").arg(EventFormatter::time(flight.due - state.now))
+            : flight.due >= state.now ? tr("in %1").arg(EventFormatter::durationText(flight.due - state.now))
                                       : tr("now");
         const auto number = std::to_string(flight.message.value);
         const auto deed = [this](std::string line) {
             return [this, line = std::move(line)] { m_run.act(line, m_cursor.event()); };
         };
         const auto hint = atEnd ? QString() : tr("Starts a new branch at the cursor.");
-        m_next[used]->show(cut ? ColorRole::Bad : render::colorOf(EventFormatter::toneOf(flight.payload)), what,
+        m_next[used]->setContent(cut ? ColorRole::Bad : render::colorOf(EventFormatter::toneOf(flight.payload)), what,
                            when,
                            {{tr("Deliver"), hint, deed("deliver #" + number)},
                             {tr("Drop"), hint, deed("drop #" + number)}});
@@ -488,7 +488,7 @@ void Inspector::refreshNext()
 
 void Inspector::refreshTimers()
 {
-    const auto& node = *shown();
+    const auto& node = *shownState();
     const auto& state = *m_run.state();
     std::size_t used = 0;
     for (const auto& timer : node.timers) {
@@ -496,7 +496,7 @@ void Inspector::refreshTimers()
             break;
         }
         if (used == m_timers.size()) {
-            m_timers.push_back(new UpcomingEvent(m_theme, m_body));
+            m_timers.push_back(new UpcomingEventRow(m_theme, m_body));
             m_timerLayout->addWidget(m_timers.back());
         }
         auto line = "fire " + m_run.trace()->about().nameOf(node.id) + " " + timer.name;
@@ -504,9 +504,9 @@ void Inspector::refreshTimers()
             line += " about=" + std::to_string(timer.about);
         }
         const auto when = timer.due >= state.now
-            ? tr("in %1").arg(EventFormatter::time(timer.due - state.now))
+            ? tr("in %1").arg(EventFormatter::durationText(timer.due - state.now))
             : tr("due");
-        m_timers[used]->show(ColorRole::Cursor, EventFormatter::protocolText(m_run.trace()->about(), timer.name), when,
+        m_timers[used]->setContent(ColorRole::Cursor, EventFormatter::protocolText(m_run.trace()->about(), timer.name), when,
                              {{tr("Fire now"), tr("Fires the timer at once."),
                                [this, line] { m_run.act(line, m_cursor.event()); }}});
         ++used;
@@ -529,7 +529,7 @@ void Inspector::refreshSafety()
         connect(line, &CheckLine::clicked, this, [this, place] {
             const auto& list = m_run.snapshot().checks;
             const auto at = place < list.size() ? list[place].recorded : EventId{};
-            if (m_run.has(at)) {
+            if (m_run.hasEvent(at)) {
                 m_cursor.setEvent(at, (*m_run.trace())[at].at);
             }
         });
@@ -551,10 +551,10 @@ void Inspector::refreshSafety()
         const auto why = check.verdict.text;
         const auto text =
             EventFormatter::protocolText(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
-        m_safety[i]->show(
+        m_safety[i]->setContent(
             name, why.empty() ? text : EventFormatter::protocolText(about, why) + QStringLiteral("\n\n") + text,
             CheckModel::stateOf(check),
-            at ? tr("event %1").arg(EventFormatter::count(at.value)) : QString());
+            at ? tr("event %1").arg(EventFormatter::countText(at.value)) : QString());
     }
     m_safetyTitle->setVisible(!checks.empty());
 }

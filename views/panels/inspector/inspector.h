@@ -15,10 +15,10 @@
 
 namespace lightcone::panels::inspector {
 
-class AccountView;
-class UpcomingEvent;
+class ExplanationView;
+class UpcomingEventRow;
 class CheckLine;
-class Reasons;
+class MessageReasonsLabel;
 
 /// The selected node at the cursor; without a selection, the node of the current event. Shows what
 /// it did and why, its state, and its possible next events. A selected message takes its place.
@@ -34,7 +34,7 @@ public:
     void showAllFields(bool all);
 
     /// Hides the nodes' states while they would reveal the answer to an open question.
-    void setCovered(bool covered);
+    void setStatesHidden(bool covered);
 
     /// Single steps then pass too quickly to be told.
     void setPlaying(bool plays);
@@ -44,17 +44,17 @@ signals:
     void allFieldsChanged(bool all);
 
     /// The user wants to run until a condition on the node's state holds.
-    void untilAsked(const QString& query);
+    void runUntilRequested(const QString& query);
 
 private:
     void build();
-    bool follow();
+    bool updateFollowedNode();
     QLabel* addSection(const QString& title);
-    void choose();
+    void showCurrentNode();
     void refresh();
     void followCursor();
     /// Returns whether it tells a message.
-    bool refreshAccount();
+    bool refreshExplanation();
     void refreshHeader();
     void refreshFields();
     void refreshMoreFields();
@@ -62,7 +62,7 @@ private:
     void refreshTimers();
     void refreshSafety();
     [[nodiscard]] NodeId node() const;
-    [[nodiscard]] const trace::NodeState* shown() const;
+    [[nodiscard]] const trace::NodeState* shownState() const;
 
     /// The step whose result is shown: the node's newest at the cursor.
     [[nodiscard]] EventId step() const;
@@ -74,7 +74,7 @@ private:
     NodeId m_selected{};
     EventId m_event{};
     bool m_isPicked = false; ///< the node was selected after the cursor had last moved
-    AccountView* m_account = nullptr;
+    ExplanationView* m_explanation = nullptr;
     QWidget* m_head = nullptr;
     QLabel* m_stateTitle = nullptr;
     QWidget* m_content = nullptr;
@@ -87,18 +87,18 @@ private:
     QLabel* m_when = nullptr;
     QLabel* m_because = nullptr;
     QLabel* m_stale = nullptr;
-    Reasons* m_message = nullptr;
+    MessageReasonsLabel* m_message = nullptr;
     QLabel* m_reasonsTitle = nullptr;
-    Reasons* m_reasons = nullptr;
+    MessageReasonsLabel* m_reasons = nullptr;
     FieldModel m_model;
     FieldTree* m_tree = nullptr;
     QToolButton* m_moreFields = nullptr;
     bool m_allFields = false;
     QLabel* m_nextTitle = nullptr;
-    std::vector<UpcomingEvent*> m_next;
+    std::vector<UpcomingEventRow*> m_next;
     QLabel* m_nextMore = nullptr;
     QLabel* m_timersTitle = nullptr;
-    std::vector<UpcomingEvent*> m_timers;
+    std::vector<UpcomingEventRow*> m_timers;
     QLabel* m_safetyTitle = nullptr;
     std::vector<CheckLine*> m_safety;
     QVBoxLayout* m_nextLayout = nullptr;

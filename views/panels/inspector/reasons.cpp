@@ -16,7 +16,7 @@ constexpr std::uint64_t eventsWithReasons = 5000; ///< before the cursor; older 
 
 } // namespace
 
-Reasons::Reasons(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent)
+MessageReasonsLabel::MessageReasonsLabel(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent)
     : QLabel(parent)
     , m_theme(theme)
     , m_run(run)
@@ -28,13 +28,13 @@ Reasons::Reasons(const common::theme::Theme& theme, common::run::RunView& run, Q
     setContentsMargins(0, common::theme::Space::small, 0, 0);
     setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     connect(this, &QLabel::linkActivated, this, [this](const QString& link) {
-        if (const EventId event(link.toULongLong()); event && event.value <= m_run.events()) {
+        if (const EventId event(link.toULongLong()); event && event.value <= m_run.eventCount()) {
             m_run.cursor().setEvent(event, (*m_run.trace())[event].at);
         }
     });
 }
 
-QString Reasons::line(EventId id, render::ColorRole color) const
+QString MessageReasonsLabel::line(EventId id, render::ColorRole color) const
 {
     const auto& trace = *m_run.trace();
     const auto& event = trace[id];
@@ -47,15 +47,15 @@ QString Reasons::line(EventId id, render::ColorRole color) const
     }
     return QStringLiteral("<a href=\"%1\" style=\"color:%2\">%3</a> %4 "
                           "<span style=\"color:%5\">%6</span>")
-        .arg(QString::number(id.value), m_theme.colour(render::ColorRole::Muted).name(),
-             common::run::timeIn(trace, event.at), ends.join(QStringLiteral(" → ")),
-             m_theme.colour(color).name(), common::run::EventFormatter::messageLabel(trace, id).toHtmlEscaped());
+        .arg(QString::number(id.value), m_theme.colorOf(render::ColorRole::Muted).name(),
+             common::run::runTimeText(trace, event.at), ends.join(QStringLiteral(" → ")),
+             m_theme.colorOf(color).name(), common::run::EventFormatter::messageLabel(trace, id).toHtmlEscaped());
 }
 
-void Reasons::showEarlier(NodeId node)
+void MessageReasonsLabel::showEarlier(NodeId node)
 {
     const auto& trace = *m_run.trace();
-    const auto now = std::min(m_run.cursor().event().value, m_run.events());
+    const auto now = std::min(m_run.cursor().event().value, m_run.eventCount());
     QStringList lines;
     for (auto id = now; id > 0 && now - id < eventsWithReasons && lines.size() < maxReasons;
          --id) {
@@ -68,10 +68,10 @@ void Reasons::showEarlier(NodeId node)
     showLines(lines);
 }
 
-void Reasons::showCurrent(NodeId node)
+void MessageReasonsLabel::showCurrent(NodeId node)
 {
     const auto& trace = *m_run.trace();
-    const auto now = std::min(m_run.cursor().event().value, m_run.events());
+    const auto now = std::min(m_run.cursor().event().value, m_run.eventCount());
     QStringList lines;
     // While the run plays, this line would come and go too quickly to be read.
     const EventId here(now);
@@ -83,15 +83,15 @@ void Reasons::showCurrent(NodeId node)
         lines << line(here, refuses ? render::ColorRole::Bad : render::ColorRole::Text);
     }
     if (here && !m_run.snapshot().running && trace[here].node == node) {
-        for (const auto& known : common::run::Evidence::linesOf(trace, here)) {
+        for (const auto& known : common::run::EventProvenance::tooltipLines(trace, here)) {
             lines << QStringLiteral("<i style=\"color:%1\">%2</i>")
-                         .arg(m_theme.colour(render::ColorRole::Muted).name(), known.toHtmlEscaped());
+                         .arg(m_theme.colorOf(render::ColorRole::Muted).name(), known.toHtmlEscaped());
         }
     }
     showLines(lines);
 }
 
-void Reasons::showLines(const QStringList& lines)
+void MessageReasonsLabel::showLines(const QStringList& lines)
 {
     setText(lines.join(QStringLiteral("<br>")));
     setVisible(!lines.isEmpty());

@@ -8,12 +8,12 @@
 namespace lightcone::panels::inspector {
 
 /// Messages with their words and reasons. A click goes to the step that decided.
-class Reasons final : public QLabel
+class MessageReasonsLabel final : public QLabel
 {
     Q_OBJECT
 
 public:
-    Reasons(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
+    MessageReasonsLabel(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
 
     /// The message at the cursor, and what is known about it. Both functions hide the label if
     /// there is nothing to say.

@@ -8,7 +8,7 @@
 namespace lightcone::panels::inspector {
 
 using common::theme::Space;
-using common::theme::Type;
+using common::theme::FontSize;
 using render::ColorRole;
 using render::Typeface;
 
@@ -35,7 +35,7 @@ QToolButton* addLink(QBoxLayout* layout, QWidget* parent)
 
 } // namespace
 
-UpcomingEvent::UpcomingEvent(const common::theme::Theme& theme, QWidget* parent)
+UpcomingEventRow::UpcomingEventRow(const common::theme::Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
 {
@@ -53,13 +53,13 @@ UpcomingEvent::UpcomingEvent(const common::theme::Theme& theme, QWidget* parent)
     m_when->setProperty("kind", "small");
 }
 
-void UpcomingEvent::show(ColorRole color, const QString& what, const QString& when,
-                         const std::vector<Intervention>& interventions)
+void UpcomingEventRow::setContent(ColorRole color, const QString& what, const QString& when,
+                         const std::vector<RowAction>& interventions)
 {
     if (m_color != color || m_dot->styleSheet().isEmpty()) {
         m_color = color;
         m_dot->setStyleSheet(QStringLiteral("background: %1; border-radius: %2px;")
-                                 .arg(m_theme.colour(color).name())
+                                 .arg(m_theme.colorOf(color).name())
                                  .arg(dotSize / 2));
     }
     if (m_text != what) {
@@ -84,19 +84,19 @@ void UpcomingEvent::show(ColorRole color, const QString& what, const QString& wh
         button->setToolTip(interventions[i].hint);
         button->setEnabled(interventions[i].possible);
         button->disconnect(this);
-        connect(button, &QToolButton::clicked, this, interventions[i].deed);
+        connect(button, &QToolButton::clicked, this, interventions[i].callback);
     }
     setVisible(true);
 }
 
-void UpcomingEvent::elide()
+void UpcomingEventRow::elide()
 {
     const auto shown = m_what->fontMetrics().elidedText(m_text, Qt::ElideRight, m_what->width());
     m_what->setText(shown);
-    m_what->setToolTip(shown == m_text ? QString() : plainTip(m_text));
+    m_what->setToolTip(shown == m_text ? QString() : plainTooltip(m_text));
 }
 
-void UpcomingEvent::resizeEvent(QResizeEvent* event)
+void UpcomingEventRow::resizeEvent(QResizeEvent* event)
 {
     QFrame::resizeEvent(event);
     layout()->activate();
@@ -117,13 +117,13 @@ CheckLine::CheckLine(const common::theme::Theme& theme, QWidget* parent)
     connect(m_where, &QToolButton::clicked, this, &CheckLine::clicked);
 }
 
-void CheckLine::show(const QString& name, const QString& text, CheckModel::State state,
+void CheckLine::setContent(const QString& name, const QString& text, CheckModel::State state,
                      const QString& where)
 {
     using State = CheckModel::State;
     m_name->setText(name);
     m_name->setProperty("kind",
-                        state == State::Broken      ? "bad"
+                        state == State::Violated      ? "bad"
                             : state == State::Holds ? ""
                                                     : "small");
     m_name->style()->unpolish(m_name);
@@ -131,7 +131,7 @@ void CheckLine::show(const QString& name, const QString& text, CheckModel::State
     m_icon->setPixmap(CheckModel::icon(m_theme, state).pixmap(QSize(14, 14), devicePixelRatioF()));
     m_where->setText(where);
     m_where->setVisible(!where.isEmpty());
-    setToolTip(plainTip(text));
+    setToolTip(plainTooltip(text));
     setVisible(true);
 }
 

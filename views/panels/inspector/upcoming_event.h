@@ -12,23 +12,23 @@
 namespace lightcone::panels::inspector {
 
 /// One possible next event on one line, with its commands.
-class UpcomingEvent final : public QFrame
+class UpcomingEventRow final : public QFrame
 {
     Q_OBJECT
 
 public:
-    struct Intervention
+    struct RowAction
     {
         QString text;
         QString hint;
-        std::function<void()> deed;
+        std::function<void()> callback;
         bool possible = true;
     };
 
-    explicit UpcomingEvent(const common::theme::Theme& theme, QWidget* parent = nullptr);
+    explicit UpcomingEventRow(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
-    void show(render::ColorRole color, const QString& what, const QString& when,
-              const std::vector<Intervention>& interventions);
+    void setContent(render::ColorRole color, const QString& what, const QString& when,
+              const std::vector<RowAction>& interventions);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -53,7 +53,7 @@ class CheckLine final : public QFrame
 public:
     explicit CheckLine(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
-    void show(const QString& name, const QString& text, CheckModel::State state,
+    void setContent(const QString& name, const QString& text, CheckModel::State state,
               const QString& where);
 
 signals:

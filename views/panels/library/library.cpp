@@ -18,7 +18,7 @@
 namespace lightcone::panels::library {
 
 using common::theme::Space;
-using common::theme::Type;
+using common::theme::FontSize;
 using render::ColorRole;
 using render::Typeface;
 
@@ -76,16 +76,16 @@ public:
         painter->setRenderHint(QPainter::Antialiasing);
         if (selected || hovered) {
             painter->setPen(Qt::NoPen);
-            painter->setBrush(m_theme.colour(selected ? ColorRole::Selected : ColorRole::Raised));
+            painter->setBrush(m_theme.colorOf(selected ? ColorRole::Selected : ColorRole::Raised));
             painter->drawRoundedRect(row.adjusted(3, 1, -2, -1), 3, 3);
             if (selected) {
                 painter->fillRect(QRect(0, row.y() + 1, 3, row.height() - 2),
-                                  m_theme.colour(ColorRole::Cursor));
+                                  m_theme.colorOf(ColorRole::Cursor));
             }
         }
         painter->setFont(fontOf(level));
-        painter->setPen(m_theme.colour(level == Level::Family ? ColorRole::Muted : ColorRole::Text));
-        painter->drawText(textRectOf(row, level), how, index.data().toString());
+        painter->setPen(m_theme.colorOf(level == Level::Family ? ColorRole::Muted : ColorRole::Text));
+        painter->drawText(textRectOf(row, level), textFlags, index.data().toString());
         painter->restore();
     }
 
@@ -98,17 +98,17 @@ public:
         const auto level = static_cast<Level>(index.data(LibraryModel::LevelRole).toInt());
         const auto room = textRectOf({0, 0, width, 1000}, level);
         const auto needed =
-            QFontMetrics(fontOf(level)).boundingRect(room, how, index.data().toString());
+            QFontMetrics(fontOf(level)).boundingRect(room, textFlags, index.data().toString());
         return {100, std::max(minRowHeight, needed.height() + 2 * padding)};
     }
 
 private:
-    static constexpr int how = Qt::AlignVCenter | Qt::AlignLeft | Qt::TextWordWrap;
+    static constexpr int textFlags = Qt::AlignVCenter | Qt::AlignLeft | Qt::TextWordWrap;
 
     [[nodiscard]] QFont fontOf(Level level) const
     {
         return m_theme.font(level == Level::Family ? Typeface::UiBold : Typeface::Ui,
-                            level == Level::Family ? Type::small : Type::body);
+                            level == Level::Family ? FontSize::small : FontSize::body);
     }
 
     static QRect textRectOf(const QRect& row, Level level)
@@ -121,23 +121,23 @@ private:
 
 } // namespace
 
-std::vector<ProtocolGroup> inOrder(std::vector<ProtocolGroup> shelves)
+std::vector<LessonGroup> sortedByFamily(std::vector<LessonGroup> shelves)
 {
     std::ranges::stable_sort(shelves, {},
-                             [](const ProtocolGroup& shelf) { return familyIndex(shelf.family); });
+                             [](const LessonGroup& shelf) { return familyIndex(shelf.family); });
     return shelves;
 }
 
 LibraryModel::LibraryModel(QObject* parent)
     : QAbstractItemModel(parent)
-    , m_root(std::make_unique<Row>())
+    , m_root(std::make_unique<LibraryRow>())
 {
 }
 
-LibraryModel::Row* LibraryModel::add(Row& parent, Level level, const QString& title,
+LibraryModel::LibraryRow* LibraryModel::add(LibraryRow& parent, Level level, const QString& title,
                                      const QString& summary, const QString& path)
 {
-    auto row = std::make_unique<Row>();
+    auto row = std::make_unique<LibraryRow>();
     row->level = level;
     row->title = title;
     row->summary = summary;
@@ -148,14 +148,14 @@ LibraryModel::Row* LibraryModel::add(Row& parent, Level level, const QString& ti
     return parent.children.back().get();
 }
 
-void LibraryModel::show(std::vector<ProtocolGroup> shelves, const QStringList& recent)
+void LibraryModel::setGroups(std::vector<LessonGroup> shelves, const QStringList& recent)
 {
     beginResetModel();
-    m_root = std::make_unique<Row>();
-    for (const auto& shelf : inOrder(std::move(shelves))) {
+    m_root = std::make_unique<LibraryRow>();
+    for (const auto& shelf : sortedByFamily(std::move(shelves))) {
         const auto title = familyText(shelf.family);
         const auto family = std::ranges::find_if(
-            m_root->children, [&](const std::unique_ptr<Row>& row) { return row->title == title; });
+            m_root->children, [&](const std::unique_ptr<LibraryRow>& row) { return row->title == title; });
         auto* below = family != m_root->children.end() ? family->get()
                                                        : add(*m_root, Level::Family, title, {}, {});
         auto* protocol = add(*below, Level::Protocol, shelf.title, shelf.summary, {});
@@ -174,9 +174,9 @@ void LibraryModel::show(std::vector<ProtocolGroup> shelves, const QStringList& r
     endResetModel();
 }
 
-LibraryModel::Row* LibraryModel::rowOf(const QModelIndex& index) const
+LibraryModel::LibraryRow* LibraryModel::rowOf(const QModelIndex& index) const
 {
-    return index.isValid() ? static_cast<Row*>(index.internalPointer()) : m_root.get();
+    return index.isValid() ? static_cast<LibraryRow*>(index.internalPointer()) : m_root.get();
 }
 
 QModelIndex LibraryModel::index(int row, int column, const QModelIndex& parent) const
@@ -216,7 +216,7 @@ QVariant LibraryModel::data(const QModelIndex& index, int role) const
     case Qt::DisplayRole:
         return row.title;
     case Qt::ToolTipRole:
-        return plainTip(row.summary);
+        return plainTooltip(row.summary);
     case LevelRole:
         return static_cast<int>(row.level);
     case PathRole:
@@ -230,7 +230,7 @@ QVariant LibraryModel::data(const QModelIndex& index, int role) const
     }
 }
 
-Library::Library(const common::theme::Theme& theme, QWidget* parent)
+LibraryView::LibraryView(const common::theme::Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_search(new QLineEdit(this))
     , m_tree(new QTreeView(this))
@@ -262,7 +262,7 @@ Library::Library(const common::theme::Theme& theme, QWidget* parent)
 
     connect(m_search, &QLineEdit::textChanged, this, [this](const QString& text) {
         m_filter.setFilterFixedString(text.trimmed());
-        expandShelves();
+        expandGroups();
     });
     connect(m_search, &QLineEdit::returnPressed, this, [this] {
         m_tree->setFocus();
@@ -273,7 +273,7 @@ Library::Library(const common::theme::Theme& theme, QWidget* parent)
         if (!path.isEmpty()) {
             m_group = index.data(LibraryModel::GroupRole).toString();
             emit groupChosen(m_group);
-            emit chosen(path);
+            emit fileChosen(path);
         } else if (index.data(LibraryModel::LevelRole).toInt()
                    == static_cast<int>(Level::Protocol)) {
             m_tree->setExpanded(index, !m_tree->isExpanded(index));
@@ -291,7 +291,7 @@ Library::Library(const common::theme::Theme& theme, QWidget* parent)
             qOverload<>(&QWidget::update));
 }
 
-bool Library::eventFilter(QObject* watched, QEvent* event)
+bool LibraryView::eventFilter(QObject* watched, QEvent* event)
 {
     if (watched == m_tree->viewport() && event->type() == QEvent::Resize) {
         const auto* resized = static_cast<QResizeEvent*>(event);
@@ -303,7 +303,7 @@ bool Library::eventFilter(QObject* watched, QEvent* event)
     return QWidget::eventFilter(watched, event);
 }
 
-void Library::expandShelves()
+void LibraryView::expandGroups()
 {
     const bool searching = !m_search->text().trimmed().isEmpty();
     const auto marked = m_marked;
@@ -325,16 +325,16 @@ void Library::expandShelves()
     }
 }
 
-void Library::show(std::vector<ProtocolGroup> shelves, const QStringList& recent)
+void LibraryView::show(std::vector<LessonGroup> shelves, const QStringList& recent)
 {
-    m_model.show(std::move(shelves), recent);
-    mark(m_marked);
+    m_model.setGroups(std::move(shelves), recent);
+    markOpenFile(m_marked);
 }
 
-void Library::mark(const QString& path)
+void LibraryView::markOpenFile(const QString& path)
 {
     m_marked = path;
-    expandShelves();
+    expandGroups();
     const auto found = m_filter.match(m_filter.index(0, 0), LibraryModel::PathRole, path, -1,
                                       Qt::MatchExactly | Qt::MatchRecursive);
     if (!path.isEmpty() && !found.isEmpty()) {
@@ -350,12 +350,12 @@ void Library::mark(const QString& path)
 }
 
 /// Scrolls to the marked row once the rows have their heights.
-void Library::showMarked()
+void LibraryView::showMarked()
 {
     QTimer::singleShot(0, this, [this] { m_tree->scrollTo(m_tree->currentIndex()); });
 }
 
-void Library::focusSearch()
+void LibraryView::focusSearch()
 {
     m_search->setFocus();
     m_search->selectAll();

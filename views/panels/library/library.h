@@ -15,13 +15,13 @@
 namespace lightcone::panels::library {
 
 /// A scenario that can be opened.
-struct Item
+struct LibraryItem
 {
     QString title;
     QString summary;
     QString path;
     int minutes = 0; ///< to read and watch it; zero: not known
-    QStringList mistakes{}; ///< the known mistakes that it shows
+    QStringList injectedBugs{}; ///< the known mistakes that it shows
     bool core = false; ///< one of the few lessons that its path teaches first
     QStringList topics{}; ///< the terms of textbooks that find it, in any language
     QString englishTitle{};
@@ -29,18 +29,18 @@ struct Item
 };
 
 /// A path with its lessons: those of a protocol, or of a subject across the protocols.
-struct ProtocolGroup
+struct LessonGroup
 {
     QString family; ///< "Consensus"
     QString title; ///< "Raft"
     QString summary;
-    std::vector<Item> items;
+    std::vector<LibraryItem> items;
     QString subtitle{}; ///< what its lessons are about, in a few words
     QString id{}; ///< the same in all languages: "raft"
 };
 
 /// Sorts by family, in learning order.
-std::vector<ProtocolGroup> inOrder(std::vector<ProtocolGroup>);
+std::vector<LessonGroup> sortedByFamily(std::vector<LessonGroup>);
 
 /// Families, protocols and scenarios, then the recent files.
 class LibraryModel final : public QAbstractItemModel
@@ -59,7 +59,7 @@ public:
 
     explicit LibraryModel(QObject* parent = nullptr);
 
-    void show(std::vector<ProtocolGroup> shelves, const QStringList& recent);
+    void setGroups(std::vector<LessonGroup> shelves, const QStringList& recent);
 
     [[nodiscard]] QModelIndex index(int row, int column,
                                     const QModelIndex& parent = {}) const override;
@@ -69,7 +69,7 @@ public:
     [[nodiscard]] QVariant data(const QModelIndex& index, int role) const override;
 
 private:
-    struct Row
+    struct LibraryRow
     {
         Level level = Level::Family;
         QString title;
@@ -77,36 +77,36 @@ private:
         QString path;
         QStringList topics;
         QString group;
-        Row* parent = nullptr;
+        LibraryRow* parent = nullptr;
         int indexInParent = 0;
-        std::vector<std::unique_ptr<Row>> children;
+        std::vector<std::unique_ptr<LibraryRow>> children;
     };
 
-    [[nodiscard]] Row* rowOf(const QModelIndex& index) const;
-    static Row* add(Row& parent, Level level, const QString& title, const QString& summary,
+    [[nodiscard]] LibraryRow* rowOf(const QModelIndex& index) const;
+    static LibraryRow* add(LibraryRow& parent, Level level, const QString& title, const QString& summary,
                     const QString& path);
 
-    std::unique_ptr<Row> m_root;
+    std::unique_ptr<LibraryRow> m_root;
 };
 
 /// The library of scenarios with a search field.
-class Library final : public QWidget
+class LibraryView final : public QWidget
 {
     Q_OBJECT
 
 public:
-    explicit Library(const common::theme::Theme& theme, QWidget* parent = nullptr);
+    explicit LibraryView(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
-    void show(std::vector<ProtocolGroup> shelves, const QStringList& recent);
+    void show(std::vector<LessonGroup> shelves, const QStringList& recent);
 
     /// Marks the open file.
-    void mark(const QString& path);
+    void markOpenFile(const QString& path);
     void focusSearch();
 
     using QWidget::show;
 
 signals:
-    void chosen(const QString& path);
+    void fileChosen(const QString& path);
     /// Just before chosen(): the group in which the file was chosen.
     void groupChosen(const QString& id);
 
@@ -115,7 +115,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void expandShelves();
+    void expandGroups();
     void showMarked();
 
     LibraryModel m_model;

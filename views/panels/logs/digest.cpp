@@ -18,7 +18,7 @@ void indexLinesOf(const real::logs::InputFile& input, LogFile& file)
     }
 }
 
-void digestEvent(Digest& digest, EventId id, const trace::Event& event)
+void digestEvent(LogDigest& digest, EventId id, const trace::Event& event)
 {
     if (event.kind == trace::Kind::Say) {
         // What a lesson said before it was exported is no election.
@@ -31,7 +31,7 @@ void digestEvent(Digest& digest, EventId id, const trace::Event& event)
         const auto culprit =
             event.cause ? trace::logSourceOf((*digest.trace)[event.cause]) : std::nullopt;
         if (culprit && verdict->status() >= analysis::checkers::VerdictStatus::Suspect) {
-            auto& status = digest.files[culprit->file].culprits[culprit->line];
+            auto& status = digest.files[culprit->file].violatingLines[culprit->line];
             status = std::max(status, verdict->status());
         }
         return;
@@ -54,57 +54,57 @@ void digestEvent(Digest& digest, EventId id, const trace::Event& event)
 
 } // namespace
 
-Digester::Digester(common::run::RunView& run, QObject* parent)
+LogDigester::LogDigester(common::run::RunView& run, QObject* parent)
     : QObject(parent)
     , m_run(run)
-    , m_worker([this](const Order& order) { return work(order); })
+    , m_worker([this](const DigestJob& order) { return runJob(order); })
 {
-    connect(&run, &common::run::RunView::opened, this, &Digester::begin);
+    connect(&run, &common::run::RunView::opened, this, &LogDigester::startDigest);
     connect(&run, &common::run::RunView::branchChanged, this, [this] {
         if (isFollowing()) {
             m_awaited = m_run.trace();
-            m_worker.order({m_awaited, nullptr});
+            m_worker.submit({m_awaited, nullptr});
         }
     });
 }
 
-bool Digester::isFollowing() const
+bool LogDigester::isFollowing() const
 {
     return m_run.isOpen() && m_run.trace() && m_run.session().liveWatch() != nullptr
         && trace::capabilitiesOf(m_run.trace()->about()).readsLines;
 }
 
-void Digester::expect(trace::TracePtr trace, InputsPtr inputs)
+void LogDigester::setInputs(trace::TracePtr trace, InputsPtr inputs)
 {
     m_expected = {std::move(trace), std::move(inputs)};
 }
 
-void Digester::begin()
+void LogDigester::startDigest()
 {
     const auto& trace = m_run.trace();
     const auto expected = std::exchange(m_expected, {});
     m_digest->reset();
     m_awaited = trace && trace::capabilitiesOf(trace->about()).readsLines ? trace : nullptr;
     if (m_awaited) {
-        m_worker.order({trace, expected.trace == trace ? expected.inputs : nullptr});
+        m_worker.submit({trace, expected.trace == trace ? expected.inputs : nullptr});
     }
     emit changed();
 }
 
-bool Digester::work(const Order& order)
+bool LogDigester::runJob(const DigestJob& order)
 {
-    auto digest = std::make_shared<Digest>();
+    auto digest = std::make_shared<LogDigest>();
     digest->trace = order.trace;
     digest->inputs = order.inputs;
     digest->report = trace::importReportOf(*order.trace).value_or(trace::ImportReport{});
     for (EventId id(1); id.value <= order.trace->size(); ++id.value) {
-        if (id.value % 4096 == 0 && m_worker.isStale()) {
+        if (id.value % 4096 == 0 && m_worker.isSuperseded()) {
             return false;
         }
         digestEvent(*digest, id, (*order.trace)[id]);
     }
     for (const auto& line : digest->report.unread) {
-        digest->files[line.file].unread[line.line] = line.text;
+        digest->files[line.file].unparsed[line.line] = line.text;
     }
     for (auto& each : digest->files) {
         std::ranges::sort(each.second.events);
@@ -120,8 +120,8 @@ bool Digester::work(const Order& order)
         [this, digest] {
             if (digest->trace == m_awaited) {
                 m_awaited.reset();
-                m_digest.take(digest->trace, digest);
-                emit isFollowing() ? renewed() : changed();
+                m_digest.setIfCurrent(digest->trace, digest);
+                emit isFollowing() ? digestExtended() : changed();
             }
         },
         Qt::QueuedConnection);

@@ -26,13 +26,13 @@ struct LogFile
     std::vector<std::uint32_t> starts{};
     std::string_view text{};
     std::vector<std::pair<std::uint64_t, EventId>> events{}; ///< by line
-    std::map<std::uint64_t, std::string> unread{}; ///< by line
+    std::map<std::uint64_t, std::string> unparsed{}; ///< by line
     std::map<std::uint64_t, analysis::checkers::VerdictStatus>
-        culprits{}; ///< lines that break a rule, or may
+        violatingLines{}; ///< lines that break a rule, or may
 };
 
 /// What the panels need of an imported run, found in one pass over its events.
-struct Digest
+struct LogDigest
 {
     trace::TracePtr trace{};
     InputsPtr inputs{}; ///< owns the files' texts; may be nullptr
@@ -42,46 +42,46 @@ struct Digest
     EventId firstLine{}; ///< the first event that has one
     std::vector<EventId> summaries{}; ///< what the import tells, such as each election
 };
-using DigestPtr = std::shared_ptr<const Digest>;
+using DigestPtr = std::shared_ptr<const LogDigest>;
 
 /// Makes the digest of the open run on another thread.
-class Digester final : public QObject
+class LogDigester final : public QObject
 {
     Q_OBJECT
 
 public:
-    explicit Digester(common::run::RunView& run, QObject* parent = nullptr);
+    explicit LogDigester(common::run::RunView& run, QObject* parent = nullptr);
 
     /// The files from which that run was read. Call this before it is opened.
-    void expect(trace::TracePtr trace, InputsPtr inputs);
+    void setInputs(trace::TracePtr trace, InputsPtr inputs);
 
     /// nullptr while it is being made, and if the run was not imported.
     [[nodiscard]] const DigestPtr& digest() const { return *m_digest; }
-    [[nodiscard]] bool settled() const { return !m_awaited; }
+    [[nodiscard]] bool isUpToDate() const { return !m_awaited; }
 
     /// Whether the logs are followed. Then each update is another trace.
     [[nodiscard]] bool isFollowing() const;
 
-    void begin();
+    void startDigest();
 
 signals:
     void changed();
     /// The digest is that of the same logs with more lines.
-    void renewed();
+    void digestExtended();
 
 private:
-    struct Order
+    struct DigestJob
     {
         trace::TracePtr trace;
         InputsPtr inputs;
     };
-    bool work(const Order& order);
+    bool runJob(const DigestJob& order);
 
     common::run::RunView& m_run;
-    Order m_expected{};
+    DigestJob m_expected{};
     trace::TracePtr m_awaited;
-    common::run::OfTrace<DigestPtr> m_digest{m_run};
-    common::run::Worker<Order> m_worker;
+    common::run::TraceScoped<DigestPtr> m_digest{m_run};
+    common::run::Worker<DigestJob> m_worker;
 };
 
 } // namespace lightcone::panels::logs

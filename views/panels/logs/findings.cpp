@@ -45,8 +45,8 @@ EventId subjectOfFinding(const trace::Trace& trace, EventId finding)
 
 } // namespace
 
-Findings::Findings(const common::theme::Theme& theme, common::run::RunView& run,
-                   const Digester& digester, QWidget* parent)
+LogFindingsView::LogFindingsView(const common::theme::Theme& theme, common::run::RunView& run,
+                   const LogDigester& digester, QWidget* parent)
     : QTextBrowser(parent)
     , m_theme(theme)
     , m_run(run)
@@ -56,17 +56,17 @@ Findings::Findings(const common::theme::Theme& theme, common::run::RunView& run,
     setOpenLinks(false);
     setFrameShape(QFrame::NoFrame);
     document()->setDocumentMargin(common::theme::Space::medium);
-    connect(this, &QTextBrowser::anchorClicked, this, &Findings::follow);
-    connect(&theme, &common::theme::Theme::changed, this, &Findings::refresh);
-    connect(&digester, &Digester::changed, this, [this] {
+    connect(this, &QTextBrowser::anchorClicked, this, &LogFindingsView::followLink);
+    connect(&theme, &common::theme::Theme::changed, this, &LogFindingsView::refresh);
+    connect(&digester, &LogDigester::changed, this, [this] {
         m_chosen.clear();
         verticalScrollBar()->setValue(0);
-        renew();
+        reloadTopics();
     });
-    connect(&digester, &Digester::renewed, this, &Findings::renew);
+    connect(&digester, &LogDigester::digestExtended, this, &LogFindingsView::reloadTopics);
 }
 
-void Findings::renew()
+void LogFindingsView::reloadTopics()
 {
     m_topics.clear();
     if (const auto& digest = m_digester.digest()) {
@@ -80,14 +80,14 @@ void Findings::renew()
     refresh();
 }
 
-void Findings::offer(bool mapping, std::size_t runs)
+void LogFindingsView::setOfferedLinks(bool mapping, std::size_t runs)
 {
     m_offersMapping = mapping;
     m_runs = runs;
     refresh();
 }
 
-QString Findings::nameOf(VerdictStatus status)
+QString LogFindingsView::nameOf(VerdictStatus status)
 {
     return status == VerdictStatus::Violated ? tr("violated")
         : status == VerdictStatus::Suspect ? tr("suspect")
@@ -95,7 +95,7 @@ QString Findings::nameOf(VerdictStatus status)
                                         : tr("not checked");
 }
 
-EventId Findings::firstSight() const
+EventId LogFindingsView::initialEvent() const
 {
     const auto& digest = m_digester.digest();
     if (!digest) {
@@ -119,43 +119,43 @@ EventId Findings::firstSight() const
     return subjectOfFinding(*digest->trace, first);
 }
 
-void Findings::refresh()
+void LogFindingsView::refresh()
 {
     if (!m_digester.digest()) {
         clear();
         return;
     }
     const int scrolled = verticalScrollBar()->value();
-    setHtml(source() + verdict() + summaries() + topics() + corrections());
+    setHtml(sourceHtml() + verdictHtml() + summariesHtml() + topicsHtml() + correctionsHtml());
     verticalScrollBar()->setValue(scrolled);
 }
 
-QString Findings::link(const QString& target, const QString& text) const
+QString LogFindingsView::link(const QString& target, const QString& text) const
 {
     return QStringLiteral("<a href=\"%1\" style=\"color:%2;text-decoration:none\">%3</a>")
-        .arg(target, m_theme.colour(ColorRole::Calm).name(), text.toHtmlEscaped());
+        .arg(target, m_theme.colorOf(ColorRole::Calm).name(), text.toHtmlEscaped());
 }
 
-QString Findings::linkTo(EventId event) const
+QString LogFindingsView::linkTo(EventId event) const
 {
     const auto& trace = *m_run.trace();
-    const auto place = common::run::Evidence::sourceLocation(trace, event);
+    const auto place = common::run::EventProvenance::sourceLocation(trace, event);
     return link(QStringLiteral("event:%1").arg(event.value),
-                place.isEmpty() ? tr("event %1").arg(EventFormatter::count(event.value)) : place);
+                place.isEmpty() ? tr("event %1").arg(EventFormatter::countText(event.value)) : place);
 }
 
-QString Findings::inked(ColorRole color, const QString& text) const
+QString LogFindingsView::coloredHtml(ColorRole color, const QString& text) const
 {
     return QStringLiteral("<span style=\"color:%1\">%2</span>")
-        .arg(m_theme.colour(color).name(), text.toHtmlEscaped());
+        .arg(m_theme.colorOf(color).name(), text.toHtmlEscaped());
 }
 
-QString Findings::section(const QString& title) const
+QString LogFindingsView::sectionHtml(const QString& title) const
 {
-    return findingsParagraph(QStringLiteral("<small>%1</small>").arg(inked(ColorRole::Muted, title)), 12);
+    return findingsParagraph(QStringLiteral("<small>%1</small>").arg(coloredHtml(ColorRole::Muted, title)), 12);
 }
 
-QString Findings::translatedText(const std::string& text) const
+QString LogFindingsView::translatedText(const std::string& text) const
 {
     // The folder that all files share says nothing.
     const auto& files = m_digester.digest()->report.files;
@@ -169,20 +169,20 @@ QString Findings::translatedText(const std::string& text) const
     return folder.size() > 1 ? shown.remove(folder) : shown;
 }
 
-QString Findings::source() const
+QString LogFindingsView::sourceHtml() const
 {
     const auto& report = m_digester.digest()->report;
     auto read = tr("Read as %1: %Ln lines", nullptr, static_cast<int>(report.lines))
                     .arg(translatedText(report.format));
     if (report.withFacts && report.withTimeAndNode) {
         read = tr("%1, %2 with protocol fields, %3 with a time and a node")
-                   .arg(read, EventFormatter::count(*report.withFacts),
-                        EventFormatter::count(*report.withTimeAndNode));
+                   .arg(read, EventFormatter::countText(*report.withFacts),
+                        EventFormatter::countText(*report.withTimeAndNode));
     }
-    QStringList parts{inked(ColorRole::Muted, read)};
+    QStringList parts{coloredHtml(ColorRole::Muted, read)};
     if (report.notUnderstood > 0) {
         parts << link(QStringLiteral("unread:"),
-                      tr("%1 not parsed").arg(EventFormatter::count(report.notUnderstood)));
+                      tr("%1 not parsed").arg(EventFormatter::countText(report.notUnderstood)));
     }
     if (m_offersMapping) {
         parts << link(QStringLiteral("mapping:"), tr("change the mapping"));
@@ -193,28 +193,28 @@ QString Findings::source() const
     return findingsParagraph(parts.join(QStringLiteral(" · ")), 0);
 }
 
-QString Findings::rule(const analysis::checkers::Check& check) const
+QString LogFindingsView::checkHtml(const analysis::checkers::Check& check) const
 {
     const auto status = check.verdict.status();
     return findingsParagraph(
                QStringLiteral("<b>%1</b> · %2")
-                   .arg(inked(colorRoleOfStatus(status),
+                   .arg(coloredHtml(colorRoleOfStatus(status),
                               tr("%1: %2").arg(translatedText(check.card.name), nameOf(status))),
                         linkTo(subjectOfFinding(*m_run.trace(), check.recorded))),
                6)
-        + findingsParagraph(inked(ColorRole::Text, translatedText(check.verdict.text)), 2, 12)
-        + findingsParagraph(inked(ColorRole::Muted, translatedText(check.card.text) + u' ' + q(check.card.source)),
+        + findingsParagraph(coloredHtml(ColorRole::Text, translatedText(check.verdict.text)), 2, 12)
+        + findingsParagraph(coloredHtml(ColorRole::Muted, translatedText(check.card.text) + u' ' + q(check.card.source)),
                             2, 12);
 }
 
 /// What is wrong comes first and in full. The rest takes a line for each standing.
-QString Findings::verdict() const
+QString LogFindingsView::verdictHtml() const
 {
     const auto& checks = m_run.snapshot().checks;
-    auto html = section(tr("CHECKS"));
+    auto html = sectionHtml(tr("CHECKS"));
     if (analysis::checkers::worstStatusOf(checks) == VerdictStatus::NotChecked) {
         html += findingsParagraph(
-            inked(ColorRole::Text,
+            coloredHtml(ColorRole::Text,
                   m_offersMapping ? tr("No invariants were checked. If this is a Raft log, mark "
                                        "its terms, roles and votes in the mapping.")
                                   : tr("No invariants were checked in these files.")));
@@ -227,7 +227,7 @@ QString Findings::verdict() const
                 continue;
             }
             if (status >= VerdictStatus::Suspect) {
-                html += rule(check);
+                html += checkHtml(check);
             } else if (status == VerdictStatus::Holds) {
                 names << translatedText(check.card.name);
             } else {
@@ -237,46 +237,46 @@ QString Findings::verdict() const
         if (!names.isEmpty()) {
             html += findingsParagraph(
                 QStringLiteral("<b>%1</b> %2")
-                    .arg(inked(colorRoleOfStatus(status), tr("%1:").arg(nameOf(status))),
-                         inked(ColorRole::Muted, names.join(QStringLiteral(" · ")))));
+                    .arg(coloredHtml(colorRoleOfStatus(status), tr("%1:").arg(nameOf(status))),
+                         coloredHtml(ColorRole::Muted, names.join(QStringLiteral(" · ")))));
         }
     }
     return html;
 }
 
 /// What happened tells the episodes, but only the newest of a long log.
-QString Findings::summaries() const
+QString LogFindingsView::summariesHtml() const
 {
     return m_digester.digest()->summaries.empty() ? QString()
-                                                  : section(tr("ELECTIONS AND SHUTDOWNS"))
-            + findingsParagraph(inked(ColorRole::Text, tr("See “What happened”.")) + u' '
+                                                  : sectionHtml(tr("ELECTIONS AND SHUTDOWNS"))
+            + findingsParagraph(coloredHtml(ColorRole::Text, tr("See “What happened”.")) + u' '
                                 + link(QStringLiteral("episodes:"), tr("List them as events")));
 }
 
-QString Findings::topics() const
+QString LogFindingsView::topicsHtml() const
 {
     QStringList links;
     for (std::size_t i = 0; i < m_topics.size(); ++i) {
         const auto& topic = m_topics[i];
         const auto entry = link(QStringLiteral("topic:%1").arg(i), q(topic))
-            + inked(ColorRole::Muted,
-                    QChar::Nbsp + EventFormatter::count(m_digester.digest()->topics.at(topic)));
+            + coloredHtml(ColorRole::Muted,
+                    QChar::Nbsp + EventFormatter::countText(m_digester.digest()->topics.at(topic)));
         links << (std::ranges::count(m_chosen, topic) == 0
                       ? entry
                       : QStringLiteral("<b style=\"background:%1\">✓&nbsp;%2</b>")
-                            .arg(m_theme.colour(ColorRole::Selected).name(), entry));
+                            .arg(m_theme.colorOf(ColorRole::Selected).name(), entry));
     }
     return links.isEmpty() ? QString()
-                           : section(tr("TOPICS (CLICK TO FILTER)"))
+                           : sectionHtml(tr("TOPICS (CLICK TO FILTER)"))
             + findingsParagraph(links.join(QStringLiteral(" &nbsp; ")));
 }
 
-QString Findings::corrections() const
+QString LogFindingsView::correctionsHtml() const
 {
     const auto& report = m_digester.digest()->report;
     QStringList lines;
     for (const auto& each : report.corrections) {
-        const auto shift = EventFormatter::time(std::chrono::abs(each.shift));
+        const auto shift = EventFormatter::durationText(std::chrono::abs(each.shift));
         if (each.shift != Duration{}) {
             lines << (each.shift > Duration{}
                           ? tr("%1: all timestamps are shifted %2 later.").arg(q(each.node), shift)
@@ -286,7 +286,7 @@ QString Findings::corrections() const
         if (each.events > 0) {
             lines << tr("%1: %Ln events are moved by up to %2 to keep causal order.", nullptr,
                         static_cast<int>(each.events))
-                         .arg(q(each.node), EventFormatter::time(each.most));
+                         .arg(q(each.node), EventFormatter::durationText(each.most));
         }
     }
     if (const auto rest = lines.size() - static_cast<qsizetype>(maxClocksListed); rest > 0) {
@@ -296,25 +296,25 @@ QString Findings::corrections() const
     if (!trace::capabilitiesOf(m_run.trace()->about()).seesTimes) {
         lines = QStringList{tr("The log has no timestamps. Events are shown in causal order.")};
     }
-    auto html = lines.isEmpty() ? QString() : section(tr("CLOCKS"));
+    auto html = lines.isEmpty() ? QString() : sectionHtml(tr("CLOCKS"));
     for (const auto& line : lines) {
-        html += findingsParagraph(inked(ColorRole::Text, line));
+        html += findingsParagraph(coloredHtml(ColorRole::Text, line));
     }
-    html += report.remarks.empty() ? QString() : section(tr("REMARKS"));
+    html += report.remarks.empty() ? QString() : sectionHtml(tr("REMARKS"));
     for (const auto& remark : report.remarks) {
-        html += findingsParagraph(inked(ColorRole::Text, translatedText(remark)));
+        html += findingsParagraph(coloredHtml(ColorRole::Text, translatedText(remark)));
     }
     return html;
 }
 
-void Findings::follow(const QUrl& url)
+void LogFindingsView::followLink(const QUrl& url)
 {
     const auto what = url.scheme();
     const auto number = url.path().toULongLong();
-    if (what == u"event" && m_digester.digest() && number > 0 && number <= m_run.events()) {
+    if (what == u"event" && m_digester.digest() && number > 0 && number <= m_run.eventCount()) {
         emit eventRequested(EventId(number));
     } else if (what == u"topic" && number < m_topics.size()) {
-        turnTopic(m_topics[number]);
+        toggleTopic(m_topics[number]);
     } else if (what == u"episodes") {
         emit filterRequested(QStringLiteral("kind == say"));
     } else if (what == u"unread") {
@@ -326,7 +326,7 @@ void Findings::follow(const QUrl& url)
     }
 }
 
-QString Findings::topicsQuery() const
+QString LogFindingsView::topicsQuery() const
 {
     QStringList parts;
     for (const auto& topic : m_chosen) {
@@ -335,7 +335,7 @@ QString Findings::topicsQuery() const
     return parts.join(QStringLiteral(" or "));
 }
 
-void Findings::turnTopic(const std::string& topic)
+void LogFindingsView::toggleTopic(const std::string& topic)
 {
     if (std::erase(m_chosen, topic) == 0) {
         m_chosen.push_back(topic);
@@ -344,7 +344,7 @@ void Findings::turnTopic(const std::string& topic)
     refresh();
 }
 
-void Findings::setFilter(const QString& query)
+void LogFindingsView::setFilter(const QString& query)
 {
     if (!m_chosen.empty() && query != topicsQuery()) {
         m_chosen.clear();

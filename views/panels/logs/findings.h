@@ -13,23 +13,23 @@ namespace lightcone::panels::logs {
 
 /// One page about an imported run: the verdict with its culprits, the topics, and
 /// how much was read and corrected. Each finding is a link to its place.
-class Findings final : public QTextBrowser
+class LogFindingsView final : public QTextBrowser
 {
     Q_OBJECT
 
 public:
-    Findings(const common::theme::Theme& theme, common::run::RunView& run, const Digester& digester,
+    LogFindingsView(const common::theme::Theme& theme, common::run::RunView& run, const LogDigester& digester,
              QWidget* parent = nullptr);
 
     /// Which links the page offers. runs: how many the files hold.
-    void offer(bool mapping, std::size_t runs);
+    void setOfferedLinks(bool mapping, std::size_t runs);
 
     /// The filter that the views have now, whoever has set it.
     void setFilter(const QString& query);
 
     /// Where to look first: a culprit, else the last election, else the beginning of a log without
     /// times; otherwise none.
-    [[nodiscard]] EventId firstSight() const;
+    [[nodiscard]] EventId initialEvent() const;
 
     static QString nameOf(analysis::checkers::VerdictStatus status);
 
@@ -41,26 +41,26 @@ signals:
     void runChoiceRequested();
 
 private:
-    void renew();
+    void reloadTopics();
     void refresh();
-    void follow(const QUrl& url);
-    void turnTopic(const std::string& topic);
+    void followLink(const QUrl& url);
+    void toggleTopic(const std::string& topic);
     [[nodiscard]] QString topicsQuery() const;
-    [[nodiscard]] QString source() const;
-    [[nodiscard]] QString verdict() const;
-    [[nodiscard]] QString rule(const analysis::checkers::Check& check) const;
-    [[nodiscard]] QString summaries() const;
-    [[nodiscard]] QString topics() const;
-    [[nodiscard]] QString corrections() const;
+    [[nodiscard]] QString sourceHtml() const;
+    [[nodiscard]] QString verdictHtml() const;
+    [[nodiscard]] QString checkHtml(const analysis::checkers::Check& check) const;
+    [[nodiscard]] QString summariesHtml() const;
+    [[nodiscard]] QString topicsHtml() const;
+    [[nodiscard]] QString correctionsHtml() const;
     [[nodiscard]] QString link(const QString& target, const QString& text) const;
     [[nodiscard]] QString linkTo(EventId event) const;
-    [[nodiscard]] QString inked(render::ColorRole color, const QString& text) const;
-    [[nodiscard]] QString section(const QString& title) const;
+    [[nodiscard]] QString coloredHtml(render::ColorRole color, const QString& text) const;
+    [[nodiscard]] QString sectionHtml(const QString& title) const;
     [[nodiscard]] QString translatedText(const std::string& text) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
-    const Digester& m_digester;
+    const LogDigester& m_digester;
     bool m_offersMapping = false;
     std::size_t m_runs = 0;
     std::vector<std::string> m_topics; ///< those that are offered, the most frequent first

@@ -63,8 +63,8 @@ std::map<std::uint64_t, QString> surroundingsOf(const trace::Trace& trace, const
             each->first,
             oneShownLine(trace::logSourceOf(trace[each->second]).value_or(trace::Logged{}).text));
     }
-    for (auto each = file.unread.lower_bound(first);
-         each != file.unread.end() && each->first <= last; ++each) {
+    for (auto each = file.unparsed.lower_bound(first);
+         each != file.unparsed.end() && each->first <= last; ++each) {
         lines.emplace(each->first, oneShownLine(each->second));
     }
     return lines;
@@ -85,60 +85,60 @@ EventId eventWithLine(const trace::Trace& trace, EventId id)
 
 } // namespace
 
-LogLines::LogLines(const common::theme::Theme& theme, common::run::RunView& run,
-                   const Digester& digester, QWidget* parent)
+LogLinesView::LogLinesView(const common::theme::Theme& theme, common::run::RunView& run,
+                   const LogDigester& digester, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_run(run)
     , m_digester(digester)
     , m_location(new QLabel(this))
-    , m_unreadButton(new QToolButton(this))
+    , m_unparsedButton(new QToolButton(this))
     , m_text(new QPlainTextEdit(this))
-    , m_unread(new QListWidget(this))
+    , m_unparsed(new QListWidget(this))
 {
     m_location->setObjectName(QStringLiteral("place"));
     m_location->setProperty("kind", "small");
     m_location->setTextFormat(Qt::PlainText);
     m_location->setWordWrap(true);
     m_location->setMinimumWidth(1);
-    m_unreadButton->setCheckable(true);
+    m_unparsedButton->setCheckable(true);
     m_text->setReadOnly(true);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_text->setAccessibleName(tr("The lines of the file"));
     m_text->installEventFilter(this);
     m_text->viewport()->installEventFilter(this);
-    m_unread->setAccessibleName(tr("Lines that could not be parsed"));
-    m_unread->setUniformItemSizes(true);
-    m_unread->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_unread->hide();
+    m_unparsed->setAccessibleName(tr("Lines that could not be parsed"));
+    m_unparsed->setUniformItemSizes(true);
+    m_unparsed->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_unparsed->hide();
     auto* head = new QHBoxLayout;
     head->addWidget(m_location, 1);
-    head->addWidget(m_unreadButton);
+    head->addWidget(m_unparsedButton);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(Space::small, Space::small, Space::small, Space::small);
     column->setSpacing(Space::small);
     column->addLayout(head);
-    column->addWidget(m_unread, 1);
+    column->addWidget(m_unparsed, 1);
     column->addWidget(m_text, 1);
-    connect(m_unreadButton, &QToolButton::toggled, this, &LogLines::listUnread);
-    connect(m_unread, &QListWidget::currentRowChanged, this, [this](int row) {
+    connect(m_unparsedButton, &QToolButton::toggled, this, &LogLinesView::listUnparsed);
+    connect(m_unparsed, &QListWidget::currentRowChanged, this, [this](int row) {
         if (const auto& digest = m_digester.digest();
             digest && row >= 0 && row < std::ssize(digest->report.unread)) {
             const auto& line = digest->report.unread[static_cast<std::size_t>(row)];
             m_location->setText(
                 tr("%1, line %2, could not be parsed")
-                    .arg(QFileInfo(q(line.file)).fileName(), EventFormatter::count(line.line)));
+                    .arg(QFileInfo(q(line.file)).fileName(), EventFormatter::countText(line.line)));
             showLine(line.file, line.line);
         }
     });
-    connect(&digester, &Digester::changed, this, &LogLines::restart);
-    connect(&digester, &Digester::renewed, this, &LogLines::renew);
-    connect(&theme, &common::theme::Theme::changed, this, &LogLines::restart);
-    connect(&run.cursor(), &common::theme::Cursor::changed, this, &LogLines::follow);
+    connect(&digester, &LogDigester::changed, this, &LogLinesView::restart);
+    connect(&digester, &LogDigester::digestExtended, this, &LogLinesView::reloadDigest);
+    connect(&theme, &common::theme::Theme::changed, this, &LogLinesView::restart);
+    connect(&run.cursor(), &common::theme::Cursor::changed, this, &LogLinesView::followCursor);
     restart();
 }
 
-void LogLines::restart()
+void LogLinesView::restart()
 {
     const auto& digest = m_digester.digest();
     const auto unread = digest ? digest->report.notUnderstood : 0;
@@ -147,37 +147,37 @@ void LogLines::restart()
     m_followed = {};
     m_text->clear();
     m_location->clear();
-    m_unreadButton->setChecked(false);
-    m_unreadButton->setText(tr("Not parsed: %1").arg(EventFormatter::count(unread)));
-    m_unreadButton->setVisible(unread > 0);
-    const auto font = m_theme.font(render::Typeface::Data, common::theme::Type::small);
+    m_unparsedButton->setChecked(false);
+    m_unparsedButton->setText(tr("Not parsed: %1").arg(EventFormatter::countText(unread)));
+    m_unparsedButton->setVisible(unread > 0);
+    const auto font = m_theme.font(render::Typeface::Data, common::theme::FontSize::small);
     m_text->setFont(font);
-    m_unread->setFont(font);
-    follow();
+    m_unparsed->setFont(font);
+    followCursor();
 }
 
 /// The text keeps still while somebody reads earlier lines.
-void LogLines::renew()
+void LogLinesView::reloadDigest()
 {
     const auto& digest = m_digester.digest();
     if (!digest || m_rows.empty()
-        || (m_run.cursor().followsEnd() && !m_unreadButton->isChecked())) {
+        || (m_run.cursor().followsEnd() && !m_unparsedButton->isChecked())) {
         restart();
         return;
     }
     const auto file = digest->files.find(m_fileName);
     m_file = file != digest->files.end() ? &file->second : nullptr;
-    if (!m_unreadButton->isChecked()) {
-        follow();
+    if (!m_unparsedButton->isChecked()) {
+        followCursor();
     }
 }
 
-void LogLines::showEvent(QShowEvent* /*event*/)
+void LogLinesView::showEvent(QShowEvent* /*event*/)
 {
-    follow();
+    followCursor();
 }
 
-void LogLines::follow()
+void LogLinesView::followCursor()
 {
     const auto& digest = m_digester.digest();
     const auto event = m_run.cursor().event();
@@ -193,36 +193,36 @@ void LogLines::follow()
         m_text->setExtraSelections({});
         return;
     }
-    m_location->setText(common::run::Evidence::sourceLocation(trace, reported));
-    m_location->setToolTip(plainTip(q(logged->file)));
+    m_location->setText(common::run::EventProvenance::sourceLocation(trace, reported));
+    m_location->setToolTip(plainTooltip(q(logged->file)));
     showLine(logged->file, logged->line);
 }
 
-void LogLines::listUnread()
+void LogLinesView::listUnparsed()
 {
     const auto& digest = m_digester.digest();
-    const bool listed = m_unreadButton->isChecked() && digest;
-    m_unread->clear();
-    m_unread->setVisible(listed);
+    const bool listed = m_unparsedButton->isChecked() && digest;
+    m_unparsed->clear();
+    m_unparsed->setVisible(listed);
     if (!listed) {
         return;
     }
     const auto& report = digest->report;
     for (const auto& line : report.unread) {
-        m_unread->addItem(QStringLiteral("%1:%2  %3")
+        m_unparsed->addItem(QStringLiteral("%1:%2  %3")
                               .arg(QFileInfo(q(line.file)).fileName(), QString::number(line.line),
                                    oneShownLine(line.text).left(300)));
     }
     if (report.notUnderstood > report.unread.size()) {
         auto* rest = new QListWidgetItem(
-            tr("and %1 more").arg(EventFormatter::count(report.notUnderstood - report.unread.size())),
-            m_unread);
+            tr("and %1 more").arg(EventFormatter::countText(report.notUnderstood - report.unread.size())),
+            m_unparsed);
         rest->setFlags(Qt::NoItemFlags);
     }
-    m_unread->setCurrentRow(report.unread.empty() ? -1 : 0);
+    m_unparsed->setCurrentRow(report.unread.empty() ? -1 : 0);
 }
 
-void LogLines::showLine(const std::string& file, std::uint64_t line)
+void LogLinesView::showLine(const std::string& file, std::uint64_t line)
 {
     const auto& files = m_digester.digest()->files;
     const auto found = files.find(file);
@@ -248,11 +248,11 @@ void LogLines::showLine(const std::string& file, std::uint64_t line)
     }
     at.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
     QTextEdit::ExtraSelection mark{at, {}};
-    mark.format.setBackground(m_theme.colour(ColorRole::Cursor, 0.25));
+    mark.format.setBackground(m_theme.colorOf(ColorRole::Cursor, 0.25));
     m_text->setExtraSelections({mark});
 }
 
-void LogLines::load(const LogFile& file, std::uint64_t line)
+void LogLinesView::load(const LogFile& file, std::uint64_t line)
 {
     m_file = &file;
     m_rows.clear();
@@ -260,7 +260,7 @@ void LogLines::load(const LogFile& file, std::uint64_t line)
     QTextCursor end(m_text->document());
     const auto write = [&](const QString& text, ColorRole color) {
         QTextCharFormat format;
-        format.setForeground(m_theme.colour(color));
+        format.setForeground(m_theme.colorOf(color));
         end.insertText(text, format);
     };
     end.beginEditBlock();
@@ -269,9 +269,9 @@ void LogLines::load(const LogFile& file, std::uint64_t line)
             end.insertBlock();
         }
         m_rows.push_back(number);
-        const bool unread = file.unread.contains(number);
-        const auto culprit = file.culprits.find(number);
-        if (culprit != file.culprits.end()) {
+        const bool unread = file.unparsed.contains(number);
+        const auto culprit = file.violatingLines.find(number);
+        if (culprit != file.violatingLines.end()) {
             write(QString::number(number) + QStringLiteral("! ") + text,
                   culprit->second == analysis::checkers::VerdictStatus::Violated ? ColorRole::Bad : ColorRole::Cursor);
             continue;
@@ -282,7 +282,7 @@ void LogLines::load(const LogFile& file, std::uint64_t line)
     end.endEditBlock();
 }
 
-void LogLines::goToLine(int row)
+void LogLinesView::goToLine(int row)
 {
     if (!m_digester.digest() || m_file == nullptr || row < 0
         || static_cast<std::size_t>(row) >= m_rows.size()) {
@@ -296,7 +296,7 @@ void LogLines::goToLine(int row)
     }
 }
 
-bool LogLines::eventFilter(QObject* watched, QEvent* event)
+bool LogLinesView::eventFilter(QObject* watched, QEvent* event)
 {
     if (watched == m_text->viewport() && event->type() == QEvent::Resize) {
         // Lines wrap anew, which would move the marked one out of view.

@@ -15,15 +15,15 @@ namespace lightcone::panels::logs {
 
 /// The line of the event at the cursor, among the lines around it in its file. A click on a line
 /// leads to its event. It also lists the lines that were not understood.
-class LogLines final : public QWidget
+class LogLinesView final : public QWidget
 {
     Q_OBJECT
 
 public:
-    LogLines(const common::theme::Theme& theme, common::run::RunView& run, const Digester& digester,
+    LogLinesView(const common::theme::Theme& theme, common::run::RunView& run, const LogDigester& digester,
              QWidget* parent = nullptr);
 
-    void showUnread() { m_unreadButton->setChecked(true); }
+    void showUnparsed() { m_unparsedButton->setChecked(true); }
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -31,20 +31,20 @@ protected:
 
 private:
     void restart();
-    void renew();
-    void follow();
-    void listUnread();
+    void reloadDigest();
+    void followCursor();
+    void listUnparsed();
     void showLine(const std::string& file, std::uint64_t line);
     void load(const LogFile& file, std::uint64_t line);
     void goToLine(int row);
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
-    const Digester& m_digester;
+    const LogDigester& m_digester;
     QLabel* m_location;
-    QToolButton* m_unreadButton;
+    QToolButton* m_unparsedButton;
     QPlainTextEdit* m_text;
-    QListWidget* m_unread;
+    QListWidget* m_unparsed;
     const LogFile* m_file = nullptr; ///< of the digest
     std::string m_fileName;
     std::vector<std::uint64_t> m_rows; ///< the line of each row of the text

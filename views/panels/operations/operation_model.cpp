@@ -59,46 +59,46 @@ int alignmentOf(int column)
 OperationModel::OperationModel(const common::theme::Theme& theme, QObject* parent)
     : QAbstractTableModel(parent)
     , m_theme(theme)
-    , m_worker([this](const Order& order) {
-        const auto table = std::make_shared<const Table>(find(order));
+    , m_worker([this](const TableJob& order) {
+        const auto table = std::make_shared<const ResultTable>(buildTable(order));
         QMetaObject::invokeMethod(
-            this, [this, table] { take(table); }, Qt::QueuedConnection);
+            this, [this, table] { setTable(table); }, Qt::QueuedConnection);
         return false;
     })
 {
 }
 
-void OperationModel::select(Selection selection)
+void OperationModel::setQuery(OperationQuery selection)
 {
-    m_worker.order({++m_serial, std::move(selection)});
+    m_worker.submit({++m_serial, std::move(selection)});
 }
 
 void OperationModel::clear()
 {
-    select({}); // the worker releases its trace too
-    take(std::make_shared<Table>(Table{m_serial}));
+    setQuery({}); // the worker releases its trace too
+    setTable(std::make_shared<ResultTable>(ResultTable{m_serial}));
 }
 
-void OperationModel::take(std::shared_ptr<const Table> table)
+void OperationModel::setTable(std::shared_ptr<const ResultTable> table)
 {
     if (table->serial == m_serial) {
         beginResetModel();
         m_table = std::move(table);
         if (m_table->trace) {
-            EventFormatter::translate(m_vocabulary, m_table->trace->about().card.id);
+            EventFormatter::translateVocabulary(m_vocabulary, m_table->trace->about().card.id);
         }
         endResetModel();
     }
 }
 
-OperationModel::Table OperationModel::find(const Order& order)
+OperationModel::ResultTable OperationModel::buildTable(const TableJob& order)
 {
     const auto& requested = order.second;
     if (m_indexed != requested.trace || (m_requests && m_requests->size() > requested.last)) {
         m_requests.reset();
         m_indexed = requested.trace;
     }
-    Table table{order.first, requested.trace};
+    ResultTable table{order.first, requested.trace};
     if (!requested.trace) {
         return table;
     }
@@ -167,9 +167,9 @@ QString OperationModel::textOf(const RequestRow& row, int column) const
     case Name:
         return q(analysis::requests::nameOf(row.request.id, about));
     case Request:
-        return EventFormatter::content(about, (*m_table->trace)[row.request.begin]);
+        return EventFormatter::payloadText(about, (*m_table->trace)[row.request.begin]);
     case Latency:
-        return EventFormatter::time(row.latency);
+        return EventFormatter::durationText(row.latency);
     case Outcome:
         return outcomeOf(row);
     case Cause:
@@ -177,12 +177,12 @@ QString OperationModel::textOf(const RequestRow& row, int column) const
     case Node:
         return row.node() ? q(about.nameOf(row.node())) : QString();
     case Tries:
-        return EventFormatter::count(row.request.tries);
+        return EventFormatter::countText(row.request.tries);
     case Begin:
-        return EventFormatter::at(row.request.submittedAt);
+        return EventFormatter::instantText(row.request.submittedAt);
     default:
         return latencyPartOf(row, column) == Duration::zero() ? QString()
-                                                        : EventFormatter::time(latencyPartOf(row, column));
+                                                        : EventFormatter::durationText(latencyPartOf(row, column));
     }
 }
 
@@ -197,17 +197,17 @@ QVariant OperationModel::data(const QModelIndex& index, int role) const
         return textOf(row, column);
     }
     if (role == Qt::ToolTipRole && (row.isFailedOrStale() || row.impact.isSlow())) {
-        return plainTip(causeOf(row));
+        return plainTooltip(causeOf(row));
     }
     if (role == Qt::TextAlignmentRole) {
         return alignmentOf(column);
     }
     if (role == Qt::ForegroundRole && column == Outcome && row.isFailedOrStale()) {
-        return m_theme.colour(render::ColorRole::Bad);
+        return m_theme.colorOf(render::ColorRole::Bad);
     }
     // A part that took most of the time stands out.
     if (role == Qt::ForegroundRole && column >= FirstLatencyPart) {
-        return m_theme.colour(latencyPartOf(row, column) > row.latency / 2 ? render::ColorRole::Cursor
+        return m_theme.colorOf(latencyPartOf(row, column) > row.latency / 2 ? render::ColorRole::Cursor
                                                                      : render::ColorRole::Muted);
     }
     return {};

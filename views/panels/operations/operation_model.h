@@ -15,7 +15,7 @@
 namespace lightcone::panels::operations {
 
 /// Which operations the table shows, and in which order.
-struct Selection
+struct OperationQuery
 {
     trace::TracePtr trace{};
     EventId last{};
@@ -47,21 +47,21 @@ public:
     explicit OperationModel(const common::theme::Theme& theme, QObject* parent = nullptr);
 
     /// The model is reset when the rows are there.
-    void select(Selection selection);
+    void setQuery(OperationQuery selection);
 
     /// Drops the rows, and those that are still being found.
     void clear();
 
-    [[nodiscard]] bool settled() const { return m_table->serial == m_serial; }
+    [[nodiscard]] bool isUpToDate() const { return m_table->serial == m_serial; }
     [[nodiscard]] const std::vector<analysis::metrics::RequestRow>& rows() const
     {
         return m_table->rows;
     }
     [[nodiscard]] const trace::TracePtr& trace() const { return m_table->trace; } ///< of the rows
-    [[nodiscard]] std::size_t total() const { return m_table->total; }
+    [[nodiscard]] std::size_t totalCount() const { return m_table->total; }
 
     /// Why the query cannot be evaluated for some event; empty if it can.
-    [[nodiscard]] const std::string& problem() const { return m_table->problem; }
+    [[nodiscard]] const std::string& queryError() const { return m_table->problem; }
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
@@ -70,7 +70,7 @@ public:
                                       int role) const override;
 
 private:
-    struct Table
+    struct ResultTable
     {
         std::uint64_t serial = 0;
         trace::TracePtr trace{};
@@ -78,22 +78,22 @@ private:
         std::size_t total = 0;
         std::string problem{};
     };
-    using Order = std::pair<std::uint64_t, Selection>;
+    using TableJob = std::pair<std::uint64_t, OperationQuery>;
 
-    [[nodiscard]] Table find(const Order& order);
-    void take(std::shared_ptr<const Table> table);
+    [[nodiscard]] ResultTable buildTable(const TableJob& order);
+    void setTable(std::shared_ptr<const ResultTable> table);
     [[nodiscard]] QString textOf(const analysis::metrics::RequestRow& row, int column) const;
     [[nodiscard]] QString outcomeOf(const analysis::metrics::RequestRow& row) const;
     [[nodiscard]] QString causeOf(const analysis::metrics::RequestRow& row) const;
 
     const common::theme::Theme& m_theme;
-    std::shared_ptr<const Table> m_table = std::make_shared<Table>();
+    std::shared_ptr<const ResultTable> m_table = std::make_shared<ResultTable>();
     std::uint64_t m_serial = 0;
     render::Vocabulary m_vocabulary; ///< of the table's protocol
     // Used by the worker only.
     trace::TracePtr m_indexed;
     std::shared_ptr<analysis::metrics::RequestTable> m_requests;
-    common::run::Worker<Order> m_worker;
+    common::run::Worker<TableJob> m_worker;
 };
 
 } // namespace lightcone::panels::operations

@@ -22,7 +22,7 @@ constexpr int measuredRows = 50; ///< for the width of a column
 
 } // namespace
 
-Operations::Operations(const common::theme::Theme& theme, common::run::RunView& run,
+OperationsView::OperationsView(const common::theme::Theme& theme, common::run::RunView& run,
                        QWidget* parent)
     : QWidget(parent)
     , m_run(run)
@@ -56,7 +56,7 @@ Operations::Operations(const common::theme::Theme& theme, common::run::RunView& 
     column->addWidget(m_error);
     column->addWidget(m_table, 1);
 
-    connect(m_which, &QComboBox::currentIndexChanged, this, &Operations::order);
+    connect(m_which, &QComboBox::currentIndexChanged, this, &OperationsView::requestRows);
     const auto outdate = [this] {
         m_outdated = true;
         update();
@@ -65,15 +65,15 @@ Operations::Operations(const common::theme::Theme& theme, common::run::RunView& 
         m_model.clear();
         outdate();
     };
-    connect(&run, &common::run::RunView::grew, this, outdate);
+    connect(&run, &common::run::RunView::eventsAppended, this, outdate);
     connect(&run, &common::run::RunView::opened, this, restart);
     connect(&run, &common::run::RunView::branchChanged, this, restart);
-    connect(&run, &common::run::RunView::requestPicked, this, &Operations::markSelected);
-    m_soon.setSingleShot(true);
-    connect(&m_soon, &QTimer::timeout, this, [this] { m_model.settled() ? order() : update(); });
+    connect(&run, &common::run::RunView::requestPicked, this, &OperationsView::markSelected);
+    m_throttleTimer.setSingleShot(true);
+    connect(&m_throttleTimer, &QTimer::timeout, this, [this] { m_model.isUpToDate() ? requestRows() : update(); });
 }
 
-void Operations::makeTable()
+void OperationsView::makeTable()
 {
     m_table->setModel(&m_model);
     m_table->setAccessibleName(tr("Operations"));
@@ -92,43 +92,43 @@ void Operations::makeTable()
     header->setSortIndicatorShown(true);
     header->setSortIndicator(OperationModel::Latency, Qt::DescendingOrder);
     setFocusProxy(m_table);
-    connect(header, &QHeaderView::sortIndicatorChanged, this, &Operations::order);
-    connect(&m_model, &QAbstractItemModel::modelReset, this, &Operations::showRows);
-    connect(m_table, &QTableView::clicked, this, &Operations::choose);
-    connect(m_table, &QTableView::activated, this, &Operations::choose);
+    connect(header, &QHeaderView::sortIndicatorChanged, this, &OperationsView::requestRows);
+    connect(&m_model, &QAbstractItemModel::modelReset, this, &OperationsView::showRows);
+    connect(m_table, &QTableView::clicked, this, &OperationsView::selectOperation);
+    connect(m_table, &QTableView::activated, this, &OperationsView::selectOperation);
 }
 
 // Only a table that is seen follows the run.
-void Operations::paintEvent(QPaintEvent* /*event*/)
+void OperationsView::paintEvent(QPaintEvent* /*event*/)
 {
-    if (m_outdated && !m_soon.isActive()) {
-        m_soon.start(m_model.total() == 0 ? 20 : 500);
+    if (m_outdated && !m_throttleTimer.isActive()) {
+        m_throttleTimer.start(m_model.totalCount() == 0 ? 20 : 500);
     }
 }
 
-void Operations::filterBy(const QString& query)
+void OperationsView::filterBy(const QString& query)
 {
     m_query = query;
     m_outdated = true;
     if (isVisible()) {
-        order();
+        requestRows();
     }
 }
 
-void Operations::showSlowest(double percentile)
+void OperationsView::showSlowest(double percentile)
 {
 
     m_which->setCurrentIndex(std::max(m_which->findData(percentile), 0));
     m_table->horizontalHeader()->setSortIndicator(OperationModel::Latency, Qt::DescendingOrder);
 }
 
-void Operations::order()
+void OperationsView::requestRows()
 {
     m_outdated = false;
     const auto which = m_which->currentData().toDouble();
     const auto* header = m_table->horizontalHeader();
-    Selection selection{m_run.trace(),
-                        EventId(m_run.events()),
+    OperationQuery selection{m_run.trace(),
+                        EventId(m_run.eventCount()),
                         {},
                         std::max(which, 0.0),
                         which == unansweredChoice,
@@ -144,29 +144,29 @@ void Operations::order()
         }
         selection.where = std::move(*where);
     }
-    m_model.select(std::move(selection));
+    m_model.setQuery(std::move(selection));
 }
 
-void Operations::showError(const QString& sentence)
+void OperationsView::showError(const QString& sentence)
 {
     m_error->setText(sentence);
     m_error->setHidden(sentence.isEmpty());
 }
 
-void Operations::showRows()
+void OperationsView::showRows()
 {
     const auto& rows = m_model.rows();
-    m_count->setText(m_model.total() == 0 ? tr("No requests yet")
+    m_count->setText(m_model.totalCount() == 0 ? tr("No requests yet")
                                           : tr("%1 of %2")
-                                                .arg(common::run::EventFormatter::count(rows.size()),
-                                                     common::run::EventFormatter::count(m_model.total())));
-    showError(common::run::errorMessage(fail(m_model.problem())));
+                                                .arg(common::run::EventFormatter::countText(rows.size()),
+                                                     common::run::EventFormatter::countText(m_model.totalCount())));
+    showError(common::run::errorMessage(fail(m_model.queryError())));
     fitColumns();
     markSelected();
 }
 
 /// The cause ends within the view. The figures after it can be scrolled to.
-void Operations::fitColumns()
+void OperationsView::fitColumns()
 {
     constexpr int minCause = 120;
     const int room = m_table->width() - Space::wide;
@@ -179,12 +179,12 @@ void Operations::fitColumns()
     limit(OperationModel::Cause, std::max(room - left, minCause));
 }
 
-void Operations::resizeEvent(QResizeEvent* /*event*/)
+void OperationsView::resizeEvent(QResizeEvent* /*event*/)
 {
     fitColumns();
 }
 
-void Operations::markSelected()
+void OperationsView::markSelected()
 {
     const auto& rows = m_model.rows();
     const auto& story = m_run.selection().request();
@@ -197,13 +197,13 @@ void Operations::markSelected()
     }
 }
 
-void Operations::choose(const QModelIndex& index)
+void OperationsView::selectOperation(const QModelIndex& index)
 {
     if (m_model.trace() == m_run.trace()) {
         const auto& row = m_model.rows().at(static_cast<std::size_t>(index.row()));
         const auto margin = row.latency / 10 + std::chrono::microseconds(10);
-        m_run.cursor().show(row.request.submittedAt - margin, row.request.submittedAt + row.latency + margin);
-        m_run.selection().pick({row.request.begin});
+        m_run.cursor().requestRange(row.request.submittedAt - margin, row.request.submittedAt + row.latency + margin);
+        m_run.selection().selectRequest({row.request.begin});
     }
 }
 

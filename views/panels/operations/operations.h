@@ -12,12 +12,12 @@
 namespace lightcone::panels::operations {
 
 /// The table of the clients' operations, with its filters. It computes nothing while it is hidden.
-class Operations final : public QWidget
+class OperationsView final : public QWidget
 {
     Q_OBJECT
 
 public:
-    Operations(const common::theme::Theme& theme, common::run::RunView& run,
+    OperationsView(const common::theme::Theme& theme, common::run::RunView& run,
                QWidget* parent = nullptr);
 
     [[nodiscard]] OperationModel& model() { return m_model; }
@@ -34,12 +34,12 @@ protected:
 
 private:
     void makeTable();
-    void order();
+    void requestRows();
     void showRows();
     void fitColumns();
     void markSelected();
     void showError(const QString& sentence);
-    void choose(const QModelIndex& index);
+    void selectOperation(const QModelIndex& index);
 
     common::run::RunView& m_run;
     OperationModel m_model;
@@ -47,7 +47,7 @@ private:
     QLabel* m_count;
     QLabel* m_error;
     QTableView* m_table;
-    QTimer m_soon; ///< limits how often a growing run is read
+    QTimer m_throttleTimer; ///< limits how often a growing run is read
     QString m_query; ///< the filter as it was last confirmed
     bool m_outdated = true;
 };

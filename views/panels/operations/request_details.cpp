@@ -45,7 +45,7 @@ protected:
         double x = 0;
         for (const auto& stage : story->segmentGroups) {
             const double part = minimum + room * stage.length() / story->latency;
-            painter.setBrush(m_theme.colour(explain::episodes::colorOf(stage), 0.6));
+            painter.setBrush(m_theme.colorOf(explain::episodes::colorOf(stage), 0.6));
             painter.drawRoundedRect(QRectF(x, 0, part - 1, height()), 2, 2);
             x += part;
         }
@@ -87,14 +87,14 @@ RequestDetails::RequestDetails(const common::theme::Theme& theme, common::run::R
     column->addWidget(m_back, 0, Qt::AlignLeft);
     column->addWidget(m_scroll, 1);
     column->addWidget(&others, 1);
-    connect(m_back, &QToolButton::clicked, this, [this] { follow(QStringLiteral("back")); });
-    connect(&run, &common::run::RunView::selectionChanged, this, &RequestDetails::read);
+    connect(m_back, &QToolButton::clicked, this, [this] { followLink(QStringLiteral("back")); });
+    connect(&run, &common::run::RunView::selectionChanged, this, &RequestDetails::readSelection);
     connect(&run, &common::run::RunView::requestPicked, this,
             [this] { m_scroll->verticalScrollBar()->setValue(0); });
-    connect(&run.cursor(), &common::theme::Cursor::changed, this, &RequestDetails::present);
-    connect(&theme, &common::theme::Theme::changed, this, &RequestDetails::read);
-    present();
-    QTimer::singleShot(0, this, &RequestDetails::read); // m_canUndo needs the whole window
+    connect(&run.cursor(), &common::theme::Cursor::changed, this, &RequestDetails::showRequest);
+    connect(&theme, &common::theme::Theme::changed, this, &RequestDetails::readSelection);
+    showRequest();
+    QTimer::singleShot(0, this, &RequestDetails::readSelection); // m_canUndo needs the whole window
 }
 
 QWidget* RequestDetails::makePage()
@@ -106,7 +106,7 @@ QWidget* RequestDetails::makePage()
         label->setTextInteractionFlags(label == m_title ? Qt::TextSelectableByMouse
                                                         : Qt::TextBrowserInteraction);
         // Queued, because a link may replace the text that it stands in.
-        connect(label, &QLabel::linkActivated, this, &RequestDetails::follow, Qt::QueuedConnection);
+        connect(label, &QLabel::linkActivated, this, &RequestDetails::followLink, Qt::QueuedConnection);
     }
     m_title->setProperty("kind", "episodeTitle");
     auto* rule = new QFrame;
@@ -129,7 +129,7 @@ QWidget* RequestDetails::makePage()
 QString RequestDetails::link(const QString& target, const QString& text, ColorRole color) const
 {
     return QStringLiteral("<a href=\"%1\" style=\"color:%2; text-decoration:none\">%3</a>")
-        .arg(target, m_theme.colour(color).name(), text.toHtmlEscaped());
+        .arg(target, m_theme.colorOf(color).name(), text.toHtmlEscaped());
 }
 
 QString RequestDetails::htmlOf(const explain::episodes::RequestText::Paragraph& part) const
@@ -153,7 +153,7 @@ QString RequestDetails::segmentsHtml() const
         const double shade = now >= stage.from && now < stage.to ? 0.12 : 0;
         rows += QStringLiteral("<tr bgcolor=\"%1\"><td align=right style=\"white-space:nowrap\">%2"
                                "</td><td width=\"100%\">%3</td></tr>")
-                    .arg(m_theme.colour(ColorRole::Calm, shade).name(QColor::HexArgb),
+                    .arg(m_theme.colorOf(ColorRole::Calm, shade).name(QColor::HexArgb),
                          link(QStringLiteral("passage:%1").arg(i), q(part.time),
                               explain::episodes::colorOf(stage)),
                          htmlOf(part));
@@ -180,27 +180,27 @@ QString RequestDetails::offersHtml() const
     return QStringLiteral("<div style=\"line-height:135%\">") + lines.join(QStringLiteral("<br>"));
 }
 
-void RequestDetails::read()
+void RequestDetails::readSelection()
 {
     m_request = m_run.selection().request();
     if (m_request) {
         render::Vocabulary vocabulary;
-        common::run::EventFormatter::translate(vocabulary, m_run.trace()->about().card.id);
+        common::run::EventFormatter::translateVocabulary(vocabulary, m_run.trace()->about().card.id);
         m_requestText = explain::episodes::formatRequest(*m_request, *m_run.trace(), vocabulary);
         m_title->setText(q(m_requestText.title));
         m_head->setText(QStringLiteral("<div style=\"color:%1\"><big><b>%2</b></big></div>"
                                        "<div style=\"margin:3px 0\">%3</div>"
                                        "<div style=\"color:%4\">%5</div>")
-                            .arg(m_theme.colour(m_requestText.color).name(),
+                            .arg(m_theme.colorOf(m_requestText.color).name(),
                                  q(m_requestText.outcome).toHtmlEscaped(), htmlOf(m_requestText.failure),
-                                 m_theme.colour(ColorRole::Muted).name(),
+                                 m_theme.colorOf(ColorRole::Muted).name(),
                                  q(m_requestText.remarks).toHtmlEscaped()));
         m_offers->setText(offersHtml());
     }
-    present();
+    showRequest();
 }
 
-void RequestDetails::present()
+void RequestDetails::showRequest()
 {
     const auto& cursor = m_run.cursor();
     const bool tells = m_request && !cursor.message()
@@ -213,7 +213,7 @@ void RequestDetails::present()
     m_back->setVisible(m_request && !tells);
 }
 
-void RequestDetails::follow(const QString& link)
+void RequestDetails::followLink(const QString& link)
 {
     const auto story = m_run.selection().request();
     if (!story) {
@@ -222,14 +222,14 @@ void RequestDetails::follow(const QString& link)
     const auto verb = link.section(u':', 0, 0);
     const auto number = link.section(u':', 1).toULongLong();
     auto& cursor = m_run.cursor();
-    if (verb == u"fault" && m_run.has(EventId(number))) {
+    if (verb == u"fault" && m_run.hasEvent(EventId(number))) {
         emit faultRequested(EventId(number));
     } else if (verb == u"passage" && number < story->segmentGroups.size()) {
         const auto from = story->segmentGroups[number].from;
         cursor.setEvent(std::min(trace::eventAt(*m_run.trace(), from), story->diagramEvents.last), from);
-        m_run.selection().showAlone(true);
+        m_run.selection().setIsolated(true);
     } else if (verb == u"alike") {
-        m_run.selection().pick({story->nextSimilar});
+        m_run.selection().selectRequest({story->nextSimilar});
     } else if (verb == u"whatIf") {
         emit whatIfRequested(EventId(number));
     } else if (verb == u"copy") {

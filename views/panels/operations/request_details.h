@@ -34,9 +34,9 @@ signals:
 
 private:
     QWidget* makePage();
-    void read();
-    void present();
-    void follow(const QString& link);
+    void readSelection();
+    void showRequest();
+    void followLink(const QString& link);
     [[nodiscard]] QString link(const QString& target, const QString& text,
                                render::ColorRole color = render::ColorRole::Calm) const;
     [[nodiscard]] QString htmlOf(const explain::episodes::RequestText::Paragraph& part) const;

@@ -4,17 +4,17 @@
 
 namespace lightcone::panels::strip {
 
-Grip gripAt(const render::Rect& bar, double x)
+DragHandle dragHandleAt(const render::Rect& bar, double x)
 {
     const double inside = std::clamp((bar.width - 12) / 2, 0.0, 8.0);
-    return x < bar.x + inside            ? Grip::Start
-        : x > bar.x + bar.width - inside ? Grip::End
-                                         : Grip::Whole;
+    return x < bar.x + inside            ? DragHandle::Start
+        : x > bar.x + bar.width - inside ? DragHandle::End
+                                         : DragHandle::Whole;
 }
 
-Qt::CursorShape cursorOf(Grip grip)
+Qt::CursorShape cursorOf(DragHandle grip)
 {
-    return grip == Grip::Whole ? Qt::OpenHandCursor : Qt::SizeHorCursor;
+    return grip == DragHandle::Whole ? Qt::OpenHandCursor : Qt::SizeHorCursor;
 }
 
 Instant snapped(Instant at, Duration step)
@@ -22,18 +22,18 @@ Instant snapped(Instant at, Duration step)
     return Instant(std::max(at.time_since_epoch() + step / 2, Duration::zero()) / step * step);
 }
 
-FaultDraft FaultDraft::moved(Grip grip, Duration by, Duration step, Instant now) const
+FaultDraft FaultDraft::moved(DragHandle grip, Duration by, Duration step, Instant now) const
 {
     auto draft = *this;
     if (std::chrono::abs(by) < step / 2) {
         return draft;
     }
-    if (grip == Grip::End) {
+    if (grip == DragHandle::End) {
         const auto end = snapped(std::max(to.value_or(now) + by, from + step), step);
         draft.to = end < now ? std::optional(end) : std::nullopt;
         return draft;
     }
-    const bool keepsLength = grip == Grip::Whole && to;
+    const bool keepsLength = grip == DragHandle::Whole && to;
     const auto limit = keepsLength ? now - (*to - from) : to.value_or(now);
     draft.from = snapped(std::min(from + by, limit - step), step);
     if (keepsLength) {

@@ -12,12 +12,12 @@ constexpr double mouseStep = 2;
 constexpr double keyStep = 6;
 
 /// The part of a bar that is moved.
-enum class Grip : std::uint8_t { Whole, Start, End };
+enum class DragHandle : std::uint8_t { Whole, Start, End };
 
 /// Ends can be gripped a little outside of the bar, so that a short bar keeps its middle.
-constexpr double gripReach = 5;
-Grip gripAt(const render::Rect& bar, double x);
-Qt::CursorShape cursorOf(Grip);
+constexpr double handleReach = 5;
+DragHandle dragHandleAt(const render::Rect& bar, double x);
+Qt::CursorShape cursorOf(DragHandle);
 
 /// The nearest multiple of `step`.
 Instant snapped(Instant, Duration step);
@@ -33,10 +33,10 @@ struct FaultDraft
 
     /// What moves lands on a multiple of `step`, within a run that ends at `now`. An end that
     /// reaches `now` is removed.
-    [[nodiscard]] FaultDraft moved(Grip, Duration by, Duration step, Instant now) const;
+    [[nodiscard]] FaultDraft moved(DragHandle, Duration by, Duration step, Instant now) const;
 
     /// A fault of the whole network takes no node.
-    void giveTo(NodeId node, const render::FaultActBar& bar)
+    void assignToNode(NodeId node, const render::FaultActBar& bar)
     {
         newNode = !bar.act || (bar.node && bar.node != node) ? node : NodeId{};
     }

@@ -19,7 +19,7 @@ constexpr qint64 followMilliseconds = 200;
 
 } // namespace
 
-struct FaultEditor::Job
+struct FaultEditor::EditContext
 {
     session::Branch branch;
     render::FaultActBar bar;
@@ -104,11 +104,11 @@ struct FaultEditor::Job
 FaultEditor::FaultEditor(common::run::RunView& run, QObject* parent)
     : QObject(parent)
     , m_run(run)
-    , m_worker([this](const Order& order) { return order.job && work(order); })
+    , m_worker([this](const DraftJob& order) { return order.editContext && runJob(order); })
 {
-    connect(&run, &common::run::RunView::acted, this, &FaultEditor::cancel);
+    connect(&run, &common::run::RunView::actAccepted, this, &FaultEditor::cancel);
     connect(&run, &common::run::RunView::branchChanged, this, &FaultEditor::followRun);
-    connect(&run, &common::run::RunView::grew, this, [this] {
+    connect(&run, &common::run::RunView::eventsAppended, this, [this] {
         if (m_state == State::Committed) {
             cancel();
         }
@@ -117,14 +117,14 @@ FaultEditor::FaultEditor(common::run::RunView& run, QObject* parent)
 
 FaultEditor::~FaultEditor()
 {
-    if (m_job) {
-        m_job->isCancelled = true;
+    if (m_editContext) {
+        m_editContext->isCancelled = true;
     }
 }
 
 bool FaultEditor::canEdit() const
 {
-    return m_run.trace() && m_run.events() > 0 && session::isEditable(m_run.snapshot().branch());
+    return m_run.trace() && m_run.eventCount() > 0 && session::isEditable(m_run.snapshot().branch());
 }
 
 bool FaultEditor::begin(const render::FaultActBar& bar)
@@ -135,15 +135,15 @@ bool FaultEditor::begin(const render::FaultActBar& bar)
     m_bar = bar;
     cancel();
     m_run.session().pause();
-    m_job = std::make_shared<Job>();
-    m_job->branch = m_run.snapshot().branch();
-    m_job->bar = m_bar;
-    m_job->cursor = m_run.cursor().instant();
-    m_job->followsEnd = m_run.cursor().followsEnd();
-    common::run::EventFormatter::translate(m_job->vocabulary, m_run.trace()->about().card.id);
+    m_editContext = std::make_shared<EditContext>();
+    m_editContext->branch = m_run.snapshot().branch();
+    m_editContext->bar = m_bar;
+    m_editContext->cursor = m_run.cursor().instant();
+    m_editContext->followsEnd = m_run.cursor().followsEnd();
+    common::run::EventFormatter::translateVocabulary(m_editContext->vocabulary, m_run.trace()->about().card.id);
     m_draft = original();
     m_state = State::Editing;
-    emit began();
+    emit editStarted();
     emit changed();
     return true;
 }
@@ -152,7 +152,7 @@ void FaultEditor::update(const FaultDraft& draft)
 {
     if (isEditing() && draft != m_draft) {
         m_draft = draft;
-        m_worker.order({m_job, draft, false, std::exchange(m_outdated, nullptr)});
+        m_worker.submit({m_editContext, draft, false, std::exchange(m_outdated, nullptr)});
         emit changed();
     }
 }
@@ -163,7 +163,7 @@ void FaultEditor::commit()
         cancel();
     } else if (isEditing()) {
         m_state = State::Committing;
-        m_worker.order({m_job, m_draft, true, std::exchange(m_outdated, nullptr)});
+        m_worker.submit({m_editContext, m_draft, true, std::exchange(m_outdated, nullptr)});
         emit changed();
     }
 }
@@ -173,14 +173,14 @@ void FaultEditor::cancel()
     if (std::exchange(m_state, State::Idle) == State::Idle) {
         return;
     }
-    std::exchange(m_job, nullptr)->isCancelled = true;
+    std::exchange(m_editContext, nullptr)->isCancelled = true;
     m_awaitsBranch = false;
     m_percent.reset();
     m_outdated.reset();
     auto outdated = std::exchange(m_result, nullptr);
     emit previewChanged();
     emit changed();
-    m_worker.order({.outdated = std::move(outdated)});
+    m_worker.submit({.outdated = std::move(outdated)});
 }
 
 DraftResultPtr FaultEditor::preview() const
@@ -196,21 +196,21 @@ void FaultEditor::followRun()
         return cancel();
     }
     m_state = State::Committed;
-    if (!m_job->followsEnd) { // the number of its event means another time now
-        m_run.cursor().setEvent(std::min(m_result->state->event, EventId(m_run.events())),
-                                std::min(m_job->cursor, m_run.now()));
+    if (!m_editContext->followsEnd) { // the number of its event means another time now
+        m_run.cursor().setEvent(std::min(m_result->state->event, EventId(m_run.eventCount())),
+                                std::min(m_editContext->cursor, m_run.now()));
     }
     emit previewChanged();
     emit changed();
 }
 
-bool FaultEditor::work(const Order& order)
+bool FaultEditor::runJob(const DraftJob& order)
 {
     const auto post = [&](auto action) {
         QMetaObject::invokeMethod(
             this,
-            [this, job = order.job, action = std::move(action)] {
-                if (job == m_job) {
+            [this, job = order.editContext, action = std::move(action)] {
+                if (job == m_editContext) {
                     action();
                 }
             },
@@ -230,24 +230,24 @@ bool FaultEditor::work(const Order& order)
         }
     };
     progress.cancelled = [&] {
-        return order.job->isCancelled
-            || (timer.hasExpired(followMilliseconds) && m_worker.isStale());
+        return order.editContext->isCancelled
+            || (timer.hasExpired(followMilliseconds) && m_worker.isSuperseded());
     };
     auto result = std::make_shared<const DraftResult>(
-        order.job->simulate(order.draft, order.isFinal, progress));
+        order.editContext->simulate(order.draft, order.isFinal, progress));
     if (result->error.empty() || !progress.cancelled()) {
-        post([this, result, isFinal = order.isFinal] { receive(result, isFinal); });
+        post([this, result, isFinal = order.isFinal] { receiveResult(result, isFinal); });
     }
     return false;
 }
 
-void FaultEditor::receive(const DraftResultPtr& result, bool isFinal)
+void FaultEditor::receiveResult(const DraftResultPtr& result, bool isFinal)
 {
     m_outdated = std::exchange(m_result, result);
     m_percent.reset();
     if (isFinal) {
         m_awaitsBranch = result->error.empty()
-            && session::addEditAsBranch(m_run.session(), m_job->branch.trace, result->edited,
+            && session::addEditAsBranch(m_run.session(), m_editContext->branch.trace, result->edited,
                                  branchName().toStdString());
         if (!m_awaitsBranch) {
             const auto why = result->error.empty()
@@ -260,7 +260,7 @@ void FaultEditor::receive(const DraftResultPtr& result, bool isFinal)
             return;
         }
         m_run.selection().truncate(0); // its event numbers mean other events now
-        m_run.soon();
+        m_run.pollSoon();
     }
     emit previewChanged();
     emit changed();
@@ -271,7 +271,7 @@ QString FaultEditor::branchName() const
     return (!m_bar.act              ? tr("added at %1")
                 : m_draft.isDeleted ? tr("deleted at %1")
                                     : tr("edited at %1"))
-        .arg(common::run::EventFormatter::at(m_draft.from));
+        .arg(common::run::EventFormatter::instantText(m_draft.from));
 }
 
 } // namespace lightcone::panels::strip

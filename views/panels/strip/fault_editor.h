@@ -59,26 +59,26 @@ public:
     /// The same while its run should be drawn in place of the current branch; otherwise nullptr.
     [[nodiscard]] DraftResultPtr preview() const;
     /// Of a simulation that is too slow to follow the mouse.
-    [[nodiscard]] std::optional<int> percent() const { return m_percent; }
+    [[nodiscard]] std::optional<int> progressPercent() const { return m_percent; }
 
 signals:
-    void began();
+    void editStarted();
     void changed();
     void previewChanged();
     void failed(const QString& sentence);
 
 private:
-    struct Job;
-    struct Order
+    struct EditContext;
+    struct DraftJob
     {
-        std::shared_ptr<Job> job{}; ///< nullptr: only frees `outdated`
+        std::shared_ptr<EditContext> editContext{}; ///< nullptr: only frees `outdated`
         FaultDraft draft{};
         bool isFinal = false;
         DraftResultPtr outdated{}; ///< freeing a long run takes too long for the window's thread
     };
 
-    bool work(const Order&);
-    void receive(const DraftResultPtr&, bool isFinal);
+    bool runJob(const DraftJob&);
+    void receiveResult(const DraftResultPtr&, bool isFinal);
     void followRun();
     [[nodiscard]] QString branchName() const;
 
@@ -90,8 +90,8 @@ private:
     DraftResultPtr m_outdated;
     std::optional<int> m_percent;
     bool m_awaitsBranch = false;
-    std::shared_ptr<Job> m_job;
-    common::run::Worker<Order> m_worker; ///< last, because its thread uses this object
+    std::shared_ptr<EditContext> m_editContext;
+    common::run::Worker<DraftJob> m_worker; ///< last, because its thread uses this object
 };
 
 } // namespace lightcone::panels::strip

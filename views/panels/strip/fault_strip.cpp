@@ -54,7 +54,7 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
     , m_editor(new FaultEditor(run, this))
     , m_painter(theme)
     , m_measure(theme)
-    , m_worker([this](const Order& order) { return work(order); })
+    , m_worker([this](const LayoutJob& order) { return runJob(order); })
 {
     setFixedHeight(static_cast<int>(RunStrip::minFaultsHeight + RunStrip::responsesHeight));
     setFocusPolicy(Qt::StrongFocus);
@@ -72,7 +72,7 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
     connect(&run, &common::run::RunView::episodeLogChanged, this, &FaultStrip::refresh);
     connect(&run, &common::run::RunView::selectionChanged, this, qOverload<>(&QWidget::update));
     connect(&run.cursor(), &common::theme::Cursor::changed, this, qOverload<>(&QWidget::update));
-    connect(m_editor, &FaultEditor::began, this, [this] {
+    connect(m_editor, &FaultEditor::editStarted, this, [this] {
         m_oldImpact = runStrip() ? runStrip()->impactSpans : render::TimeSpans{};
         m_shown->preview.reset();
         m_shown->previewLabel = m_editor->bar().label;
@@ -88,7 +88,7 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
     });
 }
 
-void FaultStrip::markViewed(std::optional<common::run::TimeRange> range)
+void FaultStrip::setViewedRange(std::optional<common::run::TimeRange> range)
 {
     if (std::exchange(m_viewed, range) != range) {
         update();
@@ -97,26 +97,26 @@ void FaultStrip::markViewed(std::optional<common::run::TimeRange> range)
 
 void FaultStrip::refresh()
 {
-    Order order;
+    LayoutJob order;
     if (m_run.trace() && isVisible()) {
         const auto& about = m_run.trace()->about();
-        common::run::EventFormatter::translate(order.vocabulary, about.card.id);
+        common::run::EventFormatter::translateVocabulary(order.vocabulary, about.card.id);
         const render::TimeScale room{.width = static_cast<double>(width()),
                                  .gutter = m_run.trace() == m_input.trace
                                      ? m_input.scale.gutter
                                      : render::overviewGutterWidth(about, order.vocabulary, m_measure)};
-        order.input = {m_run.trace(),       EventId(m_run.events()),
+        order.input = {m_run.trace(),       EventId(m_run.eventCount()),
                        m_run.now(),         m_run.episodeLog(),
                        m_editor->preview(), common::run::wholeRunScale(m_run, room)};
     }
     if (order.input != m_input) {
         m_input = order.input;
         order.serial = ++m_serial;
-        m_worker.order(std::move(order));
+        m_worker.submit(std::move(order));
     }
 }
 
-bool FaultStrip::work(const Order& order)
+bool FaultStrip::runJob(const LayoutJob& order)
 {
     const auto& input = order.input;
     if (!input.trace) {
@@ -139,19 +139,19 @@ bool FaultStrip::work(const Order& order)
             render::drawRunStrip(index, input.scale, options, m_measure));
     };
     const auto strip = draw(*m_index, input.episodeLog.get());
-    Picture preview;
+    RunStripPtr preview;
     if (input.preview) {
         render::RunStripIndex index(input.preview->edited.run.recording.trace);
         index.grow(trace::newestEvent);
         preview = draw(index, &input.preview->cost.episodeLog);
     }
     QMetaObject::invokeMethod(
-        this, [this, order, strip, preview] { receive(order, strip, preview); },
+        this, [this, order, strip, preview] { receiveLayout(order, strip, preview); },
         Qt::QueuedConnection);
     return false;
 }
 
-void FaultStrip::receive(const Order& order, const Picture& strip, const Picture& preview)
+void FaultStrip::receiveLayout(const LayoutJob& order, const RunStripPtr& strip, const RunStripPtr& preview)
 {
     m_received = order.serial;
     if (order.input.trace != m_run.trace()) {
@@ -316,13 +316,13 @@ void FaultStrip::drawEditLabel(render::Drawing& drawing, const Rect& bar) const
 QString FaultStrip::editLabel() const
 {
     const auto& result = m_editor->result();
-    const auto percent = m_editor->percent();
+    const auto percent = m_editor->progressPercent();
     QStringList parts;
     if (m_editor->isActive()) {
         // These are the times that the figures belong to.
         const auto& draft = result && !percent ? result->draft : m_editor->draft();
-        const auto from = common::run::EventFormatter::at(draft.from);
-        parts << (draft.to ? from + QStringLiteral(" – ") + common::run::EventFormatter::at(*draft.to)
+        const auto from = common::run::EventFormatter::instantText(draft.from);
+        parts << (draft.to ? from + QStringLiteral(" – ") + common::run::EventFormatter::instantText(*draft.to)
                            : tr("from %1").arg(from));
     }
     if (percent) {
@@ -349,7 +349,7 @@ void FaultStrip::paintEvent(QPaintEvent* /*event*/)
     QPainter painter(this);
     m_painter.paint(painter, m_painted);
     if (hasFocus()) {
-        painter.fillRect(QRect(0, 20, 2, height() - 24), m_theme.colour(ColorRole::Calm));
+        painter.fillRect(QRect(0, 20, 2, height() - 24), m_theme.colorOf(ColorRole::Calm));
     }
 }
 

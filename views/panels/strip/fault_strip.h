@@ -15,25 +15,25 @@ class FaultStrip final : public QWidget
     Q_OBJECT
 
 public:
-    using Picture = std::shared_ptr<const render::RunStrip>;
+    using RunStripPtr = std::shared_ptr<const render::RunStrip>;
 
     FaultStrip(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
 
     [[nodiscard]] FaultEditor& editor() const { return *m_editor; }
 
     /// Of the trace that is shown; nullptr until another thread has laid it out.
-    [[nodiscard]] const Picture& runStrip() const { return m_shown->strip; }
+    [[nodiscard]] const RunStripPtr& runStrip() const { return m_shown->strip; }
     /// With the selection, the cursor and the edit.
     [[nodiscard]] render::Drawing drawing() const;
     /// What stands beside the edited bar.
     [[nodiscard]] QString editLabel() const;
-    [[nodiscard]] bool settled() const { return !m_input.trace || m_received == m_serial; }
+    [[nodiscard]] bool isUpToDate() const { return !m_input.trace || m_received == m_serial; }
 
     /// Lets a bar be dropped on a node elsewhere. The function takes a global position.
     void setNodeFinder(std::function<NodeId(QPointF)> finder) { m_nodeAt = std::move(finder); }
 
     /// Underlines in the ruler the part of the run that the timeline shows.
-    void markViewed(std::optional<common::run::TimeRange>);
+    void setViewedRange(std::optional<common::run::TimeRange>);
 
 signals:
     void rangeSelected();
@@ -49,7 +49,7 @@ protected:
 
 private:
     /// What a picture depends on.
-    struct Input
+    struct LayoutInput
     {
         trace::TracePtr trace{};
         EventId last{};
@@ -57,33 +57,33 @@ private:
         std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog{};
         DraftResultPtr preview{};
         render::TimeScale scale{};
-        friend bool operator==(const Input&, const Input&) = default;
+        friend bool operator==(const LayoutInput&, const LayoutInput&) = default;
     };
-    struct Order
+    struct LayoutJob
     {
-        Input input{};
+        LayoutInput input{};
         render::Vocabulary vocabulary{};
         std::uint64_t serial = 0;
     };
-    struct Press
+    struct MousePress
     {
         QPointF position{};
         Instant at{};
         std::optional<render::FaultActBar> bar{};
         bool isDrag = false;
     };
-    struct Shown
+    struct StripState
     {
-        Picture strip{};
-        Picture preview{};
+        RunStripPtr strip{};
+        RunStripPtr preview{};
         std::string previewLabel{}; ///< of the edited fault
         EventId focused{}; ///< the act of the bar that keys edit
-        std::optional<Press> press{};
+        std::optional<MousePress> press{};
     };
 
     void refresh();
-    bool work(const Order&);
-    void receive(const Order&, const Picture& strip, const Picture& preview);
+    bool runJob(const LayoutJob&);
+    void receiveLayout(const LayoutJob&, const RunStripPtr& strip, const RunStripPtr& preview);
     void drawBars(render::Drawing&) const;
     void drawEdit(render::Drawing&) const;
     void drawEditLabel(render::Drawing&, const render::Rect& bar) const;
@@ -93,15 +93,15 @@ private:
     [[nodiscard]] const render::FaultActBar* barAt(QPointF) const;
     [[nodiscard]] const render::FaultActBar* focusedBar() const;
     [[nodiscard]] render::HitTarget subjectAt(QPointF) const;
-    [[nodiscard]] QString tipAt(QPointF) const;
-    void click(const Press&);
+    [[nodiscard]] QString tooltipAt(QPointF) const;
+    void click(const MousePress&);
     void goTo(Instant);
-    void dragBar(const Press&, const QMouseEvent&);
+    void dragBar(const MousePress&, const QMouseEvent&);
     bool handleKey(const QKeyEvent&);
     bool editFocused();
     void moveByKey(int direction, Qt::KeyboardModifiers);
     void focusNextBar(int direction);
-    void giveToNextNode(int direction);
+    void assignToNextNode(int direction);
     void addByKey(faults::actions::Verb);
 
     const common::theme::Theme& m_theme;
@@ -110,15 +110,15 @@ private:
     std::function<NodeId(QPointF)> m_nodeAt;
     common::theme::Painter m_painter;
     const common::theme::FontMeasure m_measure;
-    common::run::OfTrace<Shown> m_shown{m_run};
+    common::run::TraceScoped<StripState> m_shown{m_run};
     render::Drawing m_painted; ///< stays until the picture of another trace is ready
     render::TimeSpans m_oldImpact; ///< before the edit
     std::optional<common::run::TimeRange> m_viewed;
-    Input m_input;
+    LayoutInput m_input;
     std::uint64_t m_serial = 0;
     std::uint64_t m_received = 0;
     std::optional<render::RunStripIndex> m_index; ///< for the worker's thread
-    common::run::Worker<Order> m_worker; ///< last, because its thread uses the members above
+    common::run::Worker<LayoutJob> m_worker; ///< last, because its thread uses the members above
 };
 
 } // namespace lightcone::panels::strip

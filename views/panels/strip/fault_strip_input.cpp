@@ -36,7 +36,7 @@ const FaultActBar* FaultStrip::barAt(QPointF at) const
     };
     const FaultActBar* best = nullptr;
     for (const auto& bar : runStrip()->bars) {
-        if (bar.rect.grown(gripReach).contains(point)
+        if (bar.rect.grown(handleReach).contains(point)
             && (best == nullptr || rank(bar) < rank(*best))) {
             best = &bar;
         }
@@ -60,7 +60,7 @@ HitTarget FaultStrip::subjectAt(QPointF at) const
                         : runStrip()->responses.hitTest({at.x(), at.y() - top});
 }
 
-QString FaultStrip::tipAt(QPointF at) const
+QString FaultStrip::tooltipAt(QPointF at) const
 {
     const auto subject = subjectAt(at);
     auto hint = barAt(at) != nullptr && m_editor->canEdit()
@@ -76,7 +76,7 @@ bool FaultStrip::event(QEvent* event)
     const auto type = event->type();
     if (type == QEvent::ToolTip && !m_editor->isActive()) {
         const auto* help = static_cast<QHelpEvent*>(event);
-        QToolTip::showText(help->globalPos(), plainTip(tipAt(help->pos())), this);
+        QToolTip::showText(help->globalPos(), plainTooltip(tooltipAt(help->pos())), this);
         return true;
     }
     if (type == QEvent::ShortcutOverride) {
@@ -107,7 +107,7 @@ void FaultStrip::mousePressEvent(QMouseEvent* event)
     const auto* bar = barAt(event->position());
     m_shown->focused = bar != nullptr ? bar->act : EventId{};
     m_shown->press =
-        Press{event->position(), runStrip()->scale.at(event->position().x()),
+        MousePress{event->position(), runStrip()->scale.at(event->position().x()),
               bar != nullptr && m_editor->canEdit() ? std::optional(*bar) : std::nullopt};
     update();
 }
@@ -117,7 +117,7 @@ void FaultStrip::mouseMoveEvent(QMouseEvent* event)
     const auto at = event->position();
     if (!m_shown->press) {
         const auto* bar = barAt(at);
-        setCursor(bar != nullptr && m_editor->canEdit() ? cursorOf(gripAt(bar->rect, at.x()))
+        setCursor(bar != nullptr && m_editor->canEdit() ? cursorOf(dragHandleAt(bar->rect, at.x()))
                                                         : Qt::IBeamCursor);
         return;
     }
@@ -137,17 +137,17 @@ void FaultStrip::mouseMoveEvent(QMouseEvent* event)
     }
 }
 
-void FaultStrip::dragBar(const Press& press, const QMouseEvent& event)
+void FaultStrip::dragBar(const MousePress& press, const QMouseEvent& event)
 {
     if (!press.isDrag) {
         m_editor->begin(*press.bar);
     }
     const auto& scale = runStrip()->scale;
-    const auto grip = gripAt(press.bar->rect, press.position.x());
+    const auto grip = dragHandleAt(press.bar->rect, press.position.x());
     auto draft = m_editor->original().moved(grip, scale.at(event.position().x()) - press.at,
                                             roundTickInterval(scale, mouseStep), m_run.now());
-    if (grip == Grip::Whole && m_nodeAt) {
-        draft.giveTo(m_nodeAt(event.globalPosition()), *press.bar);
+    if (grip == DragHandle::Whole && m_nodeAt) {
+        draft.assignToNode(m_nodeAt(event.globalPosition()), *press.bar);
     }
     m_editor->update(draft);
 }
@@ -163,11 +163,11 @@ void FaultStrip::goTo(Instant at)
 {
     at = std::clamp(at, Instant{}, m_run.now());
     m_run.selection().clear();
-    m_run.cursor().setEvent(std::min(trace::eventAt(*m_run.trace(), at), EventId(m_run.events())),
+    m_run.cursor().setEvent(std::min(trace::eventAt(*m_run.trace(), at), EventId(m_run.eventCount())),
                             at);
 }
 
-void FaultStrip::click(const Press& press)
+void FaultStrip::click(const MousePress& press)
 {
     const auto subject = subjectAt(press.position);
     const auto& harm = runStrip()->impactSpans;
@@ -176,7 +176,7 @@ void FaultStrip::click(const Press& press)
         const auto span = std::ranges::min(harm, {}, [&](const render::TimeSpan& each) {
             return std::max(each.from - press.at, press.at - each.to);
         });
-        m_run.selection().pick({.from = span.from, .to = span.to, .prefersFailed = true});
+        m_run.selection().selectRequest({.from = span.from, .to = span.to, .prefersFailed = true});
     } else {
         goTo(subject.kind == HitTarget::Kind::Fault ? m_run.timeOf(subject.event) : press.at);
     }
@@ -192,7 +192,7 @@ void FaultStrip::contextMenuEvent(QContextMenuEvent* event)
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     const auto offer = [&](const QString& text, const FaultDraft& draft) {
-        menu->addAction(text, this, common::run::onThisTrace(m_run, [this, edited = *bar, draft] {
+        menu->addAction(text, this, common::run::guardedByTrace(m_run, [this, edited = *bar, draft] {
                             if (m_editor->begin(edited)) {
                                 m_editor->update(draft);
                                 m_editor->commit();
@@ -203,8 +203,8 @@ void FaultStrip::contextMenuEvent(QContextMenuEvent* event)
     menu->addSeparator();
     for (const auto node : runStrip()->members) {
         FaultDraft draft{bar->from, bar->to};
-        if (draft.giveTo(node, *bar); draft.newNode) {
-            offer(tr("Move to %1").arg(plainEntry(q(m_run.trace()->about().nameOf(node)))), draft);
+        if (draft.assignToNode(node, *bar); draft.newNode) {
+            offer(tr("Move to %1").arg(escapeMnemonics(q(m_run.trace()->about().nameOf(node)))), draft);
         }
     }
     menu->popup(event->globalPos());
@@ -231,7 +231,7 @@ bool FaultStrip::handleKey(const QKeyEvent& event)
         return true;
     case Qt::Key_Up:
     case Qt::Key_Down:
-        event.modifiers().testFlag(Qt::ShiftModifier) ? giveToNextNode(direction)
+        event.modifiers().testFlag(Qt::ShiftModifier) ? assignToNextNode(direction)
                                                       : focusNextBar(direction);
         return true;
     case Qt::Key_N:
@@ -263,17 +263,17 @@ bool FaultStrip::editFocused()
 void FaultStrip::moveByKey(int direction, Qt::KeyboardModifiers modifiers)
 {
     const auto step = roundTickInterval(runStrip()->scale, keyStep);
-    const auto grip = modifiers.testFlag(Qt::ShiftModifier) ? Grip::End
-        : modifiers.testFlag(Qt::ControlModifier)           ? Grip::Start
-                                                            : Grip::Whole;
+    const auto grip = modifiers.testFlag(Qt::ShiftModifier) ? DragHandle::End
+        : modifiers.testFlag(Qt::ControlModifier)           ? DragHandle::Start
+                                                            : DragHandle::Whole;
     const auto at = m_run.cursor().instant();
     if (editFocused()) {
         m_editor->update(m_editor->draft().moved(grip, direction * step, step, m_run.now()));
-    } else if (grip == Grip::Whole) {
+    } else if (grip == DragHandle::Whole) {
         goTo(snapped(at + direction * step, step));
     } else {
         auto range = m_run.selection().range().value_or(common::run::TimeRange{at, at});
-        (grip == Grip::End ? range.to : range.from) += direction * step;
+        (grip == DragHandle::End ? range.to : range.from) += direction * step;
         m_run.selection().selectRange(range.from, range.to);
         emit rangeSelected();
     }
@@ -299,12 +299,12 @@ void FaultStrip::focusNextBar(int direction)
     }
 }
 
-void FaultStrip::giveToNextNode(int direction)
+void FaultStrip::assignToNextNode(int direction)
 {
     if (editFocused()) {
         auto draft = m_editor->draft();
         const auto& bar = m_editor->bar();
-        draft.giveTo(
+        draft.assignToNode(
             nextInRing(runStrip()->members, draft.newNode ? draft.newNode : bar.node, direction),
             bar);
         m_editor->update(draft);

@@ -19,7 +19,7 @@ RangeDetails::RangeDetails(const common::theme::Theme& theme, common::run::RunVi
     , m_others(others)
     , m_scroll(new QScrollArea(this))
     , m_text(new QLabel)
-    , m_worker([this](const Order& order) { return work(order); })
+    , m_worker([this](const SummaryJob& order) { return runJob(order); })
 {
     m_text->setObjectName(QStringLiteral("rangeSummary"));
     m_text->setTextFormat(Qt::RichText);
@@ -38,13 +38,13 @@ RangeDetails::RangeDetails(const common::theme::Theme& theme, common::run::RunVi
     column->addWidget(m_scroll);
     column->addWidget(&others);
     connect(m_text, &QLabel::linkActivated, this, [this](const QString& link) {
-        if (const EventId request(link.toULongLong()); m_shown->summary && m_run.has(request)) {
-            m_run.selection().pick({request});
+        if (const EventId request(link.toULongLong()); m_shown->summary && m_run.hasEvent(request)) {
+            m_run.selection().selectRequest({request});
         }
     });
     connect(&run, &common::run::RunView::branchChanged, this, [this] {
         *m_shown = {};
-        m_worker.order({});
+        m_worker.submit({});
     });
     connect(&run, &common::run::RunView::selectionChanged, this, &RangeDetails::refresh);
     connect(&run, &common::run::RunView::episodeLogChanged, this, &RangeDetails::refresh);
@@ -62,9 +62,9 @@ void RangeDetails::refresh()
     m_scroll->setVisible(shows);
     if (shows && isVisible() && range != m_shown->range) {
         *m_shown = {range, std::nullopt};
-        Order order{m_run.trace(), EventId(m_run.events()), m_run.now(), *range};
-        common::run::EventFormatter::translate(order.vocabulary, m_run.trace()->about().card.id);
-        m_worker.order(std::move(order));
+        SummaryJob order{m_run.trace(), EventId(m_run.eventCount()), m_run.now(), *range};
+        common::run::EventFormatter::translateVocabulary(order.vocabulary, m_run.trace()->about().card.id);
+        m_worker.submit(std::move(order));
         // The text of a quick result replaces the old one without a flicker.
         QTimer::singleShot(100, this, [this, range] {
             if (range == m_shown->range && !m_shown->summary) {
@@ -74,7 +74,7 @@ void RangeDetails::refresh()
     }
 }
 
-bool RangeDetails::work(const Order& order)
+bool RangeDetails::runJob(const SummaryJob& order)
 {
     if (order.trace != m_analysed || (m_analysis && m_analysis->size() > order.last)) {
         m_analysis.reset();
@@ -88,13 +88,13 @@ bool RangeDetails::work(const Order& order)
     }
     const auto summary = explain::incidents::summarizeRange(
         *m_analysis, order.last, order.now, order.range.from, order.range.to, order.vocabulary,
-        {.cancelled = [this] { return m_worker.isStale(); }});
-    if (!m_worker.isStale()) {
+        {.cancelled = [this] { return m_worker.isSuperseded(); }});
+    if (!m_worker.isSuperseded()) {
         QMetaObject::invokeMethod(
             this,
             [this, order, summary] {
                 if (order.range == m_shown->range
-                    && m_shown.take(order.trace, {order.range, summary})) {
+                    && m_shown.setIfCurrent(order.trace, {order.range, summary})) {
                     showText();
                 }
             },
@@ -112,7 +112,7 @@ void RangeDetails::showText()
     }
     const auto& about = m_run.trace()->about();
     render::Vocabulary vocabulary;
-    common::run::EventFormatter::translate(vocabulary, about.card.id);
+    common::run::EventFormatter::translateVocabulary(vocabulary, about.card.id);
     if (summary->groups.empty()) {
         m_text->setText(tr("There are no requests in this range."));
         return;
@@ -138,13 +138,13 @@ QString RangeDetails::htmlOf(const explain::incidents::WaitGroup& group,
                              const render::Vocabulary& vocabulary) const
 {
     const auto& about = m_run.trace()->about();
-    const auto count = QStringLiteral("<b>%1</b>").arg(common::run::EventFormatter::count(group.count));
+    const auto count = QStringLiteral("<b>%1</b>").arg(common::run::EventFormatter::countText(group.count));
     const auto heading = group.label.empty()
         ? tr("%1 neither slow nor failed").arg(count)
         : tr("%1 like this: %2").arg(count, q(group.label).toHtmlEscaped());
     QStringList details;
     if (group.errors > 0) {
-        details << tr("%1 unsuccessful").arg(common::run::EventFormatter::count(group.errors));
+        details << tr("%1 unsuccessful").arg(common::run::EventFormatter::countText(group.errors));
     }
     if (const auto median = explain::episodes::durationText(group.median, about, vocabulary);
         !median.empty()) {
@@ -156,12 +156,12 @@ QString RangeDetails::htmlOf(const explain::incidents::WaitGroup& group,
             links += QStringLiteral(
                          "<a href=\"%1\" style='color:%2; text-decoration:none'>%3</a>&nbsp; ")
                          .arg(QString::number(request.begin.value),
-                              m_theme.colour(render::ColorRole::Calm).name(),
+                              m_theme.colorOf(render::ColorRole::Calm).name(),
                               q(analysis::requests::nameOf(request.id, about)).toHtmlEscaped());
         }
     }
     return QStringLiteral("<p>%1<br><span style='color:%2'>%3</span><br>%4</p>")
-        .arg(heading, m_theme.colour(render::ColorRole::Muted).name(),
+        .arg(heading, m_theme.colorOf(render::ColorRole::Muted).name(),
              details.join(QStringLiteral(" · ")), links);
 }
 

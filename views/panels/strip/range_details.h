@@ -27,7 +27,7 @@ protected:
     void showEvent(QShowEvent* /*event*/) override { refresh(); }
 
 private:
-    struct Order
+    struct SummaryJob
     {
         trace::TracePtr trace{}; ///< nullptr: only frees the analysis
         EventId last{};
@@ -35,14 +35,14 @@ private:
         common::run::TimeRange range{};
         render::Vocabulary vocabulary{};
     };
-    struct Shown
+    struct ShownSummary
     {
         std::optional<common::run::TimeRange> range{};
         std::optional<explain::incidents::RangeSummary> summary{};
     };
 
     void refresh();
-    bool work(const Order&);
+    bool runJob(const SummaryJob&);
     void showText();
     [[nodiscard]] QString htmlOf(const explain::incidents::WaitGroup&, const render::Vocabulary&) const;
 
@@ -51,12 +51,12 @@ private:
     QWidget& m_others;
     QScrollArea* m_scroll;
     QLabel* m_text;
-    common::run::OfTrace<Shown> m_shown{m_run};
+    common::run::TraceScoped<ShownSummary> m_shown{m_run};
 
     // For the worker's thread.
     trace::TracePtr m_analysed;
     std::shared_ptr<analysis::requests::RequestAnalysis> m_analysis;
-    common::run::Worker<Order> m_worker; ///< last, because its thread uses the members above
+    common::run::Worker<SummaryJob> m_worker; ///< last, because its thread uses the members above
 };
 
 } // namespace lightcone::panels::strip

@@ -31,7 +31,7 @@ Canvas::Canvas(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     connect(&theme, &common::theme::Theme::changed, this, &Canvas::applyTheme);
     connect(&run, &common::run::RunView::opened, this, &Canvas::beginRun);
     connect(&run, &common::run::RunView::branchChanged, this, &Canvas::beginBranch);
-    connect(&run, &common::run::RunView::grew, this, [this] {
+    connect(&run, &common::run::RunView::eventsAppended, this, [this] {
         m_follower.follow(interaction());
         requestPicture();
     });
@@ -44,22 +44,22 @@ Canvas::Canvas(const common::theme::Theme& theme, common::theme::Cursor& cursor,
             requestPicture();
         }
     });
-    connect(&cursor, &common::theme::Cursor::shown, this, &Canvas::show);
+    connect(&cursor, &common::theme::Cursor::rangeRequested, this, &Canvas::showInterval);
     applyTheme();
 }
 
 void Canvas::connectParts()
 {
-    connect(&m_renderer, &TimelineRenderer::prepared, this, &Canvas::receivePicture);
-    connect(&m_stepViewport.glide(), &Glide::moved, this, qOverload<>(&QWidget::update));
-    connect(&m_stepViewport.glide(), &Glide::rested, this, &Canvas::requestPicture);
+    connect(&m_renderer, &TimelineRenderer::pictureReady, this, &Canvas::receivePicture);
+    connect(&m_stepViewport.slideAnimation(), &SlideAnimation::moved, this, qOverload<>(&QWidget::update));
+    connect(&m_stepViewport.slideAnimation(), &SlideAnimation::cooldownFinished, this, &Canvas::requestPicture);
     connect(&m_navigator, &Navigator::pictureNeeded, this, &Canvas::requestPicture);
     connect(&m_navigator, &Navigator::pictureNeededNow, this,
             [this] { requestPictureNow(Transition::Jump); });
     connect(&m_navigator, &Navigator::scaleMoved, this, qOverload<>(&QWidget::update));
-    connect(&m_navigator, &Navigator::shownChanged, this, &Canvas::shownChanged);
+    connect(&m_navigator, &Navigator::viewChanged, this, &Canvas::viewChanged);
     connect(&m_input, &InputHandler::pictureNeeded, this, &Canvas::requestPicture);
-    connect(&m_input, &InputHandler::picked, this, &Canvas::picked);
+    connect(&m_input, &InputHandler::picked, this, &Canvas::eventPicked);
     connect(&m_input, &InputHandler::annotationOpened, this, &Canvas::annotationOpened);
 }
 
@@ -89,7 +89,7 @@ void Canvas::beginBranch()
     if (!m_run.isOpen()) {
         m_pictures.clearPixels();
         update();
-        emit shownChanged();
+        emit viewChanged();
         return;
     }
     if (showsSteps()) {
@@ -105,7 +105,7 @@ void Canvas::handleCursorChange()
     m_follower.follow(interaction());
     requestPicture();
     // Otherwise the requested picture brings the cursor along.
-    if (!m_run.snapshot().running || !m_cursor.followsEnd() || m_stepViewport.glide().rests()) {
+    if (!m_run.snapshot().running || !m_cursor.followsEnd() || m_stepViewport.slideAnimation().isCoolingDown()) {
         update();
     }
 }
@@ -119,8 +119,8 @@ CursorFollower::Interaction Canvas::interaction() const
 void Canvas::revealSelection()
 {
     const auto node = m_follower.takeSelectedNode(m_input.drag());
-    if (node && prepared() && !showsOverview()) {
-        m_viewport.revealLane(m_content.shownOptions().laneOf(node), prepared()->lanes, height());
+    if (node && renderedTimeline() && !showsOverview()) {
+        m_viewport.revealLane(m_content.shownOptions().laneOf(node), renderedTimeline()->lanes, height());
     }
 }
 
@@ -130,7 +130,7 @@ void Canvas::announceSelection()
 {
     const auto event = m_cursor.event();
     auto name = tr("Timeline");
-    if (m_run.trace() && m_run.has(event) && (m_selector.isSelecting() || !m_cursor.followsEnd())
+    if (m_run.trace() && m_run.hasEvent(event) && (m_selector.isSelecting() || !m_cursor.followsEnd())
         && m_run.timeOf(event) == m_cursor.instant()) {
         name += QStringLiteral(": ") + m_describer.spokenText(event);
     }
@@ -142,7 +142,7 @@ void Canvas::announceSelection()
 /// While a glide rests, only the user's own selection gets a new picture of steps.
 void Canvas::requestPicture()
 {
-    if (!showsSteps() || !m_stepViewport.glide().rests() || m_selector.isSelecting()) {
+    if (!showsSteps() || !m_stepViewport.slideAnimation().isCoolingDown() || m_selector.isSelecting()) {
         requestPictureNow(Transition::Glide);
     }
 }
@@ -163,12 +163,12 @@ void Canvas::requestPictureNow(Transition transition)
     m_navigator.updateWholeRun();
     auto request = m_content.renderRequest();
     request.glides =
-        transition == Transition::Glide && m_input.drag() != Drag::Pan && !m_theme.reducedMotion();
+        transition == Transition::Glide && m_input.drag() != DragMode::Pan && !m_theme.reducedMotion();
     request.pixelRatio = devicePixelRatioF();
     request.painter = m_painter;
     request.measure = m_measure;
     m_pictures.stamp(request);
-    m_renderer.order(std::move(request));
+    m_renderer.submit(std::move(request));
 }
 
 void Canvas::receivePicture(const RenderedTimelinePtr& rendered)
@@ -181,23 +181,23 @@ void Canvas::receivePicture(const RenderedTimelinePtr& rendered)
     if (m_viewport.setGutter(rendered->scale.gutter) && m_viewport.keepsWholeRun()) {
         requestPicture();
     }
-    m_stepViewport.glide().setFrameInterval(m_run.frameInterval());
+    m_stepViewport.slideAnimation().setFrameInterval(m_run.frameInterval());
     // A picture of another trace leaves the current picture unchanged.
     if (showsSteps() && m_pictures.current() != previous) {
-        m_navigator.adoptSteps(previous, *prepared(), m_pictures.isUpToDate());
+        m_navigator.adoptSteps(previous, *renderedTimeline(), m_pictures.isUpToDate());
     }
     m_viewport.limitLaneScroll(rendered->maxScroll);
     update();
-    emit shownChanged();
+    emit viewChanged();
 }
 
-bool Canvas::settled() const
+bool Canvas::isUpToDate() const
 {
-    const auto& glide = m_stepViewport.glide();
-    return m_pictures.isUpToDate() && m_renderer.idle() && glide.offset() == 0 && !glide.rests();
+    const auto& glide = m_stepViewport.slideAnimation();
+    return m_pictures.isUpToDate() && m_renderer.idle() && glide.offset() == 0 && !glide.isCoolingDown();
 }
 
-void Canvas::ask(std::optional<analysis::query::Query> question)
+void Canvas::setFilter(std::optional<analysis::query::Query> question)
 {
     m_content.setFilter(std::move(question));
     requestPicture();
@@ -218,7 +218,7 @@ void Canvas::setAboveStrip(bool above)
     if (above != isAboveStrip()) {
         m_content.setAboveStrip(above);
         requestPicture();
-        emit shownChanged();
+        emit viewChanged();
     }
 }
 
@@ -264,10 +264,10 @@ void Canvas::foldNodes(std::vector<NodeId> members)
     m_navigator.refresh();
 }
 
-bool Canvas::isReduced() const
+bool Canvas::hasHiddenParts() const
 {
     return !showsOverview()
-        && (!hidden().empty() || !m_folding.shownGroups(prepared().get()).empty()
+        && (!hiddenTypes().empty() || !m_folding.shownGroups(renderedTimeline().get()).empty()
             || !scale().folds.empty());
 }
 
@@ -293,9 +293,9 @@ bool Canvas::event(QEvent* event)
         && m_input.gesture(*static_cast<QNativeGestureEvent*>(event))) {
         return true;
     }
-    if (event->type() == QEvent::ToolTip && m_input.drag() == Drag::None) {
+    if (event->type() == QEvent::ToolTip && m_input.drag() == DragMode::None) {
         const auto* help = static_cast<QHelpEvent*>(event);
-        const auto text = describe(subjectAt(help->pos()));
+        const auto text = tooltipOf(subjectAt(help->pos()));
         if (text.isEmpty()) {
             QToolTip::hideText();
         } else {
@@ -322,15 +322,15 @@ void Canvas::resizeEvent(QResizeEvent* /*event*/)
 void Canvas::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
-    const bool isCovered = prepared() && m_run.trace()
-        && (showsSteps() || prepared()->scale == scale()) && prepared()->drawing.width >= width()
-        && prepared()->drawing.height >= height();
+    const bool isCovered = renderedTimeline() && m_run.trace()
+        && (showsSteps() || renderedTimeline()->scale == scale()) && renderedTimeline()->drawing.width >= width()
+        && renderedTimeline()->drawing.height >= height();
     if (!isCovered) {
-        painter.fillRect(rect(), m_theme.colour(render::ColorRole::Background));
+        painter.fillRect(rect(), m_theme.colorOf(render::ColorRole::Background));
     }
-    if (!prepared() || !m_run.trace()) {
-        painter.setPen(m_theme.colour(render::ColorRole::Faint));
-        painter.setFont(m_theme.font(render::Typeface::Ui, common::theme::Type::body));
+    if (!renderedTimeline() || !m_run.trace()) {
+        painter.setPen(m_theme.colorOf(render::ColorRole::Faint));
+        painter.setFont(m_theme.font(render::Typeface::Ui, common::theme::FontSize::body));
         painter.drawText(rect(), Qt::AlignCenter,
                          m_run.isOpen() ? tr("Nothing has happened yet")
                                         : tr("Open a run from the library"));
@@ -341,9 +341,9 @@ void Canvas::paintEvent(QPaintEvent*)
     if (showsSteps() == (scale().steps != nullptr)) {
         painter.save();
         painter.setClipRect(QRectF(scale().gutter - 8, 0, width(), height()));
-        painter.translate(m_stepViewport.glide().offset(), 0);
+        painter.translate(m_stepViewport.slideAnimation().offset(), 0);
         m_ownPainter->paint(painter,
-                            render::drawTimelineCursor(*m_run.trace(), m_run.events(), scale(), shown));
+                            render::drawTimelineCursor(*m_run.trace(), m_run.eventCount(), scale(), shown));
         painter.restore();
     }
     common::theme::paintFocusFrame(painter, *this, m_theme);
@@ -351,10 +351,10 @@ void Canvas::paintEvent(QPaintEvent*)
 
 void Canvas::paintPicture(QPainter& painter) const
 {
-    const auto& image = prepared()->image;
-    const auto& old = prepared()->scale;
+    const auto& image = renderedTimeline()->image;
+    const auto& old = renderedTimeline()->scale;
     if (old.steps || showsSteps()) {
-        m_stepViewport.glide().paint(painter, *prepared());
+        m_stepViewport.slideAnimation().paint(painter, *renderedTimeline());
     } else if (old == scale()) {
         painter.drawImage(QPointF(0, 0), image);
     } else {

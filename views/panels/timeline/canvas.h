@@ -36,7 +36,7 @@ public:
            common::run::RunView& run, QWidget* parent = nullptr);
 
     /// Sets the filter; nothing: no filter.
-    void ask(std::optional<analysis::query::Query> question);
+    void setFilter(std::optional<analysis::query::Query> question);
 
     /// Chooses the axis. Steps give way to time while a long stretch is shown, and come back for a
     /// short one; time stays.
@@ -79,8 +79,8 @@ public:
     void fit() { m_navigator.fit(); } ///< shows the whole run
     /// Chooses the initial view: all of a recording, otherwise the part around the cursor, where
     /// single messages are visible.
-    void frame() { m_navigator.resetView(); }
-    void show(Instant first, Instant last) { m_navigator.show(first, last); }
+    void resetView() { m_navigator.resetView(); }
+    void showInterval(Instant first, Instant last) { m_navigator.showInterval(first, last); }
     void centreOn(Instant instant) { m_navigator.centreOn(instant); }
 
     /// Shows what led to the event and what followed, with room for their words.
@@ -89,7 +89,7 @@ public:
     void goToStart() { m_selector.goToStart(); }
     void goToEnd() { m_selector.goToEnd(); }
 
-    [[nodiscard]] const render::MessageTypes& hidden() const { return m_folding.hiddenTypes(); }
+    [[nodiscard]] const render::MessageTypes& hiddenTypes() const { return m_folding.hiddenTypes(); }
     void hideTypes(render::MessageTypes types);
 
     /// Gives these members one lane; they leave the groups that they were in.
@@ -97,14 +97,14 @@ public:
     void foldTime(std::vector<render::FoldedInterval> folds) { m_navigator.foldTime(std::move(folds)); }
 
     /// Whether anything is hidden or folded.
-    [[nodiscard]] bool isReduced() const;
+    [[nodiscard]] bool hasHiddenParts() const;
     void showEverything();
 
     /// Draws again, after the run's notes or arrows have changed.
     void redraw() { requestPicture(); }
 
     /// The next click on an event is reported by picked() and selects nothing. Esc cancels.
-    void pick() { m_input.startPicking(); }
+    void startPicking() { m_input.startPicking(); }
 
     /// What an exported picture takes over from this one.
     [[nodiscard]] render::SvgOptions pictureOptions() const { return m_content.svgOptions(); }
@@ -117,16 +117,16 @@ public:
 
     /// The newest picture; nullptr before the first. A picture of another trace stays until the
     /// next one is ready, but without the parts that name events.
-    [[nodiscard]] const RenderedTimelinePtr& prepared() const { return m_pictures.shown(); }
+    [[nodiscard]] const RenderedTimelinePtr& renderedTimeline() const { return m_pictures.shown(); }
 
     /// The tooltip for an element; empty for nothing.
-    [[nodiscard]] QString describe(const render::HitTarget& subject) const
+    [[nodiscard]] QString tooltipOf(const render::HitTarget& target) const
     {
-        return m_describer.tooltip(subject);
+        return m_describer.tooltip(target);
     }
 
     /// Whether the picture is up to date.
-    [[nodiscard]] bool settled() const;
+    [[nodiscard]] bool isUpToDate() const;
 
     [[nodiscard]] QSize sizeHint() const override { return {900, 320}; }
     [[nodiscard]] QSize minimumSizeHint() const override { return {320, 120}; }
@@ -137,8 +137,8 @@ public:
 
 signals:
     /// The picture or the displayed range has changed.
-    void shownChanged();
-    void picked(lightcone::EventId event);
+    void viewChanged();
+    void eventPicked(lightcone::EventId event);
     /// A note or an arrow was double-clicked.
     void annotationOpened(lightcone::EventId event, lightcone::EventId to);
 
@@ -186,7 +186,7 @@ private:
     DiagramContent m_content{m_cursor, m_run,     m_viewport, m_stepViewport,
                              m_mode,   m_folding, m_pictures};
     DiagramDescriber m_describer{m_run, m_mode, m_pictures, m_content};
-    HitTester m_hitTester{m_run, m_viewport, m_stepViewport.glide(), m_mode, m_pictures};
+    HitTester m_hitTester{m_run, m_viewport, m_stepViewport.slideAnimation(), m_mode, m_pictures};
     Navigator m_navigator{*this, m_cursor, m_run, m_viewport, m_stepViewport, m_mode};
     CursorFollower m_follower{m_cursor, m_run, m_viewport, m_stepViewport, m_mode, m_navigator};
     EventSelector m_selector{m_cursor, m_run, m_viewport, m_mode, m_hitTester};

@@ -28,20 +28,20 @@ SequenceDiagramView::SequenceDiagramView(const common::theme::Theme& theme, comm
     horizontalScrollBar()->setSingleStep(common::theme::Space::section);
     verticalScrollBar()->setSingleStep(common::theme::Space::section);
     connect(&theme, &common::theme::Theme::changed, this, &SequenceDiagramView::layOut);
-    connect(&run, &common::run::RunView::selectionChanged, this, &SequenceDiagramView::read);
+    connect(&run, &common::run::RunView::selectionChanged, this, &SequenceDiagramView::readSelection);
     connect(&run, &common::run::RunView::requestPicked, this, [this] {
         horizontalScrollBar()->setValue(0);
         verticalScrollBar()->setValue(0);
     });
     connect(&run.cursor(), &common::theme::Cursor::changed, this, &SequenceDiagramView::followCursor);
-    read();
-    run.selection().retell(); // a window that replaces another one speaks another language
+    readSelection();
+    run.selection().rebuildFigure(); // a window that replaces another one speaks another language
 }
 
-void SequenceDiagramView::read()
+void SequenceDiagramView::readSelection()
 {
     const auto& selection = m_run.selection();
-    *m_diagram = selection.isAlone() ? selection.figure()->diagram : render::SequenceDiagram{};
+    *m_diagram = selection.isIsolated() ? selection.figure()->diagram : render::SequenceDiagram{};
     setAccessibleName(selection.episode() ? tr("Messages of the episode")
                                           : tr("Messages of the request"));
     layOut();
@@ -103,7 +103,7 @@ void SequenceDiagramView::paintEvent(QPaintEvent*)
         }
     }
     QPainter painter(viewport());
-    painter.fillRect(viewport()->rect(), m_theme.colour(render::ColorRole::Background));
+    painter.fillRect(viewport()->rect(), m_theme.colorOf(render::ColorRole::Background));
     painter.translate(-offset());
     common::theme::Painter(m_theme).paint(painter, shown);
 }
@@ -126,7 +126,7 @@ void SequenceDiagramView::mousePressEvent(QMouseEvent* event)
     if (subject.node) {
         cursor.setNode(subject.node);
     }
-    if (m_run.has(subject.event)) {
+    if (m_run.hasEvent(subject.event)) {
         cursor.setEvent(subject.event, m_run.timeOf(subject.event));
         if ((*m_run.trace())[subject.event].kind == trace::Kind::Send) {
             cursor.setMessage(subject.event);
@@ -137,9 +137,9 @@ void SequenceDiagramView::mousePressEvent(QMouseEvent* event)
 void SequenceDiagramView::keyPressEvent(QKeyEvent* event)
 {
     auto& selection = m_run.selection();
-    const int key = selection.isAlone() ? event->key() : 0;
+    const int key = selection.isIsolated() ? event->key() : 0;
     const auto to = key == Qt::Key_Left || key == Qt::Key_Right
-        ? selection.step(key == Qt::Key_Right)
+        ? selection.stepTarget(key == Qt::Key_Right)
         : key == Qt::Key_Home ? selection.stops().front()
         : key == Qt::Key_End  ? selection.stops().back()
                               : EventId{};
@@ -158,8 +158,8 @@ bool SequenceDiagramView::viewportEvent(QEvent* event)
     const auto* help = static_cast<QHelpEvent*>(event);
     const auto id = subjectAt(help->pos()).event;
     QToolTip::showText(help->globalPos(),
-                       m_run.has(id)
-                           ? plainTip(common::run::EventFormatter::sentence(*m_run.trace(), id, true))
+                       m_run.hasEvent(id)
+                           ? plainTooltip(common::run::EventFormatter::sentence(*m_run.trace(), id, true))
                            : QString(),
                        this);
     return true;

@@ -27,7 +27,7 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void read();
+    void readSelection();
     void layOut();
     void followCursor();
     [[nodiscard]] QPoint offset() const;
@@ -36,8 +36,8 @@ private:
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
     common::theme::FontMeasure m_measure;
-    common::run::OfTrace<render::SequenceDiagram> m_diagram{m_run};
-    common::run::OfTrace<render::Drawing> m_drawing{m_run};
+    common::run::TraceScoped<render::SequenceDiagram> m_diagram{m_run};
+    common::run::TraceScoped<render::Drawing> m_drawing{m_run};
 };
 
 } // namespace lightcone::panels::timeline

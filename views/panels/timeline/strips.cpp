@@ -32,19 +32,19 @@ Minimap::Minimap(Canvas& canvas, QWidget* parent)
     setCursor(Qt::OpenHandCursor);
     setAccessibleName(tr("The whole run"));
     setToolTip(tr("The whole run: drag to scroll the timeline"));
-    connect(&canvas, &Canvas::shownChanged, this, qOverload<>(&QWidget::update));
+    connect(&canvas, &Canvas::viewChanged, this, qOverload<>(&QWidget::update));
 }
 
 double Minimap::scaleFactor() const
 {
-    const auto& prepared = m_canvas.prepared();
+    const auto& prepared = m_canvas.renderedTimeline();
     return prepared && prepared->minimapScale.width > 0 ? width() / prepared->minimapScale.width
                                                         : 1.0;
 }
 
 void Minimap::paintEvent(QPaintEvent*)
 {
-    const auto& prepared = m_canvas.prepared();
+    const auto& prepared = m_canvas.renderedTimeline();
     if (prepared) {
         QPainter painter(this);
         painter.drawImage(QRectF(0, 0, width(), minimapHeight), prepared->minimap,
@@ -54,14 +54,14 @@ void Minimap::paintEvent(QPaintEvent*)
 
 void Minimap::moveTo(double x)
 {
-    if (const auto& prepared = m_canvas.prepared()) {
+    if (const auto& prepared = m_canvas.renderedTimeline()) {
         m_canvas.centreOn(prepared->minimapScale.at((x - m_grip) / scaleFactor()));
     }
 }
 
 void Minimap::mousePressEvent(QMouseEvent* event)
 {
-    const auto& prepared = m_canvas.prepared();
+    const auto& prepared = m_canvas.renderedTimeline();
     if (!prepared || event->button() != Qt::LeftButton) {
         return;
     }
@@ -89,7 +89,7 @@ void Minimap::wheelEvent(QWheelEvent* event)
     event->accept();
 }
 
-Branches::Branches(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+BranchBar::BranchBar(const common::theme::Theme& theme, common::theme::Cursor& cursor,
                    common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
@@ -102,20 +102,20 @@ Branches::Branches(const common::theme::Theme& theme, common::theme::Cursor& cur
         m_painter.reset();
         refresh();
     });
-    connect(&run, &common::run::RunView::changed, this, &Branches::refresh);
-    connect(&run, &common::run::RunView::opened, this, &Branches::refresh);
+    connect(&run, &common::run::RunView::changed, this, &BranchBar::refresh);
+    connect(&run, &common::run::RunView::opened, this, &BranchBar::refresh);
     connect(&cursor, &common::theme::Cursor::changed, this, qOverload<>(&QWidget::update));
     refresh();
 }
 
-void Branches::setAllowed(bool requested)
+void BranchBar::setAllowed(bool requested)
 {
     if (std::exchange(m_isAllowed, requested) != requested) {
         refresh();
     }
 }
 
-void Branches::refresh()
+void BranchBar::refresh()
 {
     if (!m_painter) {
         m_painter = std::make_unique<common::theme::Painter>(m_theme);
@@ -127,7 +127,7 @@ void Branches::refresh()
     update();
 }
 
-render::Drawing Branches::drawing() const
+render::Drawing BranchBar::drawing() const
 {
     std::vector<render::BranchLine> lines;
     if (!m_run.isOpen()) {
@@ -154,14 +154,14 @@ render::Drawing Branches::drawing() const
                             *m_measure);
 }
 
-void Branches::paintEvent(QPaintEvent*)
+void BranchBar::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(render::ColorRole::Background));
+    painter.fillRect(rect(), m_theme.colorOf(render::ColorRole::Background));
     m_painter->paint(painter, drawing());
 }
 
-session::BranchId Branches::at(QPointF point) const
+session::BranchId BranchBar::branchAt(QPointF point) const
 {
     const auto subject = drawing().hitTest({point.x(), point.y()}, 3);
     return subject.kind == render::HitTarget::Kind::Branch
@@ -169,18 +169,18 @@ session::BranchId Branches::at(QPointF point) const
         : session::BranchId{};
 }
 
-void Branches::mousePressEvent(QMouseEvent* event)
+void BranchBar::mousePressEvent(QMouseEvent* event)
 {
-    const auto branch = at(event->position());
+    const auto branch = branchAt(event->position());
     if (event->button() == Qt::LeftButton && branch && branch != m_run.snapshot().current) {
         m_run.session().switchTo(branch);
-        m_run.soon();
+        m_run.pollSoon();
     }
 }
 
-void Branches::contextMenuEvent(QContextMenuEvent* event)
+void BranchBar::contextMenuEvent(QContextMenuEvent* event)
 {
-    const auto branch = at(event->pos());
+    const auto branch = branchAt(event->pos());
     if (!branch) {
         return;
     }
@@ -209,18 +209,18 @@ void Branches::contextMenuEvent(QContextMenuEvent* event)
     } else if (chosen == remove) {
         m_run.session().remove(branch);
     }
-    m_run.soon();
+    m_run.pollSoon();
 }
 
-bool Branches::event(QEvent* event)
+bool BranchBar::event(QEvent* event)
 {
     if (event->type() == QEvent::ToolTip) {
         const auto* help = static_cast<QHelpEvent*>(event);
-        const auto branch = at(help->pos());
+        const auto branch = branchAt(help->pos());
         QString text;
         for (const auto& each : m_run.snapshot().branches) {
             if (branch && each.id == branch) {
-                text = plainTip(q(each.name));
+                text = plainTooltip(q(each.name));
             }
         }
         QToolTip::showText(help->globalPos(), text, this);

@@ -37,12 +37,12 @@ private:
 };
 
 /// The branches of the run; a click selects one. Hidden if there is only one.
-class Branches final : public QWidget
+class BranchBar final : public QWidget
 {
     Q_OBJECT
 
 public:
-    Branches(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+    BranchBar(const common::theme::Theme& theme, common::theme::Cursor& cursor,
              common::run::RunView& run, QWidget* parent = nullptr);
 
     [[nodiscard]] render::Drawing drawing() const;
@@ -56,7 +56,7 @@ protected:
 
 private:
     void refresh();
-    [[nodiscard]] session::BranchId at(QPointF point) const;
+    [[nodiscard]] session::BranchId branchAt(QPointF point) const;
 
     const common::theme::Theme& m_theme;
     common::theme::Cursor& m_cursor;

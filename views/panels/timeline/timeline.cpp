@@ -28,10 +28,10 @@ namespace lightcone::panels::timeline {
 namespace {
 
 /// Buttons that go where a row is too narrow for them. Their commands stay in the palette.
-class SpareTools final : public QWidget
+class OptionalButtons final : public QWidget
 {
 public:
-    explicit SpareTools(QLayout* buttons)
+    explicit OptionalButtons(QLayout* buttons)
         : m_buttons(new QWidget(this))
     {
         buttons->setContentsMargins(0, 0, 0, 0);
@@ -103,11 +103,11 @@ Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cur
     strips->addLayout(m_watches);
     auto* minimap = new Minimap(*m_canvas, m_strips);
     strips->addWidget(minimap);
-    auto* branches = new Branches(theme, cursor, run, m_strips);
+    auto* branches = new BranchBar(theme, cursor, run, m_strips);
     strips->addWidget(branches);
     // The strip has the whole run already. Each drag in it adds a branch, whose row would move the
     // lanes under the mouse.
-    connect(m_canvas, &Canvas::shownChanged, minimap, [this, minimap, branches] {
+    connect(m_canvas, &Canvas::viewChanged, minimap, [this, minimap, branches] {
         minimap->setVisible(!m_canvas->showsOverview() && !m_canvas->isAboveStrip());
         branches->setAllowed(!m_canvas->isAboveStrip());
         m_cone->setVisible(showsCone());
@@ -116,24 +116,24 @@ Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cur
     setAutoFillBackground(true);
     const auto dress = [this, &theme] {
         auto colours = palette();
-        colours.setColor(QPalette::Window, theme.colour(render::ColorRole::Background));
+        colours.setColor(QPalette::Window, theme.colorOf(render::ColorRole::Background));
         setPalette(colours);
-        m_filter->setFont(theme.font(render::Typeface::Data, common::theme::Type::small));
+        m_filter->setFont(theme.font(render::Typeface::Data, common::theme::FontSize::small));
     };
     dress();
     connect(&theme, &common::theme::Theme::changed, this, dress);
-    connect(m_canvas, &Canvas::shownChanged, this, &Timeline::showCounts);
+    connect(m_canvas, &Canvas::viewChanged, this, &Timeline::showCounts);
     const auto suggest = [this] {
         const auto& trace = m_run.trace();
         m_filter->setPlaceholderText(
-            (trace ? common::run::Examples(trace->about()) : common::run::Examples()).event);
+            (trace ? common::run::ExampleQueries(trace->about()) : common::run::ExampleQueries()).event);
     };
     suggest();
-    connect(&run, &common::run::RunView::opened, this, &Timeline::watchAgain);
+    connect(&run, &common::run::RunView::opened, this, &Timeline::recreateWatches);
     connect(&run, &common::run::RunView::opened, this, suggest);
-    connect(&run, &common::run::RunView::opened, this, &Timeline::apply);
-    connect(&run, &common::run::RunView::branchChanged, this, &Timeline::apply);
-    connect(&run, &common::run::RunView::stagingChanged, this, &Timeline::showParts);
+    connect(&run, &common::run::RunView::opened, this, &Timeline::applyFilter);
+    connect(&run, &common::run::RunView::branchChanged, this, &Timeline::applyFilter);
+    connect(&run, &common::run::RunView::stagingChanged, this, &Timeline::updateVisibleParts);
     addRequestView(*whole, *tools);
     followSelectedRange();
 }
@@ -175,7 +175,7 @@ void Timeline::addRequestView(QWidget& whole, QWidget& tools)
     const auto refresh = [this, &whole, &tools, diagram, only, key] {
         const auto& selection = m_run.selection();
         const auto* figure = selection.figure();
-        const bool alone = selection.isAlone();
+        const bool alone = selection.isIsolated();
         const bool hadFocus = focusProxy() != nullptr && window()->focusWidget() == focusProxy();
         only->setText(selection.episode() ? tr("Only this episode") : tr("Only this request"));
         only->setToolTip(
@@ -193,25 +193,25 @@ void Timeline::addRequestView(QWidget& whole, QWidget& tools)
         if (hadFocus) {
             setFocus();
         }
-        showParts();
+        updateVisibleParts();
     };
     refresh();
     connect(&m_run, &common::run::RunView::selectionChanged, this, refresh);
-    connect(&m_cursor, &common::theme::Cursor::shown, this,
-            [this] { m_run.selection().showAlone(false); });
+    connect(&m_cursor, &common::theme::Cursor::rangeRequested, this,
+            [this] { m_run.selection().setIsolated(false); });
     connect(only, &QToolButton::clicked, this,
-            [this](bool alone) { m_run.selection().showAlone(alone); });
+            [this](bool alone) { m_run.selection().setIsolated(alone); });
 }
 
 void Timeline::showOverview()
 {
-    m_run.selection().showAlone(false);
+    m_run.selection().setIsolated(false);
     m_canvas->showOverview();
 }
 
 void Timeline::showMessages(Instant from, Instant to)
 {
-    m_run.selection().showAlone(false);
+    m_run.selection().setIsolated(false);
     m_canvas->showMessages(from, to);
 }
 
@@ -226,29 +226,29 @@ void Timeline::setLesson(bool lesson)
         filterBy({});
     }
     m_canvas->setLesson(lesson);
-    showParts();
+    updateVisibleParts();
 }
 
 bool Timeline::showsCone() const
 {
-    return !m_canvas->showsOverview() && (m_openFilter->isChecked() || m_cursor.cone());
+    return !m_canvas->showsOverview() && (m_openFilter->isChecked() || m_cursor.showsCone());
 }
 
 /// With the whole stage of a lesson it has neither a title nor buttons for its axis.
-bool Timeline::isAlone() const
+bool Timeline::isSelectionIsolated() const
 {
     const auto& staging = m_run.staging();
     return staging && staging->timelinePicture && staging->hasSinglePicture();
 }
 
-void Timeline::showParts()
+void Timeline::updateVisibleParts()
 {
-    m_title->setVisible(m_lesson && !isAlone()); // otherwise its panel has a title
-    m_openFilter->setVisible(!isAlone());
+    m_title->setVisible(m_lesson && !isSelectionIsolated()); // otherwise its panel has a title
+    m_openFilter->setVisible(!isSelectionIsolated());
     m_head->setMinimumHeight(m_openFilter->sizeHint().height()); // a new button moves nothing
     m_filter->setVisible(m_openFilter->isChecked());
     m_cone->setVisible(showsCone());
-    m_strips->setVisible(!m_lesson && !m_run.selection().isAlone());
+    m_strips->setVisible(!m_lesson && !m_run.selection().isIsolated());
     const int side = m_lesson ? 4 : common::theme::Space::wide;
     layout()->setContentsMargins(side, common::theme::Space::small, side,
                                  common::theme::Space::small);
@@ -272,14 +272,14 @@ QLayout* Timeline::makeAxisButtons()
                                : tr("Uses a linear time axis"));
             button->setChecked(m_canvas->showsSteps() == steps);
             button->setVisible(!m_canvas->showsOverview()
-                               && !(isAlone() && m_canvas->showsSteps()));
+                               && !(isSelectionIsolated() && m_canvas->showsSteps()));
         };
         refresh();
         connect(button, &QToolButton::clicked, this, [this, steps, refresh] {
             m_canvas->chooseSteps(steps);
             refresh();
         });
-        connect(m_canvas, &Canvas::shownChanged, button, refresh);
+        connect(m_canvas, &Canvas::viewChanged, button, refresh);
         row->addWidget(button);
     }
     return row;
@@ -304,7 +304,7 @@ QLayout* Timeline::makeOverviewButtons()
             overview ? m_canvas->showOverview() : m_canvas->showMessages();
             refresh();
         });
-        connect(m_canvas, &Canvas::shownChanged, button, refresh);
+        connect(m_canvas, &Canvas::viewChanged, button, refresh);
         row->addWidget(button);
     }
     return row;
@@ -333,14 +333,14 @@ QLayout* Timeline::makeClocksButton()
     }
     button->setMenu(menu);
     const auto refresh = [this, button] {
-        const auto& shown = m_canvas->prepared();
+        const auto& shown = m_canvas->renderedTimeline();
         const auto& staging = m_run.staging(); // a lesson has it once it has shown such clocks
         button->setVisible(shown && !shown->types.empty() && !m_canvas->showsOverview()
                            && ((staging && (staging->shows("lamport") || staging->shows("vectors")))
                                || m_canvas->clocks() != ClockKind::None));
     };
     refresh();
-    connect(m_canvas, &Canvas::shownChanged, button, refresh);
+    connect(m_canvas, &Canvas::viewChanged, button, refresh);
     connect(&m_run, &common::run::RunView::stagingChanged, button, refresh);
     auto* row = new QHBoxLayout;
     row->addWidget(button);
@@ -354,9 +354,9 @@ QWidget* Timeline::makeScrollBar()
     bar->hide();
     bar->setSingleStep(common::theme::Space::section);
     connect(bar, &QScrollBar::valueChanged, m_canvas, &Canvas::scrollLanes);
-    connect(m_canvas, &Canvas::shownChanged, bar, [this, bar] {
+    connect(m_canvas, &Canvas::viewChanged, bar, [this, bar] {
         const QSignalBlocker quiet(bar);
-        const auto& shown = m_canvas->prepared();
+        const auto& shown = m_canvas->renderedTimeline();
         bar->setRange(0, shown ? static_cast<int>(shown->maxScroll) : 0);
         bar->setPageStep(m_canvas->height());
         bar->setValue(m_canvas->laneScroll());
@@ -381,7 +381,7 @@ QWidget* Timeline::makeTools()
     m_filter->setAccessibleName(tr("Timeline filter"));
     m_filter->setToolTip(tr("Highlights matching events and dims the rest"));
     m_filter->setClearButtonEnabled(true);
-    new common::run::WordCompleter(*m_filter, m_run, analysis::query::Scope::Events);
+    new common::run::QueryCompleter(*m_filter, m_run, analysis::query::Scope::Events);
     m_filter->setMinimumWidth(190);
     m_cone->setText(tr("Causal cone"));
     m_cone->setCheckable(true);
@@ -394,11 +394,11 @@ QWidget* Timeline::makeTools()
     everything->setToolTip(tr("Some messages, nodes or intervals are hidden or collapsed"));
     everything->hide();
     connect(everything, &QToolButton::clicked, m_canvas, &Canvas::showEverything);
-    connect(m_canvas, &Canvas::shownChanged, everything,
-            [this, everything] { everything->setVisible(m_canvas->isReduced()); });
+    connect(m_canvas, &Canvas::viewChanged, everything,
+            [this, everything] { everything->setVisible(m_canvas->hasHiddenParts()); });
     row->addWidget(everything);
-    row->addWidget(new SpareTools(makeClocksButton()));
-    row->addWidget(new SpareTools(makeAxisButtons()));
+    row->addWidget(new OptionalButtons(makeClocksButton()));
+    row->addWidget(new OptionalButtons(makeAxisButtons()));
     row->addSpacing(common::theme::Space::medium);
     row->addLayout(makeOverviewButtons());
     m_openFilter->setObjectName("filter");
@@ -407,20 +407,20 @@ QWidget* Timeline::makeTools()
     row->addWidget(m_openFilter);
     row->addWidget(m_filter);
     row->addWidget(m_cone);
-    connect(m_openFilter, &QToolButton::toggled, this, &Timeline::showParts);
+    connect(m_openFilter, &QToolButton::toggled, this, &Timeline::updateVisibleParts);
     connect(m_openFilter, &QToolButton::clicked, this,
             [this](bool open) { open ? focusFilter() : filterBy({}); });
-    connect(m_cone, &QToolButton::toggled, &m_cursor, &common::theme::Cursor::setCone);
+    connect(m_cone, &QToolButton::toggled, &m_cursor, &common::theme::Cursor::setShowsCone);
     connect(&m_cursor, &common::theme::Cursor::changed, this,
-            [this] { m_cone->setChecked(m_cursor.cone()); });
+            [this] { m_cone->setChecked(m_cursor.showsCone()); });
     connect(m_filter, &QLineEdit::returnPressed, this, [this] {
-        apply();
+        applyFilter();
         m_canvas->setFocus();
     });
     connect(m_filter, &QLineEdit::textChanged, this, [this](const QString& text) {
         // Clearing the field removes the filter at once; a new filter waits for the Return key.
-        if (text.isEmpty() || !m_wrong.isEmpty()) {
-            apply();
+        if (text.isEmpty() || !m_filterError.isEmpty()) {
+            applyFilter();
         }
     });
     return tools;
@@ -429,14 +429,14 @@ QWidget* Timeline::makeTools()
 void Timeline::filterBy(const QString& question)
 {
     if (!question.isEmpty()) {
-        m_run.selection().showAlone(false);
+        m_run.selection().setIsolated(false);
         m_openFilter->setChecked(true);
     }
     m_filter->setText(question);
-    apply();
+    applyFilter();
 }
 
-Result<void> Timeline::watch(const std::string& condition)
+Result<void> Timeline::addWatch(const std::string& condition)
 {
     constexpr qsizetype maximum = 8;
     auto query = analysis::query::Query::parse(
@@ -456,13 +456,13 @@ Result<void> Timeline::watch(const std::string& condition)
 }
 
 /// Keeps the conditions that make sense in the run that was just opened.
-void Timeline::watchAgain()
+void Timeline::recreateWatches()
 {
     for (const auto* row : findChildren<WatchRow*>()) {
         const auto condition = row->text();
         delete row;
         if (m_run.trace()) {
-            (void)watch(condition);
+            (void)addWatch(condition);
         }
     }
 }
@@ -483,47 +483,47 @@ void Timeline::focusFilter()
     m_filter->selectAll();
 }
 
-void Timeline::apply()
+void Timeline::applyFilter()
 {
     const auto text = m_filter->text().trimmed();
-    m_wrong.clear();
+    m_filterError.clear();
     if (text.isEmpty() || !m_run.isOpen() || !m_run.trace()) {
-        m_canvas->ask({});
+        m_canvas->setFilter({});
     } else {
         auto question = analysis::query::Query::parse(
             text.toStdString(),
             analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Events));
         if (question) {
-            m_canvas->ask(std::move(*question));
+            m_canvas->setFilter(std::move(*question));
         } else {
-            m_wrong = common::run::errorText(question.error());
+            m_filterError = common::run::errorText(question.error());
         }
     }
-    m_filter->setProperty("wrong", !m_wrong.isEmpty());
+    m_filter->setProperty("wrong", !m_filterError.isEmpty());
     m_filter->style()->unpolish(m_filter);
     m_filter->style()->polish(m_filter);
-    if (m_wrong.isEmpty() && m_applied != text) {
+    if (m_filterError.isEmpty() && m_applied != text) {
         m_applied = text;
-        emit filtered(text);
+        emit filterChanged(text);
     }
     showCounts();
 }
 
 void Timeline::showCounts()
 {
-    if (const QString kind(m_wrong.isEmpty() ? "muted" : "bad");
+    if (const QString kind(m_filterError.isEmpty() ? "muted" : "bad");
         m_counts->property("kind") != kind) {
         m_counts->setProperty("kind", kind);
         m_counts->style()->unpolish(m_counts);
         m_counts->style()->polish(m_counts);
     }
-    if (!m_wrong.isEmpty()) {
-        m_counts->setText(m_wrong);
-        m_counts->setToolTip(plainTip(m_wrong));
+    if (!m_filterError.isEmpty()) {
+        m_counts->setText(m_filterError);
+        m_counts->setToolTip(plainTooltip(m_filterError));
         return;
     }
     m_counts->setToolTip({});
-    const auto& shown = m_canvas->prepared();
+    const auto& shown = m_canvas->renderedTimeline();
     if (!shown || !m_run.isOpen() || ((m_lesson || shown->isOverview) && !shown->found)) {
         m_counts->clear();
         return;
@@ -535,23 +535,23 @@ void Timeline::showCounts()
     }
     if (shown->found) {
         text = tr("%1 of %Ln events", nullptr, static_cast<int>(shown->events))
-                   .arg(common::run::EventFormatter::count(shown->matches));
+                   .arg(common::run::EventFormatter::countText(shown->matches));
         if (shown->checked < shown->events) {
             text += QStringLiteral(" · ")
                 + tr("searching, %1 %")
                       .arg(shown->checked * 100 / std::max<std::uint64_t>(1, shown->events));
         }
-        if (!shown->problem.empty()) {
-            text += QStringLiteral(" · ") + common::run::errorMessage(fail(shown->problem));
-            m_counts->setToolTip(plainTip(text));
+        if (!shown->queryError.empty()) {
+            text += QStringLiteral(" · ") + common::run::errorMessage(fail(shown->queryError));
+            m_counts->setToolTip(plainTooltip(text));
         }
     }
     render::Vocabulary vocabulary;
-    common::run::EventFormatter::translate(vocabulary);
+    common::run::EventFormatter::translateVocabulary(vocabulary);
     if (const auto key = render::legendOfGuesses(shown->drawing, m_run.trace()->about(), vocabulary);
         !key.empty()) {
         text = shown->found ? text + QStringLiteral(" · ") + q(key) : q(key);
-        m_counts->setToolTip(plainTip(text));
+        m_counts->setToolTip(plainTooltip(text));
         if (!shown->found && m_counts->isVisible()
             && fontMetrics().horizontalAdvance(text) > m_counts->width()) {
             text = QStringLiteral("◇ ?"); // the tooltip explains it

@@ -24,7 +24,7 @@ public:
              common::run::RunView& run, QWidget* parent = nullptr);
 
     /// Title, counts, filter and switch in one row. A row of tabs can take it.
-    [[nodiscard]] QWidget* head() const { return m_head; }
+    [[nodiscard]] QWidget* headerRow() const { return m_head; }
 
     [[nodiscard]] Canvas& canvas() { return *m_canvas; }
 
@@ -48,11 +48,11 @@ public:
     void hideFilter();
 
     /// Adds a row that shows when the condition holds. Beyond eight rows, the oldest one goes.
-    Result<void> watch(const std::string& condition);
+    Result<void> addWatch(const std::string& condition);
 
 signals:
     /// The filter has changed; empty: none.
-    void filtered(const QString& question);
+    void filterChanged(const QString& question);
 
 private:
     QWidget* makeScrollBar();
@@ -62,12 +62,12 @@ private:
     QLayout* makeAxisButtons();
     QLayout* makeOverviewButtons();
     QLayout* makeClocksButton();
-    [[nodiscard]] bool isAlone() const;
+    [[nodiscard]] bool isSelectionIsolated() const;
     [[nodiscard]] bool showsCone() const;
-    void showParts();
-    void apply();
+    void updateVisibleParts();
+    void applyFilter();
     void showCounts();
-    void watchAgain();
+    void recreateWatches();
 
     const common::theme::Theme& m_theme;
     common::theme::Cursor& m_cursor;
@@ -83,7 +83,7 @@ private:
     bool m_lesson = false;
     QVBoxLayout* m_watches = new QVBoxLayout;
     QString m_applied;
-    QString m_wrong;
+    QString m_filterError;
 };
 
 } // namespace lightcone::panels::timeline

@@ -9,7 +9,7 @@ namespace lightcone::panels::timeline {
 namespace {
 
 /// State that is kept between two pictures.
-class Pictures
+class PictureBuilder
 {
 public:
     /// Renders a picture. Returns it and whether the filter has more events to check.
@@ -22,7 +22,7 @@ public:
             m_index = std::make_unique<render::TimelineIndex>(order.trace, order.hidden);
             m_overview = std::make_unique<render::OverviewIndex>(order.trace);
             m_version = order.version;
-            m_questionVersion = 0;
+            m_filterVersion = 0;
             m_kinds.reset();
             m_kindsUpTo = 0;
             m_cone = {};
@@ -48,18 +48,18 @@ public:
             options.cone = options.pastOnly ? m_cone.past() : m_cone;
             options.lightCone = static_cast<bool>(m_cone.apex());
         }
-        options.matches = order.question ? m_matches.get() : nullptr;
+        options.matches = order.filter ? m_matches.get() : nullptr;
         draw(order, end, *made);
         made->events = size;
         made->kinds = m_kinds.count();
         made->serial = order.serial;
         made->version = order.version;
         made->trace = order.trace;
-        if (order.question) {
+        if (order.filter) {
             made->checked = m_filter->processedCount();
             made->matches = m_matches->size();
             made->found = m_matches;
-            made->problem = m_filter->problem() ? m_filter->problem()->message : std::string();
+            made->queryError = m_filter->problem() ? m_filter->problem()->message : std::string();
         }
         m_previous = made;
         m_painter = order.painter;
@@ -72,15 +72,15 @@ private:
         auto& options = order.options;
         auto& scale = order.scale;
         options.readableLanes = render::readableLanes(scale.height);
-        if (order.foldsEqual && !order.overview && m_index->size() > 0) {
+        if (order.groupsSimilarNodes && !order.overview && m_index->size() > 0) {
             // Lanes stay apart for a while, so that they do not jump with each event.
             constexpr std::uint64_t recent = 3'000;
             constexpr std::size_t neverFolded = 9;
             const EventId since(std::max(options.selected.value, recent + 1) - recent);
-            made.equal = render::groupSimilarMembers(*m_overview, (*order.trace)[since].at, options.cursor,
+            made.foldedGroups = render::groupSimilarMembers(*m_overview, (*order.trace)[since].at, options.cursor,
                                               {options.selectedNode},
                                               std::max(options.readableLanes, neverFolded));
-            options.groups = made.equal;
+            options.groups = made.foldedGroups;
         }
         options.lanes =
             order.overview ? m_overview->members() : render::allLanes(*m_index, options);
@@ -127,22 +127,22 @@ private:
             const auto minimap =
                 render::drawMinimap(*m_index, made.minimapScale, made.scale.first, made.scale.last(),
                                 options.cursor, options.matches);
-            made.minimap = order.painter->image(minimap, order.pixelRatio);
+            made.minimap = order.painter->renderImage(minimap, order.pixelRatio);
         }
     }
 
     /// Applies the filter to a range of events. Returns whether some remain.
     bool evaluateFilter(const RenderRequest& order)
     {
-        if (!order.question) {
+        if (!order.filter) {
             m_filter.reset();
-            m_questionVersion = 0;
+            m_filterVersion = 0;
             return false;
         }
-        if (!m_filter || m_questionVersion != order.questionVersion) {
-            m_filter.emplace(*order.question, order.trace);
+        if (!m_filter || m_filterVersion != order.filterVersion) {
+            m_filter.emplace(*order.filter, order.trace);
             m_matches = std::make_shared<std::vector<std::uint32_t>>();
-            m_questionVersion = order.questionVersion;
+            m_filterVersion = order.filterVersion;
         }
         // Limited to a few milliseconds, so that the picture follows the mouse.
         const auto until = std::min(m_index->size(), m_filter->processedCount() + 60'000);
@@ -174,7 +174,7 @@ private:
     std::uint64_t m_version = 0;
     render::CausalCone m_cone;
     std::uint64_t m_coneSize = 0;
-    std::uint64_t m_questionVersion = 0;
+    std::uint64_t m_filterVersion = 0;
     std::optional<analysis::query::EventFilter> m_filter;
     std::shared_ptr<std::vector<std::uint32_t>> m_matches;
     std::bitset<64> m_kinds;
@@ -187,10 +187,10 @@ private:
 
 TimelineRenderer::TimelineRenderer(QObject* parent)
     : QObject(parent)
-    , m_worker([this, work = std::make_shared<Pictures>()](RenderRequest& order) {
+    , m_worker([this, work = std::make_shared<PictureBuilder>()](RenderRequest& order) {
         auto [picture, more] = work->make(order);
         // Qt queues this signal, because the receiver lives on another thread.
-        emit prepared(picture);
+        emit pictureReady(picture);
         return more;
     })
 {

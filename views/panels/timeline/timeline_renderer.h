@@ -31,11 +31,11 @@ struct RenderRequest
     render::StepAxisView view{}; ///< if the options ask for steps
     bool glides = false; ///< from the previous picture
     std::optional<render::OverviewOptions> overview{}; ///< instead of the messages
-    bool foldsEqual = false; ///< members share lanes if there are too many
+    bool groupsSimilarNodes = false; ///< members share lanes if there are too many
     bool onlyLanes = false; ///< of the overview
     render::MessageTypes hidden{};
-    std::optional<analysis::query::Query> question{};
-    std::uint64_t questionVersion = 0;
+    std::optional<analysis::query::Query> filter{};
+    std::uint64_t filterVersion = 0;
     double minimapHeight = 30;
     double pixelRatio = 1;
     std::shared_ptr<common::theme::Painter> painter{};
@@ -53,7 +53,7 @@ struct RenderedTimeline
     render::MinimapScale minimapScale{};
     QImage minimap{};
     std::vector<NodeId> lanes{};
-    std::vector<std::vector<NodeId>> equal{}; ///< the groups that were folded for lack of room
+    std::vector<std::vector<NodeId>> foldedGroups{}; ///< the groups that were folded for lack of room
     bool isOverview = false;
     std::vector<std::string> tips{}; ///< of an overview, by Subject::count
     render::MessageTypes types{};
@@ -65,7 +65,7 @@ struct RenderedTimeline
     std::uint64_t serial = 0;
     std::uint64_t version = 0; ///< of its request
     std::shared_ptr<const std::vector<std::uint32_t>> found{};
-    std::string problem{}; ///< the error from evaluating the query for an event
+    std::string queryError{}; ///< the error from evaluating the query for an event
     trace::TracePtr trace{};
 };
 
@@ -80,13 +80,13 @@ class TimelineRenderer final : public QObject
 public:
     explicit TimelineRenderer(QObject* parent = nullptr);
 
-    void order(RenderRequest order) { m_worker.order(std::move(order)); }
+    void submit(RenderRequest order) { m_worker.submit(std::move(order)); }
 
     /// Whether no request is waiting or in progress.
     [[nodiscard]] bool idle() const { return m_worker.idle(); }
 
 signals:
-    void prepared(const lightcone::panels::timeline::RenderedTimelinePtr& picture);
+    void pictureReady(const lightcone::panels::timeline::RenderedTimelinePtr& picture);
 
 private:
     common::run::Worker<RenderRequest> m_worker;

@@ -26,7 +26,7 @@ WatchRow::WatchRow(const common::theme::Theme& theme, common::theme::Cursor& cur
     , m_run(run)
     , m_canvas(canvas)
     , m_query(std::move(query))
-    , m_worker([this](Part& part) { return evaluateChunk(part); })
+    , m_worker([this](ChunkJob& part) { return evaluateChunk(part); })
 {
     setFixedHeight(watchRowHeight);
     setFocusPolicy(Qt::StrongFocus);
@@ -36,58 +36,58 @@ WatchRow::WatchRow(const common::theme::Theme& theme, common::theme::Cursor& cur
                   "a bar. × or Delete removes the row."));
     m_later.setSingleShot(true);
     m_later.setInterval(100);
-    connect(&m_later, &QTimer::timeout, this, &WatchRow::order);
-    connect(&run, &common::run::RunView::grew, this, [this] {
+    connect(&m_later, &QTimer::timeout, this, &WatchRow::submitNextChunk);
+    connect(&run, &common::run::RunView::eventsAppended, this, [this] {
         if (!m_later.isActive()) {
             m_later.start();
         }
     });
     connect(&run, &common::run::RunView::branchChanged, this, &WatchRow::restart);
-    connect(&canvas, &Canvas::shownChanged, this, qOverload<>(&QWidget::update));
-    order();
+    connect(&canvas, &Canvas::viewChanged, this, qOverload<>(&QWidget::update));
+    submitNextChunk();
 }
 
-bool WatchRow::settled() const
+bool WatchRow::isUpToDate() const
 {
-    return m_found->checked.value >= m_run.events() || !m_found->problem.empty();
+    return m_found->checked.value >= m_run.eventCount() || !m_found->problem.empty();
 }
 
 void WatchRow::restart()
 {
     ++m_version;
     *m_found = {};
-    m_ordered = false;
-    order();
+    m_isSubmitted = false;
+    submitNextChunk();
     update();
 }
 
-void WatchRow::order()
+void WatchRow::submitNextChunk()
 {
     constexpr std::uint64_t longest = 1 << 18; // so that removing the row never waits long
-    if (m_ordered || settled()) {
+    if (m_isSubmitted || isUpToDate()) {
         return;
     }
-    m_ordered = true;
-    Part part{m_run.trace(), m_run.states(), m_found->checked,
-              EventId(std::min(m_run.events(), m_found->checked.value + longest)), m_version};
+    m_isSubmitted = true;
+    ChunkJob part{m_run.trace(), m_run.states(), m_found->checked,
+              EventId(std::min(m_run.eventCount(), m_found->checked.value + longest)), m_version};
     if (!m_found->periods.empty()) {
         part.periods.push_back(m_found->periods.back());
     }
-    m_worker.order(std::move(part));
+    m_worker.submit(std::move(part));
 }
 
 /// Runs on the worker's thread.
-bool WatchRow::evaluateChunk(Part& part)
+bool WatchRow::evaluateChunk(ChunkJob& part)
 {
     const auto done =
         extendMatchIntervals(m_query, {part.trace, part.states.get(), part.last}, part.after, part.periods);
     part.problem = done ? std::string() : done.error().message;
     QMetaObject::invokeMethod(
-        this, [this, part] { receive(part); }, Qt::QueuedConnection);
+        this, [this, part] { receiveChunk(part); }, Qt::QueuedConnection);
     return false;
 }
 
-void WatchRow::receive(const Part& part)
+void WatchRow::receiveChunk(const ChunkJob& part)
 {
     if (part.version != m_version || part.trace != m_run.trace()) {
         return;
@@ -98,9 +98,9 @@ void WatchRow::receive(const Part& part)
     m_found->periods.insert(m_found->periods.end(), part.periods.begin(), part.periods.end());
     m_found->problem = part.problem;
     m_found->checked = part.last;
-    m_ordered = false;
+    m_isSubmitted = false;
     if (!m_later.isActive()) {
-        order();
+        submitNextChunk();
     }
     update();
 }
@@ -111,14 +111,14 @@ double WatchRow::xOf(EventId event) const
     const auto& trace = *m_run.trace();
     const auto end = event ? event : m_found->checked;
     return m_canvas.scale().x(
-        end, !event && m_found->checked.value == m_run.events() ? m_run.now() : trace[end].at);
+        end, !event && m_found->checked.value == m_run.eventCount() ? m_run.now() : trace[end].at);
 }
 
 void WatchRow::paintBars(QPainter& painter) const
 {
     const auto& scale = m_canvas.scale();
     painter.fillRect(QRectF(scale.gutter, watchTextHeight + 3, scale.plotWidth(), 1),
-                     m_theme.colour(render::ColorRole::Line));
+                     m_theme.colorOf(render::ColorRole::Line));
     double painted = scale.gutter;
     for (auto period = m_found->periods.begin(); painted < scale.width; ++period) {
         period = std::partition_point(
@@ -130,7 +130,7 @@ void WatchRow::paintBars(QPainter& painter) const
         const double from = std::max(xOf(period->begin), scale.gutter);
         painted = std::max(std::min(xOf(period->end), scale.width), from + 2);
         painter.fillRect(QRectF(from, watchTextHeight, painted - from, 7),
-                         m_theme.colour(render::ColorRole::Good));
+                         m_theme.colorOf(render::ColorRole::Good));
     }
 }
 
@@ -142,28 +142,28 @@ void WatchRow::paintEvent(QPaintEvent*)
     paintBars(painter);
     if (const double x = scale.x(m_cursor.event(), m_cursor.instant());
         x >= scale.gutter && x <= scale.width) {
-        painter.fillRect(QRectF(x - 0.7, 0, 1.4, height()), m_theme.colour(ColorRole::Cursor));
+        painter.fillRect(QRectF(x - 0.7, 0, 1.4, height()), m_theme.colorOf(ColorRole::Cursor));
     }
     const auto remark = !m_found->problem.empty()
         ? common::run::errorMessage(fail(m_found->problem))
         : !m_found->periods.empty()             ? QString()
-        : settled() || m_run.snapshot().running ? tr("no match yet")
+        : isUpToDate() || m_run.snapshot().running ? tr("no match yet")
                                                 : tr("searching…");
-    painter.setFont(m_theme.font(render::Typeface::Data, common::theme::Type::small));
-    painter.setPen(m_theme.colour(!m_found->problem.empty() ? ColorRole::Bad
+    painter.setFont(m_theme.font(render::Typeface::Data, common::theme::FontSize::small));
+    painter.setPen(m_theme.colorOf(!m_found->problem.empty() ? ColorRole::Bad
                                       : hasFocus()          ? ColorRole::Cursor
                                                             : ColorRole::Muted));
     const auto label = remark.isEmpty() ? q(text()) : q(text()) + QStringLiteral(" · ") + remark;
     painter.drawText(QRectF(scale.gutter, 0, scale.plotWidth(), watchTextHeight), Qt::AlignVCenter,
                      painter.fontMetrics().elidedText(label, Qt::ElideMiddle,
                                                       static_cast<int>(scale.plotWidth())));
-    painter.setFont(m_theme.font(render::Typeface::UiBold, common::theme::Type::body));
+    painter.setFont(m_theme.font(render::Typeface::UiBold, common::theme::FontSize::body));
     painter.drawText(QRect(0, 0, removeWidth, height()), Qt::AlignCenter, QStringLiteral("×"));
 }
 
 void WatchRow::goTo(const analysis::query::MatchInterval& period)
 {
-    if (period.begin.value <= m_run.events()) {
+    if (period.begin.value <= m_run.eventCount()) {
         m_cursor.setEvent(period.begin, m_run.timeOf(period.begin));
     }
 }

@@ -29,7 +29,7 @@ public:
     }
 
     /// Whether all events have been judged.
-    [[nodiscard]] bool settled() const;
+    [[nodiscard]] bool isUpToDate() const;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -38,7 +38,7 @@ protected:
 
 private:
     /// The next part of the run, and what was found in it.
-    struct Part
+    struct ChunkJob
     {
         trace::TracePtr trace;
         std::shared_ptr<const trace::StateSource> states;
@@ -49,7 +49,7 @@ private:
         std::string problem{};
     };
 
-    struct Found
+    struct WatchResult
     {
         std::vector<analysis::query::MatchInterval> periods{};
         std::string problem{};
@@ -57,9 +57,9 @@ private:
     };
 
     void restart();
-    void order();
-    bool evaluateChunk(Part& part);
-    void receive(const Part& part);
+    void submitNextChunk();
+    bool evaluateChunk(ChunkJob& part);
+    void receiveChunk(const ChunkJob& part);
     void paintBars(QPainter& painter) const;
     void goTo(const analysis::query::MatchInterval& period);
     [[nodiscard]] double xOf(EventId event) const;
@@ -69,11 +69,11 @@ private:
     common::run::RunView& m_run;
     const Canvas& m_canvas;
     const analysis::query::Query m_query;
-    common::run::OfTrace<Found> m_found{m_run};
+    common::run::TraceScoped<WatchResult> m_found{m_run};
     std::uint64_t m_version = 0;
-    bool m_ordered = false;
+    bool m_isSubmitted = false;
     QTimer m_later;
-    common::run::Worker<Part> m_worker; ///< last, because its thread uses the members above
+    common::run::Worker<ChunkJob> m_worker; ///< last, because its thread uses the members above
 };
 
 } // namespace lightcone::panels::timeline

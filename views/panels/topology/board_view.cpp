@@ -34,7 +34,7 @@ BoardView::BoardView(const common::theme::Theme& theme, common::theme::Cursor& c
     , m_theme(theme)
     , m_cursor(cursor)
     , m_run(run)
-    , m_searches([this](Search& search) {
+    , m_searches([this](CellWriterSearch& search) {
         const auto event = render::findWritingEvent(search.cell, *search.states, search.cursor);
         QMetaObject::invokeMethod(this,
                                   [this, trace = search.trace, node = search.cell.node, event] {
@@ -54,17 +54,17 @@ BoardView::BoardView(const common::theme::Theme& theme, common::theme::Cursor& c
         }
         update();
     });
-    connect(&theme, &common::theme::Theme::changed, this, &BoardView::dress);
+    connect(&theme, &common::theme::Theme::changed, this, &BoardView::applyTheme);
     connect(&run, &common::run::RunView::opened, this, [this] {
-        m_which = 0;
+        m_boardIndex = 0;
         m_algorithm = {};
     });
     connect(&run, &common::run::RunView::branchChanged, this, qOverload<>(&QWidget::update));
     connect(&run, &common::run::RunView::selectionChanged, this, [this] { layOut(false); });
-    dress();
+    applyTheme();
 }
 
-void BoardView::dress()
+void BoardView::applyTheme()
 {
     m_painter = std::make_unique<common::theme::Painter>(m_theme);
     m_measure = std::make_unique<common::theme::FontMeasure>(m_theme);
@@ -100,21 +100,21 @@ void BoardView::setPlaying(bool plays)
 void BoardView::layOut(bool animated)
 {
     const auto story =
-        m_run.selection().isAlone() && !showsPreview() ? m_run.selection().request() : nullptr;
+        m_run.selection().isIsolated() && !showsPreview() ? m_run.selection().request() : nullptr;
     m_options.request = {story, story ? &story->shown : nullptr};
     *m_state = m_run.trace() ? shownState() : nullptr;
     m_algorithm.isInWindow = isSignalConnected(QMetaMethod::fromSignal(&BoardView::codeRequested));
-    m_algorithm.last = EventId(showsPreview() ? shownTrace()->size() : m_run.events());
+    m_algorithm.last = EventId(showsPreview() ? shownTrace()->size() : m_run.eventCount());
     m_algorithm.controls.clear();
     auto board = *m_state ? render::drawBoard(m_run.trace()->about(), **m_state, shownTrace().get(),
-                                          m_options, *m_measure, m_which, &m_algorithm)
+                                          m_options, *m_measure, m_boardIndex, &m_algorithm)
                           : render::Board{};
     if (m_algorithm.showsFocus) {
         const render::Rect all{0, 0, m_options.width, m_options.height};
         board.drawing.add(
             render::RectItem{all.grown(-1), 10, {}, false, {render::ColorRole::Calm, 1.5}, true});
     }
-    const bool wasMoving = isMoving();
+    const bool wasMoving = isAnimating();
     if (!animated || m_theme.reducedMotion() || m_board->drawing.items.empty()) {
         m_frames.stop();
     } else if (render::needsAnimation(m_board->drawing, board.drawing)) {
@@ -128,12 +128,12 @@ void BoardView::layOut(bool animated)
         }
         m_moving.start();
     }
-    update(wasMoving || isMoving() ? rect()
+    update(wasMoving || isAnimating() ? rect()
                                    : common::theme::damageBetween(m_board->drawing, board.drawing));
     *m_board = std::move(board);
 }
 
-render::Drawing BoardView::shown() const
+render::Drawing BoardView::shownDrawing() const
 {
     return render::blend(m_before, m_board->drawing,
                          static_cast<double>(m_moving.elapsed()) / animationMilliseconds);
@@ -142,10 +142,10 @@ render::Drawing BoardView::shown() const
 void BoardView::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
-    if (isMoving() || m_board->drawing.items.empty()
+    if (isAnimating() || m_board->drawing.items.empty()
         || painter.paintEngine()->type() != QPaintEngine::Raster) {
-        painter.fillRect(rect(), m_theme.colour(render::ColorRole::Background));
-        m_painter->paint(painter, isMoving() ? shown() : m_board->drawing);
+        painter.fillRect(rect(), m_theme.colorOf(render::ColorRole::Background));
+        m_painter->paint(painter, isAnimating() ? shownDrawing() : m_board->drawing);
         return;
     }
     const double ratio = painter.deviceTransform().m11();
@@ -174,9 +174,9 @@ void BoardView::mousePressEvent(QMouseEvent* event)
     m_algorithm.showsFocus = false;
     if (const auto control =
             m_algorithm.controlAt({event->position().x(), event->position().y()})) {
-        use(*control);
+        activateRuleControl(*control);
     } else {
-        choose(subjectAt(event->position()));
+        handleClick(subjectAt(event->position()));
     }
 }
 
@@ -194,16 +194,16 @@ void BoardView::wheelEvent(QWheelEvent* event)
 
 void BoardView::keyPressEvent(QKeyEvent* event)
 {
-    if (!*m_state || !takeKey(event->key())) {
+    if (!*m_state || !handleKey(event->key())) {
         QWidget::keyPressEvent(event);
     }
 }
 
-bool BoardView::takeKey(int key)
+bool BoardView::handleKey(int key)
 {
     if (key == Qt::Key_B) {
         const auto count = render::boardTabsOf(m_run.trace()->about(), m_options.vocabulary).size();
-        choose({HitTarget::Kind::Tab, {}, {}, {}, m_which + 1 < count ? m_which + 1 : 0});
+        handleClick({HitTarget::Kind::Tab, {}, {}, {}, m_boardIndex + 1 < count ? m_boardIndex + 1 : 0});
         return true;
     }
     const bool moves = key == Qt::Key_Up || key == Qt::Key_Down;
@@ -214,12 +214,12 @@ bool BoardView::takeKey(int key)
     m_algorithm.moveFocus(!moves ? 0 : key == Qt::Key_Up ? -1 : 1);
     if (const auto control = m_algorithm.focused()) {
         setAccessibleDescription(QString::fromStdString(control->text));
-        moves ? layOut(false) : use(*control);
+        moves ? layOut(false) : activateRuleControl(*control);
     }
     return true;
 }
 
-void BoardView::use(const render::RuleControl& control)
+void BoardView::activateRuleControl(const render::RuleControl& control)
 {
     using Kind = render::RuleControl::Kind;
     const auto trace = m_run.trace();
@@ -229,7 +229,7 @@ void BoardView::use(const render::RuleControl& control)
     m_algorithm.activate(control);
     layOut(false);
     const auto* rule = render::algorithmRowsOf(trace->about()).at(control.key.row).rule;
-    if (m_run.has(control.event)) {
+    if (m_run.hasEvent(control.event)) {
         m_run.selection().clear();
         m_cursor.setEvent(control.event, m_run.timeOf(control.event));
         m_cursor.setNode({});
@@ -251,33 +251,33 @@ bool BoardView::showAlgorithm(const QString& rule)
     if (tabs.empty() || tabs.back().kind != "algorithm") {
         return false;
     }
-    choose({HitTarget::Kind::Tab, {}, {}, {}, tabs.size() - 1});
+    handleClick({HitTarget::Kind::Tab, {}, {}, {}, tabs.size() - 1});
     const auto rows = render::algorithmRowsOf(about);
     for (std::size_t row = 0; row < rows.size(); ++row) {
         if (rows[row].rule != nullptr && rows[row].rule->name == rule.toStdString()) {
             m_algorithm.opened.reset();
-            use({{row, render::RuleControl::Kind::Rule}});
+            activateRuleControl({{row, render::RuleControl::Kind::Rule}});
         }
     }
     return true;
 }
 
-void BoardView::choose(const HitTarget& subject)
+void BoardView::handleClick(const HitTarget& target)
 {
-    if (subject.kind == HitTarget::Kind::Tab) {
-        m_which = subject.count;
+    if (target.kind == HitTarget::Kind::Tab) {
+        m_boardIndex = target.count;
         layOut(false);
-    } else if (subject.kind == HitTarget::Kind::Node) {
-        m_cursor.setNode(subject.node);
-    } else if (subject.kind == HitTarget::Kind::Cell && *m_state == m_run.state() && m_run.states()) {
-        m_searches.order(
-            {m_board->cells[subject.count], m_run.trace(), m_run.states(), (*m_state)->event});
+    } else if (target.kind == HitTarget::Kind::Node) {
+        m_cursor.setNode(target.node);
+    } else if (target.kind == HitTarget::Kind::Cell && *m_state == m_run.state() && m_run.states()) {
+        m_searches.submit(
+            {m_board->cells[target.count], m_run.trace(), m_run.states(), (*m_state)->event});
     }
 }
 
 void BoardView::goTo(const trace::TracePtr& trace, NodeId node, EventId event)
 {
-    if (trace == m_run.trace() && event && event.value <= m_run.events()) {
+    if (trace == m_run.trace() && event && event.value <= m_run.eventCount()) {
         m_cursor.setNode(node);
         m_cursor.setEvent(event, (*trace)[event].at);
     }

@@ -31,7 +31,7 @@ public:
     void refresh(render::TopologyOptions options);
 
     [[nodiscard]] const render::Board& board() const { return *m_board; }
-    [[nodiscard]] bool isMoving() const { return m_frames.isActive(); }
+    [[nodiscard]] bool isAnimating() const { return m_frames.isActive(); }
     [[nodiscard]] const render::AlgorithmViewState& algorithm() const { return m_algorithm; }
 
     /// A state of another run, which the nodes and the board show while a fault is dragged. Nothing
@@ -74,7 +74,7 @@ protected:
 
 private:
     /// A search for the event that wrote a cell.
-    struct Search
+    struct CellWriterSearch
     {
         render::CellSource cell;
         trace::TracePtr trace;
@@ -82,14 +82,14 @@ private:
         EventId cursor;
     };
 
-    void dress();
+    void applyTheme();
     void layOut(bool animated);
-    void choose(const render::HitTarget& subject);
-    void use(const render::RuleControl& control);
-    bool takeKey(int key);
+    void handleClick(const render::HitTarget& target);
+    void activateRuleControl(const render::RuleControl& control);
+    bool handleKey(int key);
     void goTo(const trace::TracePtr& trace, NodeId node, EventId event);
     [[nodiscard]] render::HitTarget subjectAt(QPointF at) const;
-    [[nodiscard]] render::Drawing shown() const;
+    [[nodiscard]] render::Drawing shownDrawing() const;
 
     const common::theme::Theme& m_theme;
     common::theme::Cursor& m_cursor;
@@ -97,18 +97,18 @@ private:
     std::unique_ptr<common::theme::Painter> m_painter;
     std::unique_ptr<common::theme::FontMeasure> m_measure;
     render::TopologyOptions m_options;
-    common::run::OfTrace<session::StatePtr> m_state{m_run}; ///< the one that m_board shows
-    std::size_t m_which = 0; ///< among the run's boards
+    common::run::TraceScoped<session::StatePtr> m_state{m_run}; ///< the one that m_board shows
+    std::size_t m_boardIndex = 0; ///< among the run's boards
     render::AlgorithmViewState m_algorithm;
     int m_wheel = 0; ///< what is left of its turns, in eighths of a degree
-    common::run::OfTrace<render::Board> m_board{m_run};
+    common::run::TraceScoped<render::Board> m_board{m_run};
     render::Drawing m_before; ///< what the animation leaves
     QImage m_image;
     render::Drawing m_inImage;
     QElapsedTimer m_moving;
     QTimer m_frames;
-    common::run::OfTrace<Preview> m_preview{m_run};
-    common::run::Worker<Search> m_searches; ///< last, because its thread calls this object
+    common::run::TraceScoped<Preview> m_preview{m_run};
+    common::run::Worker<CellWriterSearch> m_searches; ///< last, because its thread calls this object
 };
 
 } // namespace lightcone::panels::topology

@@ -16,18 +16,18 @@ Legend::Legend(const common::theme::Theme& theme, QWidget* parent)
     , m_theme(theme)
 {
     setAccessibleName(tr("Legend"));
-    connect(&theme, &common::theme::Theme::changed, this, &Legend::dress);
-    dress();
+    connect(&theme, &common::theme::Theme::changed, this, &Legend::applyTheme);
+    applyTheme();
 }
 
-void Legend::dress()
+void Legend::applyTheme()
 {
     m_painter = std::make_unique<common::theme::Painter>(m_theme);
     m_measure = std::make_unique<common::theme::FontMeasure>(m_theme);
     arrange();
 }
 
-void Legend::explain(const trace::RunInfo& about, double scale,
+void Legend::setProtocol(const trace::RunInfo& about, double scale,
                      std::shared_ptr<const render::Staging> staging)
 {
     m_staging = std::move(staging);
@@ -42,7 +42,7 @@ void Legend::arrange()
         return;
     }
     auto translated = translatedTexts();
-    common::run::EventFormatter::translate(translated.terms, m_about->card.id);
+    common::run::EventFormatter::translateVocabulary(translated.terms, m_about->card.id);
     translated.terms = translated.terms.withStaging(m_staging);
     m_entries = render::legendEntries(*m_about, translated, *m_measure);
     QStringList texts;
@@ -50,12 +50,12 @@ void Legend::arrange()
         texts << QString::fromStdString(entry.text);
     }
     setAccessibleDescription(texts.join(QLatin1Char('\n')));
-    m_drawing = drawn(width());
+    m_drawing = drawingForWidth(width());
     updateGeometry();
     update();
 }
 
-render::Drawing Legend::drawn(int width) const
+render::Drawing Legend::drawingForWidth(int width) const
 {
     const double inner = std::max(100, width - 2 * Space::wide);
     return render::drawLegend(m_entries, inner, m_scale, *m_measure);
@@ -63,7 +63,7 @@ render::Drawing Legend::drawn(int width) const
 
 int Legend::heightForWidth(int width) const
 {
-    return static_cast<int>(std::ceil(drawn(width).height)) + 2 * Space::wide;
+    return static_cast<int>(std::ceil(drawingForWidth(width).height)) + 2 * Space::wide;
 }
 
 QSize Legend::sizeHint() const
@@ -74,15 +74,15 @@ QSize Legend::sizeHint() const
 
 void Legend::resizeEvent(QResizeEvent*)
 {
-    m_drawing = drawn(width());
+    m_drawing = drawingForWidth(width());
 }
 
 void Legend::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(render::ColorRole::Panel));
+    painter.fillRect(rect(), m_theme.colorOf(render::ColorRole::Panel));
     if (isWindow()) {
-        painter.setPen(m_theme.colour(render::ColorRole::Line));
+        painter.setPen(m_theme.colorOf(render::ColorRole::Line));
         painter.drawRect(rect().adjusted(0, 0, -1, -1));
     }
     painter.translate(Space::wide, Space::wide);

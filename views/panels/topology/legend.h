@@ -21,7 +21,7 @@ public:
 
     /// Explains the marks of that run's protocol. `scale` enlarges samples and type. What a
     /// lesson's staging hides is left out.
-    void explain(const trace::RunInfo& about, double scale = 1,
+    void setProtocol(const trace::RunInfo& about, double scale = 1,
                  std::shared_ptr<const render::Staging> staging = {});
 
     [[nodiscard]] const render::Drawing& drawing() const { return m_drawing; }
@@ -38,9 +38,9 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void dress();
+    void applyTheme();
     void arrange();
-    [[nodiscard]] render::Drawing drawn(int width) const;
+    [[nodiscard]] render::Drawing drawingForWidth(int width) const;
 
     const common::theme::Theme& m_theme;
     std::unique_ptr<common::theme::Painter> m_painter;

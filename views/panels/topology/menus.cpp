@@ -24,36 +24,36 @@ using render::HitTarget;
 
 using NodeGroup = lessons::MenuGroup::Kind;
 
-void Topology::offer(QMenu& menu, faults::actions::MenuSection group,
+void Topology::addMenuActions(QMenu& menu, faults::actions::MenuSection group,
                      const faults::actions::MenuTarget& target)
 {
     for (const auto& each :
          menuActions(group, target, faults::actions::Frontend::Window,
-                   common::run::Glossary::of(m_run.trace()->about().card.id).get())) {
-        offer(menu, q(each.label), each.line);
+                   common::run::ProtocolTranslations::forProtocol(m_run.trace()->about().card.id).get())) {
+        addMenuActions(menu, q(each.label), each.line);
     }
 }
 
-void Topology::offer(QMenu& menu, const QString& text, const std::string& line)
+void Topology::addMenuActions(QMenu& menu, const QString& text, const std::string& line)
 {
     auto* action = menu.addAction(text);
     action->setData(QString::fromStdString(line));
-    if (const auto reason = m_run.whyNot(line, m_cursor.event())) {
+    if (const auto reason = m_run.whyCannotAct(line, m_cursor.event())) {
         action->setEnabled(false);
-        action->setToolTip(plainTip(EventFormatter::protocolText(m_run.trace()->about(), *reason)));
+        action->setToolTip(plainTooltip(EventFormatter::protocolText(m_run.trace()->about(), *reason)));
     } else {
-        action->setToolTip(plainTip(q(line)));
+        action->setToolTip(plainTooltip(q(line)));
     }
     connect(action, &QAction::triggered, this,
-            common::run::onThisTrace(m_run, [this, line] { act(line); }));
+            common::run::guardedByTrace(m_run, [this, line] { act(line); }));
 }
 
 void Topology::makeNodeBar()
 {
-    m_nodeBar = new NodeBar(this);
-    connect(m_nodeBar, &NodeBar::chosen, this,
+    m_nodeBar = new NodeActionBar(this);
+    connect(m_nodeBar, &NodeActionBar::actChosen, this,
             [this](const QString& line) { act(line.toStdString()); });
-    connect(m_nodeBar, &NodeBar::menuRequested, this, [this](QPoint at) {
+    connect(m_nodeBar, &NodeActionBar::menuRequested, this, [this](QPoint at) {
         if (m_run.trace() && m_cursor.node()) {
             openMenu(nodeMenu(m_cursor.node()), at);
         }
@@ -65,14 +65,14 @@ void Topology::positionNodeBar()
     const auto node = m_cursor.node();
     const auto* card = node && !isClient(node) && offersFaults() ? m_layout->find(node) : nullptr;
     const auto* known = card != nullptr ? m_run.state()->node(node) : nullptr;
-    std::vector<NodeBar::Entry> entries;
+    std::vector<NodeActionBar::Entry> entries;
     // An open question hides the fields that decide it, and the offers would tell them.
-    if (known != nullptr && m_covered.empty()) {
+    if (known != nullptr && m_hiddenFields.empty()) {
         for (const auto& group :
              lessons::nodeMenuOf(m_run.trace()->about(), *m_run.state(), node, options().vocabulary)) {
             for (const auto& [line, label] : group.acts) {
                 if ((group.kind == NodeGroup::Bar || group.kind == NodeGroup::Protocol)
-                    && !m_run.whyNot(line, m_cursor.event())) {
+                    && !m_run.whyCannotAct(line, m_cursor.event())) {
                     entries.push_back({q(label), q(line)});
                 }
             }
@@ -88,14 +88,14 @@ void Topology::positionNodeBar()
 
 QMenu* Topology::regionMenu(const trace::Region& region, QWidget* parent)
 {
-    const auto shown = plainEntry(q(region.name));
+    const auto shown = escapeMnemonics(q(region.name));
     auto* menu = new QMenu(tr("Region %1").arg(shown), parent);
     menu->setToolTipsVisible(true);
-    offer(*menu, tr("Isolate %1").arg(shown), "isolate " + region.name);
-    offer(*menu, tr("Reconnect %1").arg(shown), "heal " + region.name);
+    addMenuActions(*menu, tr("Isolate %1").arg(shown), "isolate " + region.name);
+    addMenuActions(*menu, tr("Reconnect %1").arg(shown), "heal " + region.name);
     menu->addSeparator();
-    offer(*menu, tr("Crash all nodes in %1").arg(shown), "crash " + region.name);
-    offer(*menu, tr("Restart all nodes in %1").arg(shown), "restart " + region.name);
+    addMenuActions(*menu, tr("Crash all nodes in %1").arg(shown), "crash " + region.name);
+    addMenuActions(*menu, tr("Restart all nodes in %1").arg(shown), "restart " + region.name);
     return menu;
 }
 
@@ -106,7 +106,7 @@ void Topology::openRegionMenu(const HitTarget& region, QPoint at)
     }
 }
 
-QString Topology::tipOf(const trace::Region& region) const
+QString Topology::regionTooltip(const trace::Region& region) const
 {
     QStringList lines{tr("Region %1").arg(q(region.name)),
                       tr("Clients: %1").arg(std::ranges::count_if(region.nodes, [](NodeId node) {
@@ -116,10 +116,10 @@ QString Topology::tipOf(const trace::Region& region) const
     for (std::size_t i = 0; i < std::min(all.size(), region.latencies.size()); ++i) {
         if (&all[i] != &region) {
             lines
-                << tr("%1 to %2, one way").arg(EventFormatter::time(region.latencies[i]), q(all[i].name));
+                << tr("%1 to %2, one way").arg(EventFormatter::durationText(region.latencies[i]), q(all[i].name));
         }
     }
-    return plainTip(lines.join(u'\n'));
+    return plainTooltip(lines.join(u'\n'));
 }
 
 QMenu* Topology::nodeMenu(NodeId node)
@@ -139,14 +139,14 @@ QMenu* Topology::nodeMenu(NodeId node)
          lessons::nodeMenuOf(about, state ? *state : none, node, options().vocabulary)) {
         const bool hasDialog = group.kind == NodeGroup::Clock || group.kind == NodeGroup::Disk;
         if (group.acts.empty() || group.kind == NodeGroup::Bar
-            || ((hasDialog || group.kind == NodeGroup::Cpu) && !m_run.can().simulate)
-            || (group.kind == NodeGroup::Protocol && !m_covered.empty())) {
+            || ((hasDialog || group.kind == NodeGroup::Cpu) && !m_run.abilities().simulate)
+            || (group.kind == NodeGroup::Protocol && !m_hiddenFields.empty())) {
             continue;
         }
         auto* part = group.title.empty() ? menu : menu->addMenu(q(group.title));
         part->setToolTipsVisible(true);
         for (const auto& [line, label] : group.acts) {
-            offer(*part, plainEntry(q(label)), line);
+            addMenuActions(*part, escapeMnemonics(q(label)), line);
         }
         part->addSeparator();
         if (hasDialog) {
@@ -164,7 +164,7 @@ QMenu* Topology::nodeMenu(NodeId node)
     if (const auto& requests = about.card.requests; !requests.empty()) {
         const auto line = "request " + requests.front().sample + " to " + called;
         auto* other = menu->addAction(tr("Send a request…"));
-        other->setEnabled(!m_run.whyNot(line, m_cursor.event()));
+        other->setEnabled(!m_run.whyCannotAct(line, m_cursor.event()));
         connect(other, &QAction::triggered, this, [this, node] { emit requestDialogRequested(node); });
     }
     return menu;
@@ -181,21 +181,21 @@ QMenu* Topology::linkMenu(NodeId from, NodeId to)
     };
     const bool there = isCut(from, to);
     const bool back = isCut(to, from);
-    if (const auto cut = common::run::SystemFormatter::cut(m_run.trace()->about()); !cut.isEmpty()) {
+    if (const auto cut = common::run::SystemFormatter::cutDescription(m_run.trace()->about()); !cut.isEmpty()) {
         menu->addAction(cut)->setEnabled(false);
     }
     if (there || back) {
-        offer(*menu, tr("Heal both ways"), "heal " + a + " " + b);
+        addMenuActions(*menu, tr("Heal both ways"), "heal " + a + " " + b);
     }
     if (!there || !back) {
-        offer(*menu, tr("Cut both ways"), "cut " + a + " " + b);
+        addMenuActions(*menu, tr("Cut both ways"), "cut " + a + " " + b);
     }
-    offer(*menu, (there ? tr("Heal %1") : tr("Cut %1")).arg(arrow(shownName(from), shownName(to))),
+    addMenuActions(*menu, (there ? tr("Heal %1") : tr("Cut %1")).arg(arrow(shownName(from), shownName(to))),
           (there ? "heal " : "cut ") + a + " -> " + b);
-    offer(*menu, (back ? tr("Heal %1") : tr("Cut %1")).arg(arrow(shownName(to), shownName(from))),
+    addMenuActions(*menu, (back ? tr("Heal %1") : tr("Cut %1")).arg(arrow(shownName(to), shownName(from))),
           (back ? "heal " : "cut ") + b + " -> " + a);
     menu->addSeparator();
-    offer(*menu, faults::actions::MenuSection::Link, {a + " " + b});
+    addMenuActions(*menu, faults::actions::MenuSection::Link, {a + " " + b});
     connect(menu->addAction(tr("Set…")), &QAction::triggered, this,
             [this, from, to] { emit linkDialogRequested(from, to); });
     return menu;
@@ -206,7 +206,7 @@ QMenu* Topology::messageMenu(const HitTarget& flight)
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
     const auto number = "#" + std::to_string(flight.event.value);
-    offer(*menu, faults::actions::MenuSection::Message, {number});
+    addMenuActions(*menu, faults::actions::MenuSection::Message, {number});
     auto* other = menu->addAction(tr("Delay…"));
     connect(other, &QAction::triggered, this, [this, number, trace = m_run.trace()] {
         const auto text =
@@ -218,8 +218,8 @@ QMenu* Topology::messageMenu(const HitTarget& flight)
     });
     menu->addSeparator();
     auto* sent = menu->addAction(tr("Go to the send event"));
-    connect(sent, &QAction::triggered, this, common::run::onThisTrace(m_run, [this, flight] {
-                if (m_run.has(flight.event)) {
+    connect(sent, &QAction::triggered, this, common::run::guardedByTrace(m_run, [this, flight] {
+                if (m_run.hasEvent(flight.event)) {
                     m_cursor.setEvent(flight.event, (*m_run.trace())[flight.event].at);
                 }
             }));
@@ -269,7 +269,7 @@ void Topology::contextMenuEvent(QContextMenuEvent* event)
     if (offersFaults()) {
         connect(menu->addAction(tr("Partition the network")), &QAction::triggered,
                 m_partitionButton, [this] { m_partitionButton->setChecked(true); });
-        offer(*menu, tr("Heal all links"), "heal");
+        addMenuActions(*menu, tr("Heal all links"), "heal");
     }
     auto* reset = menu->addAction(tr("Reset the nodes' positions"));
     reset->setEnabled(!m_positions.empty());
@@ -282,7 +282,7 @@ void Topology::contextMenuEvent(QContextMenuEvent* event)
     openMenu(menu, event->globalPos());
 }
 
-QString Topology::spoken(NodeId node) const
+QString Topology::accessibleText(NodeId node) const
 {
     QStringList parts;
     for (const auto& item : m_drawing->items) {
@@ -302,53 +302,53 @@ void Topology::announceSelection()
         return;
     }
     // Qt tells screen readers of a new name, and they read that of the widget with the focus.
-    setAccessibleName(node ? tr("Topology, selected: %1").arg(spoken(node)) : tr("Topology"));
+    setAccessibleName(node ? tr("Topology, selected: %1").arg(accessibleText(node)) : tr("Topology"));
     if (node && hasFocus()) {
         QAccessibleEvent event(this, QAccessible::Focus);
         QAccessible::updateAccessibility(&event);
     }
 }
 
-QString Topology::describe(const HitTarget& subject) const
+QString Topology::tooltipOf(const HitTarget& target) const
 {
     if (!m_run.isOpen() || !m_run.trace() || !m_run.state()) {
         return {};
     }
     const auto& trace = *m_run.trace();
-    const auto cut = common::run::SystemFormatter::cut(trace.about());
+    const auto cut = common::run::SystemFormatter::cutDescription(trace.about());
     const auto cutLine = cut.isEmpty() ? cut : QStringLiteral("<br>") + cut;
     // Timers, types and fields would say what a lesson has left out.
     const bool isMessage =
-        subject.kind == HitTarget::Kind::Flight || subject.kind == HitTarget::Kind::Message;
-    if (m_run.staging() && subject.kind == HitTarget::Kind::Node) {
-        return plainTip(spoken(subject.node));
+        target.kind == HitTarget::Kind::Flight || target.kind == HitTarget::Kind::Message;
+    if (m_run.staging() && target.kind == HitTarget::Kind::Node) {
+        return plainTooltip(accessibleText(target.node));
     }
-    if (m_run.staging() && isMessage && m_run.has(subject.event)) {
-        const auto label = render::labelOf(trace, subject.event, m_shownOptions.vocabulary);
-        return plainTip(QStringLiteral("%1 → %2\n%3")
-                            .arg(shownName(subject.node), shownName(subject.peer), q(label.text))
+    if (m_run.staging() && isMessage && m_run.hasEvent(target.event)) {
+        const auto label = render::labelOf(trace, target.event, m_shownOptions.vocabulary);
+        return plainTooltip(QStringLiteral("%1 → %2\n%3")
+                            .arg(shownName(target.node), shownName(target.peer), q(label.text))
                             .trimmed());
     }
-    switch (subject.kind) {
+    switch (target.kind) {
     case HitTarget::Kind::Node: {
-        const auto* node = m_run.state()->node(subject.node);
-        auto text = QStringLiteral("<b>%1</b>").arg(shownName(subject.node).toHtmlEscaped());
+        const auto* node = m_run.state()->node(target.node);
+        auto text = QStringLiteral("<b>%1</b>").arg(shownName(target.node).toHtmlEscaped());
         if (node == nullptr) {
             return text;
         }
-        if (!isClient(subject.node)) {
-            text += QStringLiteral(" · ") + EventFormatter::life(trace, *node, m_run.state()->event);
+        if (!isClient(target.node)) {
+            text += QStringLiteral(" · ") + EventFormatter::lifeText(trace, *node, m_run.state()->event);
         }
-        if (const auto age = common::run::SystemFormatter::ageOf(*node)) {
+        if (const auto age = common::run::SystemFormatter::polledStateAge(*node)) {
             text += QStringLiteral("<br>")
                 + (*age == Duration{} ? tr("polled just now")
-                                      : tr("polled %1 ago").arg(EventFormatter::time(*age)));
+                                      : tr("polled %1 ago").arg(EventFormatter::durationText(*age)));
         }
         for (const auto& timer : node->timers) {
             text += QStringLiteral("<br>")
                 + tr("timer %1 at %2")
                       .arg(EventFormatter::protocolText(trace.about(), timer.name).toHtmlEscaped(),
-                           EventFormatter::at(timer.due));
+                           EventFormatter::instantText(timer.due));
         }
         if (!node->disk.empty()) {
             text += QStringLiteral("<br>")
@@ -363,17 +363,17 @@ QString Topology::describe(const HitTarget& subject) const
     case HitTarget::Kind::Link:
         return offersFaults()
             ? tr("<b>%1 – %2</b><br>Click to cut or heal the link; Shift+click for one direction")
-                    .arg(shownName(subject.node).toHtmlEscaped(),
-                         shownName(subject.peer).toHtmlEscaped())
+                    .arg(shownName(target.node).toHtmlEscaped(),
+                         shownName(target.peer).toHtmlEscaped())
                 + cutLine
             : QString();
     case HitTarget::Kind::Flight:
     case HitTarget::Kind::Message: {
-        if (!subject.event || subject.event.value > m_run.events()) {
+        if (!target.event || target.event.value > m_run.eventCount()) {
             return {};
         }
-        auto text = EventFormatter::sentence(trace, subject.event).toHtmlEscaped();
-        const auto& event = trace[subject.event];
+        auto text = EventFormatter::sentence(trace, target.event).toHtmlEscaped();
+        const auto& event = trace[target.event];
         if (event.payload) {
             auto value = QString::fromStdString(
                 describe::toText(event.payload->describe(), trace.about().names()));
@@ -383,23 +383,23 @@ QString Topology::describe(const HitTarget& subject) const
             text += QStringLiteral("<br><code>%1</code>").arg(value.toHtmlEscaped());
         }
         for (const auto& flight : m_run.state()->flights) {
-            if (flight.message == subject.event) {
+            if (flight.message == target.event) {
                 text += QStringLiteral("<br>")
                     + (flight.held ? tr("held by a message rule")
-                                   : tr("arrives %1").arg(EventFormatter::at(flight.due)));
+                                   : tr("arrives %1").arg(EventFormatter::instantText(flight.due)));
             }
         }
         return text;
     }
     case HitTarget::Kind::Region:
-        return tipOf(trace.about().regions.at(subject.count));
+        return regionTooltip(trace.about().regions.at(target.count));
     case HitTarget::Kind::Wall:
         return tr("No message crosses this partition. Click to heal all links.") + cutLine;
     case HitTarget::Kind::None:
         return offersFaults() ? tr("Drag a line between the nodes to partition the network")
                               : QString();
     case HitTarget::Kind::Bundle:
-        return tr("%Ln clients", nullptr, static_cast<int>(subject.count));
+        return tr("%Ln clients", nullptr, static_cast<int>(target.count));
     default:
         return {};
     }

@@ -14,7 +14,7 @@ namespace lightcone::panels::topology {
 
 using common::theme::Space;
 
-NodeBar::NodeBar(QWidget* parent)
+NodeActionBar::NodeActionBar(QWidget* parent)
     : QFrame(parent)
     , m_name(new QLabel(this))
 {
@@ -26,7 +26,7 @@ NodeBar::NodeBar(QWidget* parent)
     hide();
 }
 
-void NodeBar::fill()
+void NodeActionBar::rebuildButtons()
 {
     for (auto* button : std::exchange(m_buttons, {})) {
         button->hide();
@@ -34,8 +34,8 @@ void NodeBar::fill()
     }
     const auto add = [this](const QString& text, const QString& tip) {
         auto* button = new QToolButton(this);
-        button->setText(plainEntry(text));
-        button->setToolTip(plainTip(tip));
+        button->setText(escapeMnemonics(text));
+        button->setToolTip(plainTooltip(tip));
         button->setFocusPolicy(Qt::NoFocus); // Return opens the menu, which has the same
         m_buttons.push_back(button);
         button->show();
@@ -44,7 +44,7 @@ void NodeBar::fill()
     constexpr std::size_t maximum = 5;
     for (const auto& entry : std::span(m_entries).first(std::min(m_entries.size(), maximum))) {
         connect(add(entry.text, entry.line), &QToolButton::clicked, this,
-                [this, line = entry.line] { emit chosen(line); });
+                [this, line = entry.line] { emit actChosen(line); });
     }
     auto* more = add(QStringLiteral("•••"), tr("All actions for this node"));
     more->setAccessibleName(more->toolTip());
@@ -52,18 +52,18 @@ void NodeBar::fill()
             [this, more] { emit menuRequested(more->mapToGlobal(more->rect().bottomLeft())); });
 }
 
-int NodeBar::rowHeight() const
+int NodeActionBar::rowHeight() const
 {
     return fontMetrics().height() + 6;
 }
 
-int NodeBar::overhang() const
+int NodeActionBar::overhang() const
 {
     constexpr int freeMargin = 14;
     return rowHeight() - freeMargin;
 }
 
-int NodeBar::arrange(int maxWidth)
+int NodeActionBar::arrange(int maxWidth)
 {
     int x = Space::tight;
     const auto place = [&](QWidget& widget) {
@@ -83,12 +83,12 @@ int NodeBar::arrange(int maxWidth)
     return x;
 }
 
-void NodeBar::showBelow(NodeId node, const QString& name, const render::Drawing& drawing,
+void NodeActionBar::showBelow(NodeId node, const QString& name, const render::Drawing& drawing,
                         const render::TopologyLayout& layout, const std::vector<Entry>& entries)
 {
     if (std::exchange(m_entries, entries) != entries) {
         m_name->setText(fontMetrics().elidedText(name, Qt::ElideMiddle, 110));
-        fill();
+        rebuildButtons();
     }
     const double wide = arrange(static_cast<int>(drawing.width) - 2 * Space::small);
     const double high = rowHeight();

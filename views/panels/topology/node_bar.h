@@ -12,7 +12,7 @@ class QLabel;
 namespace lightcone::panels::topology {
 
 /// What can be done to the selected node: one row of buttons below the picture of the nodes.
-class NodeBar final : public QFrame
+class NodeActionBar final : public QFrame
 {
     Q_OBJECT
 
@@ -25,7 +25,7 @@ public:
         friend bool operator==(const Entry&, const Entry&) = default;
     };
 
-    explicit NodeBar(QWidget* parent);
+    explicit NodeActionBar(QWidget* parent);
 
     /// What the bar needs below the picture, whose lower margin it shares.
     [[nodiscard]] int overhang() const;
@@ -35,12 +35,12 @@ public:
                    const render::TopologyLayout&, const std::vector<Entry>& entries);
 
 signals:
-    void chosen(const QString& line);
+    void actChosen(const QString& line);
     /// at: on the screen.
     void menuRequested(QPoint at);
 
 private:
-    void fill();
+    void rebuildButtons();
     [[nodiscard]] int rowHeight() const;
     /// Returns the width of the row.
     int arrange(int maxWidth);

@@ -51,7 +51,7 @@ void Topology::paintPartitionHint(QPainter& painter) const
                            {{middle.x, middle.y + 4.5},
                             tr("Drag a line between the nodes").toStdString(),
                             ColorRole::Panel,
-                            common::theme::Type::body,
+                            common::theme::FontSize::body,
                             Typeface::UiBold,
                             Align::Centre},
                            m_area.width - 40);

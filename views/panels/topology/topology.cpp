@@ -49,7 +49,7 @@ QPointF toQt(render::Point point)
 session::StatePtr withSelectedFlights(const session::StatePtr& state,
                                       const common::run::Selection& selection)
 {
-    if (!selection.isAlone() || !selection.request()) {
+    if (!selection.isIsolated() || !selection.request()) {
         return state;
     }
     auto own = std::make_shared<trace::ClusterState>(*state);
@@ -96,7 +96,7 @@ Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cur
     m_partitionButton->setCheckable(true);
     connect(m_partitionButton, &QToolButton::toggled, this, &Topology::showPartitionHint);
     connect(m_legendButton, &QToolButton::clicked, this, [this] { showLegend(true); });
-    connect(&theme, &common::theme::Theme::changed, this, &Topology::dress);
+    connect(&theme, &common::theme::Theme::changed, this, &Topology::applyTheme);
     connect(&run, &common::run::RunView::opened, this, [this] {
         m_zoom = {};
         m_partitionButton->setChecked(false);
@@ -119,14 +119,14 @@ Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cur
     connect(&cursor, &common::theme::Cursor::changed, this, &Topology::refresh);
     connect(&cursor, &common::theme::Cursor::changed, this, &Topology::announceSelection);
     makeNodeBar();
-    dress();
+    applyTheme();
 }
 
-void Topology::dress()
+void Topology::applyTheme()
 {
     m_painter = std::make_unique<common::theme::Painter>(m_theme);
     m_measure = std::make_unique<common::theme::FontMeasure>(m_theme);
-    auto scissors = m_painter->image({18, 18, {}}, devicePixelRatioF());
+    auto scissors = m_painter->renderImage({18, 18, {}}, devicePixelRatioF());
     scissors.fill(Qt::transparent);
     QPainter painter(&scissors);
     m_painter->paint(
@@ -150,11 +150,11 @@ render::TopologyOptions Topology::options() const
     options.positions = m_positions;
     options.highlight = *m_highlight;
     options.replay = *m_replay;
-    options.coveredFields = m_covered;
+    options.coveredFields = m_hiddenFields;
     options.silentNodes = common::run::silentNodes(m_run);
     options.scale = m_scale;
     options.zoom = m_zoom;
-    EventFormatter::translate(options.vocabulary,
+    EventFormatter::translateVocabulary(options.vocabulary,
                        m_run.trace() ? m_run.trace()->about().card.id : std::string());
     options.vocabulary = options.vocabulary.withStaging(m_run.staging());
     options.gauges = m_run.staged().gauges();
@@ -181,7 +181,7 @@ render::TopologyOptions Topology::options() const
     return options;
 }
 
-bool Topology::isShown(const render::TopologyOptions& requested) const
+bool Topology::isDrawingCurrent(const render::TopologyOptions& requested) const
 {
     const auto& shown = m_shownOptions;
     const auto same = [](const auto& a, const auto& b) {
@@ -220,9 +220,9 @@ void Topology::refresh()
     const int high = height() - m_nodeBar->overhang();
     auto places = render::layOutPictures(about, width(), high, m_run.staging().get());
     const render::Rect all{0, 0, static_cast<double>(width()), static_cast<double>(high)};
-    if (m_parts == Parts::Nodes && places.nodes.width > 0) {
+    if (m_parts == VisibleParts::Nodes && places.nodes.width > 0) {
         places = {all, {}};
-    } else if (m_parts == Parts::Board && places.board.width > 0) {
+    } else if (m_parts == VisibleParts::Board && places.board.width > 0) {
         places.board = all.grown(-common::theme::Space::small); // it covers the nodes
     }
     m_area = places.nodes;
@@ -234,7 +234,7 @@ void Topology::refresh()
     if (m_area.width <= 0) {
         return hideNodes();
     }
-    if (isShown(requested)) {
+    if (isDrawingCurrent(requested)) {
         return;
     }
     *m_shownState = state;
@@ -257,20 +257,20 @@ void Topology::refresh()
 void Topology::paintEvent(QPaintEvent* event)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(render::ColorRole::Background));
+    painter.fillRect(rect(), m_theme.colorOf(render::ColorRole::Background));
     if (m_drawing->items.empty()) {
-        painter.setPen(m_theme.colour(render::ColorRole::Faint));
-        painter.setFont(m_theme.font(render::Typeface::Ui, common::theme::Type::body));
+        painter.setPen(m_theme.colorOf(render::ColorRole::Faint));
+        painter.setFont(m_theme.font(render::Typeface::Ui, common::theme::FontSize::body));
         painter.drawText(rect(), Qt::AlignCenter,
                          !m_run.isOpen()           ? tr("Open a run from the library")
-                             : m_run.events() == 0 ? tr("Nothing has happened yet")
+                             : m_run.eventCount() == 0 ? tr("Nothing has happened yet")
                                                    : tr("Loading…"));
         return;
     }
     m_painter->paint(painter, *m_drawing, event->region());
-    if (m_drag == Drag::Line) {
+    if (m_drag == DragMode::Line) {
         painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(QPen(m_theme.colour(render::ColorRole::Bad), 4, Qt::DashLine, Qt::RoundCap));
+        painter.setPen(QPen(m_theme.colorOf(render::ColorRole::Bad), 4, Qt::DashLine, Qt::RoundCap));
         painter.drawLine(m_pressed, m_lineEnd);
     } else if (m_partitionButton->isChecked()) {
         paintPartitionHint(painter);
@@ -310,7 +310,7 @@ bool Topology::isCut(NodeId from, NodeId to) const
 
 bool Topology::offersFaults() const
 {
-    return common::run::Evidence::whyFixed(m_run.trace()).isEmpty();
+    return common::run::EventProvenance::readOnlyReason(m_run.trace()).isEmpty();
 }
 
 void Topology::act(const std::string& line)
@@ -334,7 +334,7 @@ void Topology::toggleLink(NodeId from, NodeId to, bool oneWay)
 void Topology::mousePressEvent(QMouseEvent* event)
 {
     if (event->button() == Qt::MiddleButton && m_zoom.factor > 1) {
-        m_drag = Drag::Picture;
+        m_drag = DragMode::Picture;
         m_pressed = event->position();
         setCursor(Qt::ClosedHandCursor);
         return;
@@ -346,40 +346,40 @@ void Topology::mousePressEvent(QMouseEvent* event)
     m_modifiers = event->modifiers();
     const auto subject = subjectAt(m_pressed);
     if (subject.kind == HitTarget::Kind::Node && !m_partitionButton->isChecked()) {
-        m_drag = Drag::OnCard;
+        m_drag = DragMode::OnCard;
         m_dragged = subject.node;
         if (const auto* rect = m_layout->find(subject.node)) {
             m_grip = m_pressed - toQt(rect->centre());
         }
     } else {
-        m_drag = Drag::OnBackground;
+        m_drag = DragMode::OnBackground;
     }
 }
 
 void Topology::mouseMoveEvent(QMouseEvent* event)
 {
     const auto at = event->position();
-    if (m_drag == Drag::Picture) {
+    if (m_drag == DragMode::Picture) {
         const auto by = at - std::exchange(m_pressed, at);
         setZoom(m_zoom.moved({by.x(), by.y()}, m_area.width, m_area.height));
         return;
     }
     const bool far = (at - m_pressed).manhattanLength() > 6;
-    if (m_drag == Drag::OnCard && far) {
-        m_drag = Drag::Card;
+    if (m_drag == DragMode::OnCard && far) {
+        m_drag = DragMode::Card;
         setCursor(Qt::ClosedHandCursor);
-    } else if (m_drag == Drag::OnBackground && far && offersFaults()) {
-        m_drag = Drag::Line;
+    } else if (m_drag == DragMode::OnBackground && far && offersFaults()) {
+        m_drag = DragMode::Line;
         setCursor(Qt::CrossCursor);
     }
-    if (m_drag == Drag::Card) {
-        const auto centre = whole(at - m_grip);
+    if (m_drag == DragMode::Card) {
+        const auto centre = unzoomedPoint(at - m_grip);
         m_positions[m_dragged] = {std::clamp(centre.x() / std::max(1.0, m_area.width), 0.0, 1.0),
                                   std::clamp(centre.y() / std::max(1.0, m_area.height), 0.0, 1.0)};
         refresh();
         return;
     }
-    if (m_drag == Drag::Line) {
+    if (m_drag == DragMode::Line) {
         m_lineEnd = at;
         update();
         return;
@@ -397,27 +397,27 @@ void Topology::mouseMoveEvent(QMouseEvent* event)
 
 void Topology::mouseReleaseEvent(QMouseEvent* event)
 {
-    if (event->button() == Qt::MiddleButton && m_drag == Drag::Picture) {
-        m_drag = Drag::None;
+    if (event->button() == Qt::MiddleButton && m_drag == DragMode::Picture) {
+        m_drag = DragMode::None;
         setCursor(Qt::ArrowCursor);
         return;
     }
     if (event->button() != Qt::LeftButton) {
         return;
     }
-    const auto drag = std::exchange(m_drag, Drag::None);
+    const auto drag = std::exchange(m_drag, DragMode::None);
     setCursor(Qt::ArrowCursor);
     switch (drag) {
-    case Drag::OnCard:
+    case DragMode::OnCard:
         m_cursor.setNode(m_dragged);
         break;
-    case Drag::Card:
+    case DragMode::Card:
         emit placementChanged();
         break;
-    case Drag::Line:
+    case DragMode::Line:
         partitionAlong(m_pressed, event->position());
         break;
-    case Drag::OnBackground: {
+    case DragMode::OnBackground: {
         const auto subject = subjectAt(m_pressed);
         if (m_partitionButton->isChecked()) {
             m_partitionButton->setChecked(false);
@@ -435,8 +435,8 @@ void Topology::mouseReleaseEvent(QMouseEvent* event)
         }
         break;
     }
-    case Drag::Picture:
-    case Drag::None:
+    case DragMode::Picture:
+    case DragMode::None:
         break;
     }
     update();
@@ -452,7 +452,7 @@ void Topology::mouseDoubleClickEvent(QMouseEvent* event)
             resetPlacement();
         }
     }
-    m_drag = Drag::None;
+    m_drag = DragMode::None;
 }
 
 void Topology::wheelEvent(QWheelEvent* event)
@@ -489,9 +489,9 @@ bool Topology::event(QEvent* event)
             return true;
         }
     }
-    if (event->type() == QEvent::ToolTip && m_drag == Drag::None) {
+    if (event->type() == QEvent::ToolTip && m_drag == DragMode::None) {
         const auto* help = static_cast<QHelpEvent*>(event);
-        const auto text = describe(subjectAt(help->pos()));
+        const auto text = tooltipOf(subjectAt(help->pos()));
         if (text.isEmpty()) {
             QToolTip::hideText();
         } else {
@@ -564,7 +564,7 @@ void Topology::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Backspace:
         if (known && !isClient(node)) {
             const auto line = "crash " + name(node);
-            if (const auto reason = m_run.whyNot(line, m_cursor.event())) {
+            if (const auto reason = m_run.whyCannotAct(line, m_cursor.event())) {
                 QToolTip::showText(mapToGlobal(rect().center()),
                                    EventFormatter::protocolText(m_run.trace()->about(), *reason), this);
             } else {
@@ -577,8 +577,8 @@ void Topology::keyPressEvent(QKeyEvent* event)
         showLegend(true);
         return;
     case Qt::Key_Escape:
-        if (m_drag != Drag::None || m_partitionButton->isChecked()) {
-            m_drag = Drag::None;
+        if (m_drag != DragMode::None || m_partitionButton->isChecked()) {
+            m_drag = DragMode::None;
             m_partitionButton->setChecked(false);
             update();
             return;
@@ -617,10 +617,10 @@ void Topology::setReplay(const std::optional<render::ReplayMoment>& replay)
     }
 }
 
-void Topology::setCovered(const std::vector<std::string>& fields)
+void Topology::setHiddenFields(const std::vector<std::string>& fields)
 {
-    if (fields != m_covered) {
-        m_covered = fields;
+    if (fields != m_hiddenFields) {
+        m_hiddenFields = fields;
         refresh();
     }
 }
@@ -634,17 +634,17 @@ void Topology::setScale(double scale)
     }
 }
 
-void Topology::showParts(Parts parts)
+void Topology::showParts(VisibleParts parts)
 {
     if (std::exchange(m_parts, parts) != parts) {
-        parts == Parts::Board ? m_board->raise() : m_board->lower();
+        parts == VisibleParts::Board ? m_board->raise() : m_board->lower();
         refresh();
     }
 }
 
 void Topology::setZoom(const render::Zoom& zoom)
 {
-    if (!(zoom == m_zoom) && (m_parts != Parts::Board || m_board->isHidden())) {
+    if (!(zoom == m_zoom) && (m_parts != VisibleParts::Board || m_board->isHidden())) {
         m_zoom = zoom;
         refresh();
     }
@@ -657,7 +657,7 @@ void Topology::zoomAround(QPointF at, double by)
     }
 }
 
-QPointF Topology::whole(QPointF seen) const
+QPointF Topology::unzoomedPoint(QPointF seen) const
 {
     return toQt(m_zoom.toPicture({seen.x(), seen.y()}, m_area.width, m_area.height));
 }
@@ -668,7 +668,7 @@ void Topology::showLegend(bool shown)
         m_legend->hide();
         return;
     }
-    m_legend->explain(m_run.trace()->about(), 1, m_run.staging());
+    m_legend->setProtocol(m_run.trace()->about(), 1, m_run.staging());
     m_legend->resize(m_legend->sizeHint());
     // The legend stands beside its button, and must not leave the screen.
     auto at = m_legendButton->mapToGlobal(QPoint(m_legendButton->width(), 0));

@@ -22,7 +22,7 @@ namespace lightcone::panels::topology {
 
 class BoardView;
 class Legend;
-class NodeBar;
+class NodeActionBar;
 
 /// The cluster at the cursor's instant: cards, links and messages, and the board beside them. The
 /// user's acts become scenario lines.
@@ -52,7 +52,7 @@ public:
     void setHighlight(const render::Highlight& highlight);
     void setReplay(const std::optional<render::ReplayMoment>& replay);
     /// The state fields that cards hide while a question is open. An empty list shows all again.
-    void setCovered(const std::vector<std::string>& fields);
+    void setHiddenFields(const std::vector<std::string>& fields);
     /// The size of cards and their type, from 0.5 to 4. Zero, the default: as large as the room
     /// allows.
     void setScale(double scale);
@@ -62,8 +62,8 @@ public:
     void setZoom(const render::Zoom& zoom);
 
     /// Gives all the room to the nodes or to the board.
-    enum class Parts : std::uint8_t { Both, Nodes, Board };
-    void showParts(Parts parts);
+    enum class VisibleParts : std::uint8_t { Both, Nodes, Board };
+    void showParts(VisibleParts parts);
 
     /// Shows or hides the explanation of all marks.
     void showLegend(bool shown);
@@ -75,10 +75,10 @@ public:
     QMenu* messageMenu(const render::HitTarget& flight);
 
     /// The tooltip for an element, or for the ground between them.
-    [[nodiscard]] QString describe(const render::HitTarget& subject) const;
+    [[nodiscard]] QString tooltipOf(const render::HitTarget& target) const;
 
     /// What a screen reader says of a node: the words on its card.
-    [[nodiscard]] QString spoken(NodeId node) const;
+    [[nodiscard]] QString accessibleText(NodeId node) const;
 
     [[nodiscard]] QSize sizeHint() const override { return {900, 380}; }
     [[nodiscard]] QSize minimumSizeHint() const override { return {320, 140}; }
@@ -106,29 +106,29 @@ protected:
     bool focusNextPrevChild(bool next) override;
 
 private:
-    enum class Drag { None, OnCard, Card, OnBackground, Line, Picture };
+    enum class DragMode { None, OnCard, Card, OnBackground, Line, Picture };
 
     void refresh();
     /// Whether the picture with these options would be the one that is shown.
-    [[nodiscard]] bool isShown(const render::TopologyOptions& requested) const;
+    [[nodiscard]] bool isDrawingCurrent(const render::TopologyOptions& requested) const;
     void showPartitionHint(bool shown);
     void paintPartitionHint(QPainter& painter) const;
     void announceSelection();
-    void dress();
+    void applyTheme();
     [[nodiscard]] bool offersFaults() const;
     void makeNodeBar();
     void positionNodeBar();
     void positionPartitionButton();
     void act(const std::string& line);
     void zoomAround(QPointF at, double by);
-    [[nodiscard]] QPointF whole(QPointF seen) const;
+    [[nodiscard]] QPointF unzoomedPoint(QPointF seen) const;
     void toggleLink(NodeId from, NodeId to, bool oneWay);
     void partitionAlong(QPointF from, QPointF to);
-    void offer(QMenu& menu, faults::actions::MenuSection group, const faults::actions::MenuTarget& target);
-    void offer(QMenu& menu, const QString& text, const std::string& line);
+    void addMenuActions(QMenu& menu, faults::actions::MenuSection group, const faults::actions::MenuTarget& target);
+    void addMenuActions(QMenu& menu, const QString& text, const std::string& line);
     QMenu* regionMenu(const trace::Region& region, QWidget* parent);
     void openRegionMenu(const render::HitTarget& region, QPoint at);
-    [[nodiscard]] QString tipOf(const trace::Region& region) const;
+    [[nodiscard]] QString regionTooltip(const trace::Region& region) const;
     void openMenu(QMenu* menu, QPoint at);
     [[nodiscard]] std::string name(NodeId node) const;
     [[nodiscard]] QString shownName(NodeId node) const;
@@ -141,27 +141,27 @@ private:
     common::run::RunView& m_run;
     std::unique_ptr<common::theme::Painter> m_painter;
     std::unique_ptr<common::theme::FontMeasure> m_measure;
-    common::run::OfTrace<render::Drawing> m_drawing{m_run};
-    common::run::OfTrace<render::TopologyLayout> m_layout{m_run};
+    common::run::TraceScoped<render::Drawing> m_drawing{m_run};
+    common::run::TraceScoped<render::TopologyLayout> m_layout{m_run};
     std::map<NodeId, render::Point> m_positions;
-    common::run::OfTrace<render::Highlight> m_highlight{m_run};
-    common::run::OfTrace<std::optional<render::ReplayMoment>> m_replay{m_run};
-    std::vector<std::string> m_covered;
+    common::run::TraceScoped<render::Highlight> m_highlight{m_run};
+    common::run::TraceScoped<std::optional<render::ReplayMoment>> m_replay{m_run};
+    std::vector<std::string> m_hiddenFields;
     double m_scale = 0;
-    Parts m_parts = Parts::Both;
+    VisibleParts m_parts = VisibleParts::Both;
     render::Zoom m_zoom;
     render::Rect m_area; ///< of the nodes; the board has the rest
     BoardView* m_board;
     Legend* m_legend;
-    NodeBar* m_nodeBar = nullptr;
+    NodeActionBar* m_nodeBar = nullptr;
     QToolButton* m_legendButton;
     QToolButton* m_partitionButton; ///< checked: the picture shows how to make a partition
     /// Of m_drawing; nullptr: it must be made again.
-    common::run::OfTrace<session::StatePtr> m_shownState{m_run};
+    common::run::TraceScoped<session::StatePtr> m_shownState{m_run};
     render::TopologyOptions m_shownOptions;
     NodeId m_announced{};
-    common::run::OfTrace<render::HitTarget> m_hovered{m_run};
-    Drag m_drag = Drag::None;
+    common::run::TraceScoped<render::HitTarget> m_hovered{m_run};
+    DragMode m_drag = DragMode::None;
     NodeId m_dragged{};
     QPointF m_pressed;
     QPointF m_grip; ///< from the card's centre to where the drag began

@@ -11,24 +11,24 @@
 
 namespace lightcone::window {
 
-Actions::Actions(const common::theme::Theme& theme, QWidget& window)
+ActionRegistry::ActionRegistry(const common::theme::Theme& theme, QWidget& window)
     : QObject(&window)
     , m_theme(theme)
     , m_window(window)
 {
-    connect(&theme, &common::theme::Theme::changed, this, &Actions::paintIcons);
+    connect(&theme, &common::theme::Theme::changed, this, &ActionRegistry::paintIcons);
 }
 
-void Actions::begin(const QString& title)
+void ActionRegistry::beginGroup(const QString& title)
 {
-    const auto known = std::ranges::find(m_groups, title, &Group::title);
+    const auto known = std::ranges::find(m_groups, title, &ActionGroup::title);
     m_group = static_cast<std::size_t>(known - m_groups.begin());
     if (known == m_groups.end()) {
         m_groups.push_back({title, {}});
     }
 }
 
-QAction* Actions::add(const QString& id, const QString& text, const QList<QKeySequence>& keys,
+QAction* ActionRegistry::add(const QString& id, const QString& text, const QList<QKeySequence>& keys,
                       std::function<void()> command, const QString& icon, render::ColorRole color)
 {
     auto* action = new QAction(text, this);
@@ -36,14 +36,14 @@ QAction* Actions::add(const QString& id, const QString& text, const QList<QKeySe
     action->setShortcuts(keys);
     connect(action, &QAction::triggered, this, [this, action, command = std::move(command)] {
         const auto* module = m_modules.value(action->objectName());
-        if (const auto why = module != nullptr ? ModuleWatch::whyNot(module) : QString();
+        if (const auto why = module != nullptr ? ModuleWatch::whyUnavailable(module) : QString();
             why.isEmpty()) {
             command();
         } else {
             QMessageBox::information(&m_window, plainText(*action), why);
         }
     });
-    explain(*action);
+    updateTooltip(*action);
     m_window.addAction(action);
     m_byId.insert(id, action);
     m_groups[m_group].actions.push_back(action);
@@ -55,51 +55,51 @@ QAction* Actions::add(const QString& id, const QString& text, const QList<QKeySe
     return action;
 }
 
-void Actions::explain(QAction& action)
+void ActionRegistry::updateTooltip(QAction& action)
 {
     const auto keys = action.shortcut().toString(QKeySequence::NativeText);
     const auto plain = plainText(action);
     action.setToolTip(keys.isEmpty() ? plain : QStringLiteral("%1 (%2)").arg(plain, keys));
 }
 
-void Actions::need(const char* module, std::initializer_list<const char*> ids)
+void ActionRegistry::requireModule(const char* module, std::initializer_list<const char*> ids)
 {
     for (const auto* id : ids) {
         m_modules.insert(QString::fromLatin1(id), module);
     }
 }
 
-void Actions::allow(const QString& id, bool can, const QString& whyNot)
+void ActionRegistry::setEnabled(const QString& id, bool can, const QString& whyNot)
 {
     auto* action = (*this)[id];
     action->setEnabled(can && whyNot.isEmpty());
     if (whyNot.isEmpty()) {
-        explain(*action);
+        updateTooltip(*action);
     } else {
-        action->setToolTip(plainTip(whyNot));
+        action->setToolTip(plainTooltip(whyNot));
     }
 }
 
-void Actions::keepOnly(const QStringList& ids)
+void ActionRegistry::keepOnly(const QStringList& ids)
 {
     for (auto* action : std::as_const(m_byId)) {
         action->setVisible(ids.contains(action->objectName()));
     }
 }
 
-void Actions::restoreAll()
+void ActionRegistry::restoreAll()
 {
     keepOnly(m_byId.keys());
 }
 
-QAction* Actions::operator[](const QString& id) const
+QAction* ActionRegistry::operator[](const QString& id) const
 {
     auto* action = m_byId.value(id);
     check(action != nullptr, "an action of the window");
     return action;
 }
 
-QString Actions::plainText(const QAction& action)
+QString ActionRegistry::plainText(const QAction& action)
 {
     auto text = action.text();
     // Chinese menus put the shortcut behind the text: "打开(&O)…"
@@ -112,7 +112,7 @@ QString Actions::plainText(const QAction& action)
     return text;
 }
 
-void Actions::paintIcons()
+void ActionRegistry::paintIcons()
 {
     for (const auto& icon : m_icons) {
         icon.action->setIcon(m_theme.icon(icon.name, icon.color));

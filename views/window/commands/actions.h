@@ -15,48 +15,48 @@ namespace lightcone::window {
 
 /// All commands of the window. Each has one action with its shortcut, for menus, buttons, keys and
 /// the command palette.
-class Actions final : public QObject
+class ActionRegistry final : public QObject
 {
     Q_OBJECT
 
 public:
-    struct Group
+    struct ActionGroup
     {
         QString title;
         std::vector<QAction*> actions;
     };
 
-    Actions(const common::theme::Theme& theme, QWidget& window);
+    ActionRegistry(const common::theme::Theme& theme, QWidget& window);
 
     /// Starts a group for the following actions; the keyboard help shows it.
-    void begin(const QString& title);
+    void beginGroup(const QString& title);
 
     QAction* add(const QString& id, const QString& text, const QList<QKeySequence>& keys,
                  std::function<void()> command, const QString& icon = {},
                  render::ColorRole color = render::ColorRole::Text);
 
     /// These commands run only when the module is there. Until then they say so.
-    void need(const char* module, std::initializer_list<const char*> ids);
+    void requireModule(const char* module, std::initializer_list<const char*> ids);
 
     /// Enables an action, or disables it with the reason.
-    void allow(const QString& id, bool can, const QString& whyNot);
+    void setEnabled(const QString& id, bool can, const QString& whyNot);
 
     /// Takes all other actions out of menus and palette, with their keys, until restoreAll().
     void keepOnly(const QStringList& ids);
     void restoreAll();
 
-    [[nodiscard]] bool has(const QString& id) const { return m_byId.contains(id); }
+    [[nodiscard]] bool contains(const QString& id) const { return m_byId.contains(id); }
     [[nodiscard]] QAction* operator[](const QString& id) const;
-    [[nodiscard]] const std::vector<Group>& groups() const { return m_groups; }
+    [[nodiscard]] const std::vector<ActionGroup>& groups() const { return m_groups; }
 
     /// The text without mnemonic and dots.
     static QString plainText(const QAction& action);
 
 private:
-    static void explain(QAction& action);
+    static void updateTooltip(QAction& action);
     void paintIcons();
 
-    struct Icon
+    struct ActionIcon
     {
         QAction* action;
         QString name;
@@ -67,9 +67,9 @@ private:
     QWidget& m_window;
     QHash<QString, QAction*> m_byId;
     QHash<QString, const char*> m_modules; ///< by the id of the action that needs it
-    std::vector<Group> m_groups;
+    std::vector<ActionGroup> m_groups;
     std::size_t m_group = 0; ///< the index of the current group
-    std::vector<Icon> m_icons;
+    std::vector<ActionIcon> m_icons;
 };
 
 } // namespace lightcone::window

@@ -10,7 +10,7 @@
 
 namespace lightcone::window {
 
-BranchCommands::BranchCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+BranchCommands::BranchCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
                                const FaultCommands& faults, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
@@ -19,7 +19,7 @@ BranchCommands::BranchCommands(const WindowContext& shared, Actions& actions, Fi
     , m_faults(faults)
     , m_window(window)
 {
-    m_actions.begin(tr("Timeline"));
+    m_actions.beginGroup(tr("Timeline"));
     m_actions.add(
         "fork", tr("Fork here"), {Qt::CTRL | Qt::Key_B}, [this] { fork(); },
         QStringLiteral("fork"));
@@ -33,8 +33,8 @@ void BranchCommands::refresh()
     const bool open = run.isOpen() && run.trace();
     m_actions["renameBranch"]->setEnabled(open);
     // A recording that cannot continue cannot be forked.
-    m_actions.allow(QStringLiteral("fork"), open && !run.showsRealNodes(),
-                    run.takesActs() ? QString() : m_faults.whyNot());
+    m_actions.setEnabled(QStringLiteral("fork"), open && !run.showsRealNodes(),
+                    run.acceptsActs() ? QString() : m_faults.whyCannotInject());
     m_actions["removeBranch"]->setEnabled(open && run.snapshot().branches.size() > 1);
 }
 
@@ -45,15 +45,15 @@ void BranchCommands::fork()
     const auto suggested = tr("what if %1").arg(m_shared.run.snapshot().branches.size());
     const auto name = QInputDialog::getText(
         &m_window, tr("Fork here"),
-        tr("Name of the new branch after event %1:").arg(common::run::EventFormatter::count(at.value)),
+        tr("Name of the new branch after event %1:").arg(common::run::EventFormatter::countText(at.value)),
         QLineEdit::Normal, suggested, &accepted);
     if (accepted) {
         if (name != suggested) {
-            m_files.keep();
+            m_files.markWorthKeeping();
         }
         m_shared.cursor.setFollowsEnd(true);
         m_shared.run.session().fork(at, name.trimmed().toStdString());
-        m_shared.run.soon();
+        m_shared.run.pollSoon();
     }
 }
 
@@ -64,9 +64,9 @@ void BranchCommands::renameBranch()
     const auto name = QInputDialog::getText(&m_window, tr("Rename branch"), tr("New name:"),
                                             QLineEdit::Normal, q(branch.name), &accepted);
     if (accepted && !name.trimmed().isEmpty()) {
-        m_files.keep();
+        m_files.markWorthKeeping();
         m_shared.run.session().rename(branch.id, name.trimmed().toStdString());
-        m_shared.run.soon();
+        m_shared.run.pollSoon();
     }
 }
 
@@ -79,7 +79,7 @@ void BranchCommands::removeBranch()
             .arg(q(branch.name)));
     if (answer == QMessageBox::Yes) {
         m_shared.run.session().remove(branch.id);
-        m_shared.run.soon();
+        m_shared.run.pollSoon();
     }
 }
 

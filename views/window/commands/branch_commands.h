@@ -17,7 +17,7 @@ class BranchCommands final : public QObject
     Q_OBJECT
 
 public:
-    BranchCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+    BranchCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
                    const FaultCommands& faults, QWidget& window);
 
     void refresh();
@@ -28,7 +28,7 @@ private:
     void removeBranch();
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     FileCommands& m_files;
     const FaultCommands& m_faults;
     QWidget& m_window;

@@ -33,7 +33,7 @@
 namespace lightcone::window {
 
 /// The order of construction is the order of the palette and of the keyboard help.
-WindowCommands::WindowCommands(const WindowContext& shared, Actions& actions, PanelSet& panels,
+WindowCommands::WindowCommands(const WindowContext& shared, ActionRegistry& actions, PanelSet& panels,
                                QMainWindow& window)
     : QObject(&window)
     , m_shared(shared)
@@ -53,20 +53,20 @@ void WindowCommands::addSourceCommands()
     auto& logPanels = m_panels.logPanels();
 
     m_files = new FileCommands(m_shared, m_actions, m_window);
-    connect(m_files, &FileCommands::statusReported, this, &WindowCommands::tellUntilChanged);
+    connect(m_files, &FileCommands::statusReported, this, &WindowCommands::showNoticeUntilChange);
     m_exports = new ExportCommands(m_shared, m_actions, *m_files, m_panels, m_window);
     m_logs = new LogCommands(m_shared, m_actions, *m_files, logPanels.digester(), m_window);
     logPanels.connectTo(*m_logs, *m_files, m_actions);
     const auto* figures =
         new FigureCommands(m_shared, m_actions, m_window, *stage.panel(PanelId::Requests).content);
-    connect(figures, &FigureCommands::statusReported, &notice, &Notice::tell);
-    new TextCommands(m_shared, m_actions, *m_files);
+    connect(figures, &FigureCommands::statusReported, &notice, &NoticeBar::showInfo);
+    new ClipboardCommands(m_shared, m_actions, *m_files);
     m_actions.add("quit", tr("&Quit"), {QKeySequence::Quit}, [this] { m_window.close(); });
 
     m_live = new LiveCommands(m_shared, m_actions, *m_files, m_window);
-    connect(m_live, &LiveCommands::statusReported, &notice, &Notice::tell);
-    connect(m_live, &LiveCommands::warned, &notice, &Notice::warn);
-    connect(m_logs, &LogCommands::followed, m_live, &LiveCommands::connected);
+    connect(m_live, &LiveCommands::statusReported, &notice, &NoticeBar::showInfo);
+    connect(m_live, &LiveCommands::warningReported, &notice, &NoticeBar::showWarning);
+    connect(m_logs, &LogCommands::followingStarted, m_live, &LiveCommands::connected);
 
     auto* programs = new ProgramCommands(m_shared, m_actions, *m_files, notice, m_window);
     connect(programs, &ProgramCommands::verdictReady, this,
@@ -84,34 +84,34 @@ void WindowCommands::addRunCommands()
     m_runCommands =
         new RunCommands(m_shared, m_actions, *m_files, m_panels, *m_programPanels, m_window);
     m_faults = new FaultCommands(m_shared, m_actions, m_window);
-    connect(m_faults, &FaultCommands::statusReported, &notice, &Notice::tell);
+    connect(m_faults, &FaultCommands::statusReported, &notice, &NoticeBar::showInfo);
     // Queued, because the same change of the run withdraws the sentence of the undo before.
-    connect(m_faults, &FaultCommands::undone, this, &WindowCommands::tellUntilChanged,
+    connect(m_faults, &FaultCommands::undone, this, &WindowCommands::showNoticeUntilChange,
             Qt::QueuedConnection);
 
     m_branches = new BranchCommands(m_shared, m_actions, *m_files, *m_faults, m_window);
     m_navigation = new NavigationCommands(m_shared, m_actions, m_panels, m_window);
     connect(new TimelineCommands(m_shared, m_actions, m_panels.timeline().canvas()),
-            &TimelineCommands::statusReported, &notice, &Notice::tell);
+            &TimelineCommands::statusReported, &notice, &NoticeBar::showInfo);
 
     m_compare = new CompareCommands(m_shared, m_actions, *m_files, m_window);
     m_experiments = new ExperimentCommands(m_shared, m_actions, *m_files, m_window);
     connect(m_experiments, &ExperimentCommands::closedWithoutRun, m_start, &StartCommands::show);
     connect(m_experiments, &ExperimentCommands::enteringRun, this, [this] {
-        m_panels.lesson().tell(false);
+        m_panels.lesson().setNarrating(false);
         m_panels.timeline().showOverview();
     });
-    connect(m_experiments, &ExperimentCommands::statusReported, &notice, &Notice::tell);
-    m_panels.lesson().offer(*m_actions["breakIt"]);
+    connect(m_experiments, &ExperimentCommands::statusReported, &notice, &NoticeBar::showInfo);
+    m_panels.lesson().addCommand(*m_actions["breakIt"]);
 }
 
 /// "Saved" is no longer true after an act, an undo, or in another run.
-void WindowCommands::tellUntilChanged(const QString& sentence)
+void WindowCommands::showNoticeUntilChange(const QString& sentence)
 {
-    m_panels.notice().tell(sentence);
-    for (const auto signal : {&common::run::RunView::acted, &common::run::RunView::branchChanged}) {
+    m_panels.notice().showInfo(sentence);
+    for (const auto signal : {&common::run::RunView::actAccepted, &common::run::RunView::branchChanged}) {
         connect(
-            &m_shared.run, signal, this, [this, sentence] { m_panels.notice().withdraw(sentence); },
+            &m_shared.run, signal, this, [this, sentence] { m_panels.notice().hideMessage(sentence); },
             Qt::SingleShotConnection);
     }
 }
@@ -121,9 +121,9 @@ void WindowCommands::refresh()
     if (m_suspended) {
         return;
     }
-    const auto whyFixed = common::run::Evidence::whyFixed(m_shared.run.trace());
-    if (std::exchange(m_fixed, !whyFixed.isEmpty()) && !m_fixed) {
-        explainFixedRun({});
+    const auto whyFixed = common::run::EventProvenance::readOnlyReason(m_shared.run.trace());
+    if (std::exchange(m_isReadOnly, !whyFixed.isEmpty()) && !m_isReadOnly) {
+        showReadOnlyReason({});
     }
     m_exports->refresh();
     m_navigation->refresh();
@@ -135,13 +135,13 @@ void WindowCommands::refresh()
     m_faults->refresh();
     m_branches->refresh();
     m_logs->refresh();
-    if (m_fixed) {
-        explainFixedRun(whyFixed);
+    if (m_isReadOnly) {
+        showReadOnlyReason(whyFixed);
     }
 }
 
 /// Disables the commands that need nodes which run, with the reason. An empty one takes that back.
-void WindowCommands::explainFixedRun(const QString& why)
+void WindowCommands::showReadOnlyReason(const QString& why)
 {
     for (const auto* id : {"saveScenario", "saveScenarioAs", "copyText",
                            "lesson",       "byHand",         "runFor",
@@ -153,8 +153,8 @@ void WindowCommands::explainFixedRun(const QString& why)
                            "diskOk",       "line",           "undo",
                            "redo",         "fork",           "continueAsSimulation",
                            "breakIt",      "traffic",        "repair"}) {
-        if (m_actions.has(id)) {
-            m_actions.allow(id, m_actions[id]->isEnabled(), why);
+        if (m_actions.contains(id)) {
+            m_actions.setEnabled(id, m_actions[id]->isEnabled(), why);
         }
     }
     for (auto* menu : m_window.menuBar()->findChildren<QMenu*>()) {
@@ -162,18 +162,18 @@ void WindowCommands::explainFixedRun(const QString& why)
     }
 }
 
-std::vector<Command> WindowCommands::paletteEntries()
+std::vector<PaletteCommand> WindowCommands::paletteEntries()
 {
-    std::vector<Command> commands;
+    std::vector<PaletteCommand> commands;
     for (const auto& group : m_actions.groups()) {
         for (auto* action : group.actions) {
             if (action->isEnabled() && action->objectName() != QStringLiteral("palette")) {
-                const auto text = Actions::plainText(*action);
+                const auto text = ActionRegistry::plainText(*action);
                 commands.push_back({text, group.title,
                                     action->shortcut().toString(QKeySequence::NativeText),
                                     [action, text] {
                                         // The run may have gone on: "Pause" must not play.
-                                        if (Actions::plainText(*action) == text) {
+                                        if (ActionRegistry::plainText(*action) == text) {
                                             action->trigger();
                                         }
                                     }});
@@ -183,7 +183,7 @@ std::vector<Command> WindowCommands::paletteEntries()
     if (!m_suspended) {
         addEntriesOfRun(commands);
     }
-    for (const auto& shelf : m_shared.services.shelves(QLocale().name())) {
+    for (const auto& shelf : m_shared.services.lessonGroups(QLocale().name())) {
         for (const auto& item : shelf.items) {
             if (item.borrowed) {
                 continue;
@@ -193,21 +193,21 @@ std::vector<Command> WindowCommands::paletteEntries()
                  shelf.title,
                  {},
                  [this, path = item.path] { m_files->open(path); },
-                 [item = common::run::Findable::of(item, item.path), path = shelf.title](
-                     const QString& typed) { return common::run::rankOf(typed, item, path); }});
+                 [item = common::run::SearchableLesson::fromLesson(item, item.path), path = shelf.title](
+                     const QString& typed) { return common::run::searchRank(typed, item, path); }});
         }
     }
     return commands;
 }
 
 /// The faults, requests, branches and panels of the open run.
-void WindowCommands::addEntriesOfRun(std::vector<Command>& commands)
+void WindowCommands::addEntriesOfRun(std::vector<PaletteCommand>& commands)
 {
     const auto& run = m_shared.run;
-    if (run.takesActs()) {
+    if (run.acceptsActs()) {
         const auto& about = run.trace()->about();
         for (const auto& member : about.members) {
-            for (const auto& line : m_faults->linesFor(member.id)) {
+            for (const auto& line : m_faults->faultLinesFor(member.id)) {
                 commands.push_back({line, tr("Faults"), {}, [this, line] { m_faults->act(line); }});
             }
         }
@@ -221,11 +221,11 @@ void WindowCommands::addEntriesOfRun(std::vector<Command>& commands)
         if (branch.id != run.snapshot().current) {
             commands.push_back({q(branch.name), tr("Branches"), {}, [this, id = branch.id] {
                                     m_shared.run.session().switchTo(id);
-                                    m_shared.run.soon();
+                                    m_shared.run.pollSoon();
                                 }});
         }
     }
-    for (const auto id : m_panels.stage().offered()) {
+    for (const auto id : m_panels.stage().offeredPanels()) {
         commands.push_back({m_panels.stage().panel(id).title, tr("Panels"), {}, [this, id] {
                                 m_panels.stage().reveal(id);
                             }});

@@ -31,7 +31,7 @@ class WindowCommands final : public QObject
     Q_OBJECT
 
 public:
-    WindowCommands(const WindowContext& shared, Actions& actions, PanelSet& panels,
+    WindowCommands(const WindowContext& shared, ActionRegistry& actions, PanelSet& panels,
                    QMainWindow& window);
 
     /// Enables the commands that are possible in the open run at the cursor.
@@ -42,7 +42,7 @@ public:
     void setSuspended(bool suspended) { m_suspended = suspended; }
 
     /// Returns the commands that are currently possible.
-    [[nodiscard]] std::vector<Command> paletteEntries();
+    [[nodiscard]] std::vector<PaletteCommand> paletteEntries();
     void showPalette();
 
     [[nodiscard]] FileCommands& files() const { return *m_files; }
@@ -59,12 +59,12 @@ public:
 private:
     void addSourceCommands();
     void addRunCommands();
-    void addEntriesOfRun(std::vector<Command>& commands);
-    void explainFixedRun(const QString& why);
-    void tellUntilChanged(const QString& sentence);
+    void addEntriesOfRun(std::vector<PaletteCommand>& commands);
+    void showReadOnlyReason(const QString& why);
+    void showNoticeUntilChange(const QString& sentence);
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     PanelSet& m_panels;
     QMainWindow& m_window;
     FileCommands* m_files = nullptr;
@@ -80,7 +80,7 @@ private:
     CompareCommands* m_compare = nullptr;
     ExperimentCommands* m_experiments = nullptr;
     bool m_suspended = false;
-    bool m_fixed = false; ///< commands say that the run cannot be changed
+    bool m_isReadOnly = false; ///< commands say that the run cannot be changed
 };
 
 } // namespace lightcone::window

@@ -86,7 +86,7 @@ QString sentenceOfMistake(const trace::RunInfo& about, const QString& mistake)
 
 } // namespace
 
-CompareCommands::CompareCommands(const WindowContext& shared, Actions& actions,
+CompareCommands::CompareCommands(const WindowContext& shared, ActionRegistry& actions,
                                  const FileCommands& files, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
@@ -94,42 +94,42 @@ CompareCommands::CompareCommands(const WindowContext& shared, Actions& actions,
     , m_files(files)
     , m_window(window)
 {
-    actions.begin(tr("Timeline"));
+    actions.beginGroup(tr("Timeline"));
     actions.add(
         "compare", tr("&Compare with…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_B},
         [this] { askCompare(); }, QStringLiteral("compare"));
     actions.add("breakIt", tr("Brea&k it"), {Qt::CTRL | Qt::SHIFT | Qt::Key_K}, [this] {
-        if (const auto mistake = chooseMistake(m_mistakes); !mistake.isEmpty()) {
-            breakIt(mistake);
+        if (const auto mistake = chooseInjectedBug(m_injectedBugs); !mistake.isEmpty()) {
+            compareWithBug(mistake);
         }
     });
-    connect(&files, &FileCommands::pathChanged, this, &CompareCommands::findMistakes);
+    connect(&files, &FileCommands::pathChanged, this, &CompareCommands::findInjectedBugs);
 }
 
 void CompareCommands::refresh()
 {
     const auto& run = m_shared.run;
     // A scenario that has not started is compared as a whole.
-    const bool hasRun = run.events() > 0 || m_files.path().endsWith(QStringLiteral(".scenario"));
+    const bool hasRun = run.eventCount() > 0 || m_files.path().endsWith(QStringLiteral(".scenario"));
     m_actions["compare"]->setEnabled(run.isOpen() && run.trace() && hasRun);
-    m_actions.allow(QStringLiteral("breakIt"), true,
-                    m_mistakes.isEmpty() ? tr("No injected bug is available for this run.")
+    m_actions.setEnabled(QStringLiteral("breakIt"), true,
+                    m_injectedBugs.isEmpty() ? tr("No injected bug is available for this run.")
                                          : QString());
 }
 
-void CompareCommands::findMistakes(const QString& path)
+void CompareCommands::findInjectedBugs(const QString& path)
 {
-    m_mistakes.clear();
-    for (const auto& shelf : m_shared.services.shelves(QLocale().name())) {
-        const auto item = std::ranges::find(shelf.items, path, &panels::library::Item::path);
+    m_injectedBugs.clear();
+    for (const auto& shelf : m_shared.services.lessonGroups(QLocale().name())) {
+        const auto item = std::ranges::find(shelf.items, path, &panels::library::LibraryItem::path);
         if (item != shelf.items.end()) {
-            m_mistakes = item->mistakes;
+            m_injectedBugs = item->injectedBugs;
         }
     }
     refresh();
 }
 
-QString CompareCommands::chooseMistake(const QStringList& mistakes)
+QString CompareCommands::chooseInjectedBug(const QStringList& mistakes)
 {
     if (mistakes.size() == 1) {
         return mistakes.front();
@@ -145,34 +145,34 @@ QString CompareCommands::chooseMistake(const QStringList& mistakes)
     return chosen != nullptr ? chosen->data().toString() : QString();
 }
 
-pages::compare::ComparePage* CompareCommands::breakIt(const QString& mistake)
+pages::compare::ComparePage* CompareCommands::compareWithBug(const QString& mistake)
 {
     const auto title = m_files.titleOf(m_files.path());
-    return showMistake(mistake, title,
+    return showInjectedBug(mistake, title,
                        runsFor({{}, m_files.path(), title, QStringLiteral("mistake=") + mistake}));
 }
 
-pages::compare::ComparePage* CompareCommands::breakRule(const node::RuleCard& rule)
+pages::compare::ComparePage* CompareCommands::compareWithRuleBug(const node::RuleCard& rule)
 {
     QStringList mistakes;
     std::ranges::transform(rule.mistakes, std::back_inserter(mistakes), q);
     const auto trace = m_shared.run.trace();
-    const auto mistake = chooseMistake(mistakes);
+    const auto mistake = chooseInjectedBug(mistakes);
     if (mistake.isEmpty() || trace != m_shared.run.trace()) {
         return nullptr;
     }
-    auto lesson = m_mistakes.contains(mistake) ? m_files.path() : QString();
-    for (const auto& shelf : m_shared.services.shelves(QLocale().name())) {
+    auto lesson = m_injectedBugs.contains(mistake) ? m_files.path() : QString();
+    for (const auto& shelf : m_shared.services.lessonGroups(QLocale().name())) {
         for (const auto& item : shelf.items) {
             if (lesson.isEmpty() && shelf.id == q(trace->about().card.id)
-                && item.mistakes.contains(mistake)) {
+                && item.injectedBugs.contains(mistake)) {
                 lesson = item.path;
             }
         }
     }
     const auto text = lesson.isEmpty() ? m_shared.run.session().toScenarioText()
                                        : session::scenarioTextOf(lesson.toStdString());
-    return showMistake(
+    return showInjectedBug(
         mistake,
         lesson.isEmpty() ? EventFormatter::protocolText(trace->about(), rule.text) : m_files.titleOf(lesson),
         [&](const Progress& progress) {
@@ -181,9 +181,9 @@ pages::compare::ComparePage* CompareCommands::breakRule(const node::RuleCard& ru
 }
 
 pages::compare::ComparePage*
-CompareCommands::showMistake(const QString& mistake, const QString& title, const RunMaker& make)
+CompareCommands::showInjectedBug(const QString& mistake, const QString& title, const RunMaker& make)
 {
-    pages::compare::Compared compared{
+    pages::compare::ComparedRuns compared{
         .names = {tr("Correct"), tr("With the bug")},
         .heading = title,
         .lesson = tr("The upper run is correct. The lower run has this injected bug: %1")
@@ -197,7 +197,7 @@ pages::compare::ComparePage* CompareCommands::compareWithTwin()
     if (!lesson || lesson->twin.empty()) {
         return nullptr;
     }
-    pages::compare::Compared compared{
+    pages::compare::ComparedRuns compared{
         .names = {tr("Real"), tr("Simulated")},
         .heading = m_files.titleOf(m_files.path()),
         .lesson = tr("The upper run is the real system, and the lower run simulates the same "
@@ -217,14 +217,14 @@ QString CompareCommands::whyNoWhatIf(EventId act) const
         : tr("Only a simulation can be rerun without a fault.");
 }
 
-pages::compare::ComparePage* CompareCommands::whatIfNot(EventId act)
+pages::compare::ComparePage* CompareCommands::compareWithoutAct(EventId act)
 {
     if (const auto why = whyNoWhatIf(act); !why.isEmpty()) {
         QMessageBox::warning(&m_window, tr("Rerun without this fault"), why);
         return nullptr;
     }
     const auto branch = m_shared.run.snapshot().branch();
-    pages::compare::Compared compared{.names = {tr("Original"), tr("What if")}};
+    pages::compare::ComparedRuns compared{.names = {tr("Original"), tr("What if")}};
     const auto make = [&](const Progress& progress) -> Result<std::array<RunPrefix, 2>> {
         const auto asItWas = RunPrefix::from(branch);
         auto made = session::runWithout(asItWas, act, progress);
@@ -238,7 +238,7 @@ pages::compare::ComparePage* CompareCommands::whatIfNot(EventId act)
         return nullptr;
     }
     const auto whatIf = compared.whatIf;
-    compared.heading = pages::compare::CompareFormatter::question(whatIf->omitted);
+    compared.heading = pages::compare::CompareFormatter::whatIfQuestion(whatIf->omitted);
     auto* page = open(std::move(compared));
     connect(
         page, &pages::compare::ComparePage::keepBranchRequested, this,
@@ -250,7 +250,7 @@ pages::compare::ComparePage* CompareCommands::whatIfNot(EventId act)
                 return;
             }
             m_shared.cursor.setFollowsEnd(true);
-            m_shared.run.soon();
+            m_shared.run.pollSoon();
             page->close();
         });
     return page;
@@ -258,19 +258,19 @@ pages::compare::ComparePage* CompareCommands::whatIfNot(EventId act)
 
 void CompareCommands::askCompare()
 {
-    pages::compare::CompareChoice dialog(m_shared.theme, m_shared.run, m_files.path(),
-                                         m_shared.services.shelves(QLocale().name()), &m_window);
+    pages::compare::CompareDialog dialog(m_shared.theme, m_shared.run, m_files.path(),
+                                         m_shared.services.lessonGroups(QLocale().name()), &m_window);
     if (dialog.exec() == QDialog::Accepted) {
-        compareWith(dialog.choice());
+        compareWith(dialog.selectedTarget());
     }
 }
 
 pages::compare::ComparePage*
-CompareCommands::compareWith(const pages::compare::CompareChoice::Choice& choice)
+CompareCommands::compareWith(const pages::compare::CompareDialog::CompareTarget& choice)
 {
     const auto& path = m_files.path();
     const auto& branch = m_shared.run.snapshot().branch();
-    pages::compare::Compared compared{
+    pages::compare::ComparedRuns compared{
         .names = {choice.branch || path.isEmpty() ? q(branch.name) : m_files.titleOf(path),
                   choice.title}};
     if (!compare(choice.title, runsFor(choice), compared)) {
@@ -297,7 +297,7 @@ CompareCommands::compareWith(const pages::compare::CompareChoice::Choice& choice
 }
 
 CompareCommands::RunMaker
-CompareCommands::runsFor(const pages::compare::CompareChoice::Choice& choice) const
+CompareCommands::runsFor(const pages::compare::CompareDialog::CompareTarget& choice) const
 {
     const auto& path = m_files.path();
     const auto& snapshot = m_shared.run.snapshot();
@@ -339,14 +339,14 @@ CompareCommands::runsFor(const pages::compare::CompareChoice::Choice& choice) co
 
 /// False if the user has cancelled, or has been told of an error.
 bool CompareCommands::compare(const QString& doing, const RunMaker& make,
-                              pages::compare::Compared& into)
+                              pages::compare::ComparedRuns& into)
 {
     Result<void> done;
     dialogs::general::ProgressTask work(&m_window, tr("Running %1…").arg(doing));
     work.run([&](const Progress& progress) {
         auto runs = make(progress);
         done =
-            runs ? into.read(std::move((*runs)[0]), std::move((*runs)[1]), progress) : runs.error();
+            runs ? into.analyse(std::move((*runs)[0]), std::move((*runs)[1]), progress) : runs.error();
     });
     if (!done && !work.cancelled()) {
         QMessageBox::warning(&m_window, tr("Compare with"), common::run::errorText(done.error()));
@@ -354,7 +354,7 @@ bool CompareCommands::compare(const QString& doing, const RunMaker& make,
     return done && !work.cancelled();
 }
 
-pages::compare::ComparePage* CompareCommands::open(pages::compare::Compared compared)
+pages::compare::ComparePage* CompareCommands::open(pages::compare::ComparedRuns compared)
 {
     auto* page = new pages::compare::ComparePage(m_shared.theme, std::move(compared), &m_window);
     emit comparisonOpened(page);

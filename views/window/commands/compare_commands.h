@@ -18,7 +18,7 @@ class ComparePage;
 } // namespace lightcone::pages::compare
 
 namespace lightcone::pages::compare {
-struct Compared;
+struct ComparedRuns;
 } // namespace lightcone::pages::compare
 
 namespace lightcone::window {
@@ -30,30 +30,30 @@ class CompareCommands final : public QObject
     Q_OBJECT
 
 public:
-    CompareCommands(const WindowContext& shared, Actions& actions, const FileCommands& files,
+    CompareCommands(const WindowContext& shared, ActionRegistry& actions, const FileCommands& files,
                     QWidget& window);
 
-    pages::compare::ComparePage* compareWith(const pages::compare::CompareChoice::Choice& choice);
+    pages::compare::ComparePage* compareWith(const pages::compare::CompareDialog::CompareTarget& choice);
 
     /// Compares the current branch with a simulation of it that lacks this Act event.
-    pages::compare::ComparePage* whatIfNot(EventId act);
+    pages::compare::ComparePage* compareWithoutAct(EventId act);
 
     /// Why whatIfNot() is not possible, in one sentence; empty if it is. Cheap.
     [[nodiscard]] QString whyNoWhatIf(EventId act) const;
 
     /// Compares the open lesson with a run of it that has one of its known mistakes. Shows where
     /// the runs diverge.
-    pages::compare::ComparePage* breakIt(const QString& mistake);
+    pages::compare::ComparePage* compareWithBug(const QString& mistake);
 
     /// The same for a mistake that breaks this rule, in a lesson that shows it. Without such a
     /// lesson, the open run is repeated with the mistake.
-    pages::compare::ComparePage* breakRule(const node::RuleCard& rule);
+    pages::compare::ComparePage* compareWithRuleBug(const node::RuleCard& rule);
 
     /// Compares the open lesson on a real system with the same story in the simulator.
     pages::compare::ComparePage* compareWithTwin();
 
     /// The mistakes that the open lesson knows.
-    [[nodiscard]] const QStringList& mistakes() const { return m_mistakes; }
+    [[nodiscard]] const QStringList& injectedBugs() const { return m_injectedBugs; }
 
     void refresh();
 
@@ -67,19 +67,19 @@ private:
 
     void askCompare();
     /// Empty if the user chooses none.
-    QString chooseMistake(const QStringList& mistakes);
-    pages::compare::ComparePage* showMistake(const QString& mistake, const QString& title,
+    QString chooseInjectedBug(const QStringList& mistakes);
+    pages::compare::ComparePage* showInjectedBug(const QString& mistake, const QString& title,
                                              const RunMaker& make);
-    void findMistakes(const QString& path);
-    [[nodiscard]] RunMaker runsFor(const pages::compare::CompareChoice::Choice& choice) const;
-    bool compare(const QString& doing, const RunMaker& make, pages::compare::Compared& into);
-    pages::compare::ComparePage* open(pages::compare::Compared compared);
+    void findInjectedBugs(const QString& path);
+    [[nodiscard]] RunMaker runsFor(const pages::compare::CompareDialog::CompareTarget& choice) const;
+    bool compare(const QString& doing, const RunMaker& make, pages::compare::ComparedRuns& into);
+    pages::compare::ComparePage* open(pages::compare::ComparedRuns compared);
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     const FileCommands& m_files;
     QWidget& m_window;
-    QStringList m_mistakes;
+    QStringList m_injectedBugs;
 };
 
 } // namespace lightcone::window

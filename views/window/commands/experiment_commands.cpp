@@ -30,14 +30,14 @@ language::Phrases phrasesOfExperiments(const Services& services)
                               QLocale().name().toStdString(), errors);
 }
 
-pages::experiment::Context experimentContext(const WindowContext& shared,
+pages::experiment::ExperimentContext experimentContext(const WindowContext& shared,
                                              const std::string& protocol)
 {
-    pages::experiment::Context context{
+    pages::experiment::ExperimentContext context{
         shared.theme,
         modules::loaded<search::experiment::Module>(),
         {phrasesOfExperiments(shared.services), {}, QLocale().bcp47Name().toStdString()}};
-    common::run::EventFormatter::translate(context.say.protocol, protocol);
+    common::run::EventFormatter::translateVocabulary(context.language.protocol, protocol);
     return context;
 }
 
@@ -58,7 +58,7 @@ std::string openingAtEnd(const std::string& text, const Progress& progress)
 
 } // namespace
 
-ExperimentCommands::ExperimentCommands(const WindowContext& shared, Actions& actions,
+ExperimentCommands::ExperimentCommands(const WindowContext& shared, ActionRegistry& actions,
                                        FileCommands& files, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
@@ -66,23 +66,23 @@ ExperimentCommands::ExperimentCommands(const WindowContext& shared, Actions& act
     , m_files(files)
     , m_window(window)
 {
-    actions.begin(tr("Run"));
+    actions.beginGroup(tr("Run"));
     actions.add("whatIf", tr("What if…"), {Qt::Key_F4}, [this] {
         if (const auto* incident = m_shared.run.selection().incident()) {
             findMitigations(*incident);
             return;
         }
-        complain(begin(m_shared.run.session().toScenarioText(),
+        showError(startExperiment(m_shared.run.session().toScenarioText(),
                        [](const auto& engine, const auto& text, const auto& progress) {
                            return engine.designOfRun(text, progress);
                        }));
     });
     actions.add("experiment", tr("Back to the experiment"), {Qt::SHIFT | Qt::Key_F4},
                 [this] { resume(); });
-    connect(&files, &FileCommands::replacing, this, [this] { m_isOfOpenRun = false; });
+    connect(&files, &FileCommands::aboutToReplaceRun, this, [this] { m_isOfOpenRun = false; });
     connect(&files, &FileCommands::experimentRequested, this, [this](const QString& path) {
         const auto opened = open(path);
-        complain(opened);
+        showError(opened);
         if (opened) {
             m_files.addRecent(path);
         }
@@ -95,13 +95,13 @@ bool ExperimentCommands::isExperiment(const QString& path)
     return parsed && !parsed->experiment.empty();
 }
 
-pages::start::Path ExperimentCommands::shipped(const Services& services)
+pages::start::LessonPathInfo ExperimentCommands::shippedExperiments(const Services& services)
 {
-    pages::start::Path path{.title = tr("Experiments"),
+    pages::start::LessonPathInfo path{.title = tr("Experiments"),
                             .summary = tr("Which setting is best, and with what confidence?"),
                             .lessons = {},
                             .cluster = {false, {1, 2, 3, 4}},
-                            .ofExperiments = true};
+                            .holdsExperiments = true};
     const auto folder = services.resources + QStringLiteral("/experiments/");
     const auto text = phrasesOfExperiments(services);
     for (const auto& name :
@@ -122,21 +122,21 @@ pages::start::Path ExperimentCommands::shipped(const Services& services)
 void ExperimentCommands::refresh()
 {
     const auto& run = m_shared.run;
-    m_actions.allow(QStringLiteral("whatIf"), true,
-                    run.isOpen() && run.trace() && run.can().repeat
+    m_actions.setEnabled(QStringLiteral("whatIf"), true,
+                    run.isOpen() && run.trace() && run.abilities().repeat
                         ? QString()
                         : tr("Only a simulation can be rerun with other settings."));
     m_actions["experiment"]->setEnabled(m_results || m_mitigations);
 }
 
-bool ExperimentCommands::settled() const
+bool ExperimentCommands::isUpToDate() const
 {
     const auto* study = qobject_cast<ExperimentPage*>(m_page);
     const auto* mitigations = qobject_cast<MitigationPage*>(m_page);
-    return (study == nullptr || study->settled()) && (mitigations == nullptr || mitigations->settled());
+    return (study == nullptr || study->isUpToDate()) && (mitigations == nullptr || mitigations->isUpToDate());
 }
 
-void ExperimentCommands::takeOver(const ExperimentCommands& old)
+void ExperimentCommands::restoreFrom(const ExperimentCommands& old)
 {
     m_results = old.m_results;
     m_mitigations = old.m_mitigations;
@@ -150,7 +150,7 @@ void ExperimentCommands::takeOver(const ExperimentCommands& old)
 Result<void> ExperimentCommands::open(const QString& path)
 {
     const auto file = path.toStdString();
-    return begin(session::scenarioTextOf(file),
+    return startExperiment(session::scenarioTextOf(file),
                  [&](const auto& engine, const auto& text,
                      const auto& progress) -> Result<search::experiment::ExperimentDesign> {
                      const auto design = engine.readDesign(text, file, progress);
@@ -160,17 +160,17 @@ Result<void> ExperimentCommands::open(const QString& path)
                  });
 }
 
-void ExperimentCommands::repeat(const session::WhatIfRun& whatIf)
+void ExperimentCommands::repeatOverSeeds(const session::WhatIfRun& whatIf)
 {
-    complain(begin(m_shared.run.session().toScenarioText(),
+    showError(startExperiment(m_shared.run.session().toScenarioText(),
                    [&](const auto& engine, const auto& text, const auto& progress) {
                        return engine.designOfFork(text, whatIf, progress);
                    }));
 }
 
-Result<void> ExperimentCommands::begin(const Result<std::string>& text, const Designer& designer)
+Result<void> ExperimentCommands::startExperiment(const Result<std::string>& text, const DesignFactory& designer)
 {
-    if (const auto why = ModuleWatch::whyNot(search::experiment::Module::name);
+    if (const auto why = ModuleWatch::whyUnavailable(search::experiment::Module::name);
         !why.isEmpty() || !text) {
         return text ? fail(why.toStdString()) : text.error();
     }
@@ -185,26 +185,26 @@ Result<void> ExperimentCommands::begin(const Result<std::string>& text, const De
     m_results.reset();
     m_mitigations.reset();
     m_isOfOpenRun = design->file.empty() && !m_shared.run.isRecorded();
-    show(*design);
+    showExperiment(*design);
     return {};
 }
 
 void ExperimentCommands::resume()
 {
     if (m_results) {
-        show(m_results->experiment.design);
+        showExperiment(m_results->experiment.design);
     } else if (m_mitigations) {
         showMitigations();
     }
 }
 
-void ExperimentCommands::show(const search::experiment::ExperimentDesign& design)
+void ExperimentCommands::showExperiment(const search::experiment::ExperimentDesign& design)
 {
     auto* page =
         new ExperimentPage(experimentContext(m_shared, design.cluster.protocol), design, m_results);
-    connect(page, &ExperimentPage::studied, this, [this](const auto& study) { m_results = study; });
+    connect(page, &ExperimentPage::resultsChanged, this, [this](const auto& study) { m_results = study; });
     // Queued, because the page may be gone afterwards.
-    connect(page, &ExperimentPage::runRequested, this, &ExperimentCommands::enter,
+    connect(page, &ExperimentPage::runRequested, this, &ExperimentCommands::openRun,
             Qt::QueuedConnection);
     connect(page, &ExperimentPage::saveRequested, this, &ExperimentCommands::askFile,
             Qt::QueuedConnection);
@@ -213,8 +213,8 @@ void ExperimentCommands::show(const search::experiment::ExperimentDesign& design
 
 void ExperimentCommands::findMitigations(const explain::incidents::Incident& incident)
 {
-    if (const auto why = ModuleWatch::whyNot(search::experiment::Module::name); !why.isEmpty()) {
-        return complain(fail(why.toStdString()));
+    if (const auto why = ModuleWatch::whyUnavailable(search::experiment::Module::name); !why.isEmpty()) {
+        return showError(fail(why.toStdString()));
     }
     const auto& branch = m_shared.run.snapshot().branch();
     if (!m_mitigations || m_mitigations->branch.trace != branch.trace
@@ -233,7 +233,7 @@ void ExperimentCommands::showMitigations()
         experimentContext(m_shared, m_mitigations->branch.trace->about().card.id), m_mitigations);
     connect(
         page, &MitigationPage::runRequested, this,
-        [this](const QString& scenario, const QString& name) { enter(scenario, name, false); },
+        [this](const QString& scenario, const QString& name) { openRun(scenario, name, false); },
         Qt::QueuedConnection);
     showPage(page);
 }
@@ -253,7 +253,7 @@ void ExperimentCommands::showPage(QWidget* page)
 }
 
 /// A run of an experiment on the open run becomes a branch, so nothing is lost.
-void ExperimentCommands::enter(const QString& scenario, const QString& name, bool plays)
+void ExperimentCommands::openRun(const QString& scenario, const QString& name, bool plays)
 {
     const auto text = scenario.toStdString();
     if (m_isOfOpenRun) {
@@ -275,16 +275,16 @@ void ExperimentCommands::enter(const QString& scenario, const QString& name, boo
     }
     m_isOfOpenRun = true;
     m_shared.cursor.setFollowsEnd(true);
-    m_shared.run.soon();
+    m_shared.run.pollSoon();
     if (plays) {
-        QTimer::singleShot(0, this, [this] { m_shared.transport.play(); });
+        QTimer::singleShot(0, this, [this] { m_shared.playback.play(); });
     }
     emit statusReported(tr("%1. Shift+F4 returns to the experiment.").arg(name));
 }
 
 void ExperimentCommands::askFile(bool ofResult)
 {
-    const auto path = dialogs::exports::askWhere(
+    const auto path = dialogs::exports::askSavePath(
         &m_window, ofResult ? tr("Export the result") : tr("Save the experiment"),
         QFileInfo(suggestedFile(m_files.path())).dir().filePath("experiment"),
         ofResult ? tr("Report (*.html);;Chart (*.svg);;Chart (*.png);;Chart "
@@ -292,14 +292,14 @@ void ExperimentCommands::askFile(bool ofResult)
                  : tr("Scenarios (*.scenario)"));
     if (const auto* page = qobject_cast<ExperimentPage*>(m_page);
         !path.isEmpty() && page != nullptr) {
-        complain(page->write(path));
+        showError(page->write(path));
         if (isExperiment(path)) {
             m_files.addRecent(path);
         }
     }
 }
 
-void ExperimentCommands::complain(const Result<void>& done)
+void ExperimentCommands::showError(const Result<void>& done)
 {
     if (!done) {
         auto error = done.error();

@@ -28,26 +28,26 @@ class ExperimentCommands final : public QObject
     Q_OBJECT
 
 public:
-    ExperimentCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+    ExperimentCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
                        QWidget& window);
 
     /// Whether it is a scenario with the lines of an experiment. This needs no module.
     static bool isExperiment(const QString& path);
 
     /// The shipped experiments, for the start page.
-    static pages::start::Path shipped(const Services& services);
+    static pages::start::LessonPathInfo shippedExperiments(const Services& services);
 
     Result<void> open(const QString& path);
 
     /// Runs the current branch and this what-if of it over many seeds.
-    void repeat(const session::WhatIfRun& whatIf);
+    void repeatOverSeeds(const session::WhatIfRun& whatIf);
 
     /// Searches the settings that would have helped in an incident of the current branch.
     void findMitigations(const explain::incidents::Incident& incident);
 
-    void takeOver(const ExperimentCommands& old);
+    void restoreFrom(const ExperimentCommands& old);
     void refresh();
-    [[nodiscard]] bool settled() const;
+    [[nodiscard]] bool isUpToDate() const;
 
 signals:
     /// The window should show this page, until it is destroyed.
@@ -57,20 +57,20 @@ signals:
     void statusReported(const QString& sentence);
 
 private:
-    using Designer = std::function<Result<search::experiment::ExperimentDesign>(
+    using DesignFactory = std::function<Result<search::experiment::ExperimentDesign>(
         const search::experiment::Module&, const std::string& text, const Progress&)>;
 
-    Result<void> begin(const Result<std::string>& text, const Designer& designer);
-    void show(const search::experiment::ExperimentDesign& design);
+    Result<void> startExperiment(const Result<std::string>& text, const DesignFactory& designer);
+    void showExperiment(const search::experiment::ExperimentDesign& design);
     void showMitigations();
     void showPage(QWidget* page);
     void resume();
-    void enter(const QString& scenario, const QString& name, bool plays);
+    void openRun(const QString& scenario, const QString& name, bool plays);
     void askFile(bool ofResult);
-    void complain(const Result<void>& done);
+    void showError(const Result<void>& done);
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     FileCommands& m_files;
     QWidget& m_window;
     QPointer<QWidget> m_page;

@@ -17,7 +17,7 @@
 
 namespace lightcone::window {
 
-ExportCommands::ExportCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+ExportCommands::ExportCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
                                PanelSet& panels, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
@@ -43,18 +43,18 @@ QString ExportCommands::allChartsTitle()
 
 dialogs::exports::ExportDialog& ExportCommands::askExport()
 {
-    const dialogs::exports::Offers make(m_shared.theme, m_shared.run);
-    std::vector offers{make.allEpisodes(), make.events()};
-    if (auto selected = make.selection()) {
+    const dialogs::exports::ExportOfferFactory make(m_shared.theme, m_shared.run);
+    std::vector offers{make.allEpisodesOffer(), make.eventsOffer()};
+    if (auto selected = make.selectionOffer()) {
         offers.insert(offers.begin(), std::move(*selected));
     }
     for (const auto& view : m_panels.exportViews()) {
-        offers.push_back(make.view(view));
+        offers.push_back(make.viewOffer(view));
     }
-    std::ranges::move(make.pages(m_shared.services.resources, m_files.path()),
+    std::ranges::move(make.webPageOffers(m_shared.services.resources, m_files.path()),
                       std::back_inserter(offers));
-    offers.push_back(make.recording([this](const QString& path) -> Result<void> {
-        const auto done = m_files.record(session::Branch(m_shared.run.snapshot().branch()), path);
+    offers.push_back(make.recordingOffer([this](const QString& path) -> Result<void> {
+        const auto done = m_files.writeRecording(session::Branch(m_shared.run.snapshot().branch()), path);
         if (done && !*done) {
             return fail(dialogs::exports::ExportDialog::tr("Cancelled; nothing was written.")
                             .toStdString());
@@ -67,18 +67,18 @@ dialogs::exports::ExportDialog& ExportCommands::askExport()
         new dialogs::exports::ExportDialog(m_shared.theme, m_shared.run, std::move(offers),
                                            std::pair(scale.first, scale.last()), &m_window);
     connect(dialog, &dialogs::exports::ExportDialog::copied, this, [this] {
-        m_panels.notice().tell(FigureCommands::tr("Copied the diagram to the clipboard."));
+        m_panels.notice().showInfo(FigureCommands::tr("Copied the diagram to the clipboard."));
     });
-    dialog->suggest(suggestedFile(m_files.path()));
+    dialog->suggestFileName(suggestedFile(m_files.path()));
     connect(dialog, &dialogs::exports::ExportDialog::written, this, [this](const QString& path) {
-        m_panels.notice().tell(tr("Exported to %1.").arg(path));
+        m_panels.notice().showInfo(tr("Exported to %1.").arg(path));
     });
     dialog->suggestFilter(m_panels.filter().query());
     dialog->show();
     return *dialog;
 }
 
-void ExportCommands::askExportOfChart(panels::charts::Panel* chart)
+void ExportCommands::askExportOfChart(panels::charts::ChartFrame* chart)
 {
     if (!m_shared.run.trace()) {
         return;
@@ -87,7 +87,7 @@ void ExportCommands::askExportOfChart(panels::charts::Panel* chart)
     const auto title =
         chart != nullptr ? panels::charts::ChartFormatter::title(chart->topic()) : allChartsTitle();
     if (const QPointer kept(chart); kept) {
-        dialog.offer({dialogs::exports::Offers::chart(
+        dialog.addOffers({dialogs::exports::ExportOfferFactory::chartOffer(
             title,
             [this, kept] {
                 if (m_panels.stage().panel(PanelId::Charts).content->isAncestorOf(kept)) {
@@ -99,7 +99,7 @@ void ExportCommands::askExportOfChart(panels::charts::Panel* chart)
                 return kept ? kept->write(path) : fail(tr("This chart was closed.").toStdString());
             })});
     }
-    dialog.choose(title);
+    dialog.selectOffer(title);
 }
 
 } // namespace lightcone::window

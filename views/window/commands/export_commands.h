@@ -7,7 +7,7 @@
 #include <QWidget>
 
 namespace lightcone::panels::charts {
-class Panel;
+class ChartFrame;
 }
 
 namespace lightcone::dialogs::exports {
@@ -25,11 +25,11 @@ class ExportCommands final : public QObject
     Q_OBJECT
 
 public:
-    ExportCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+    ExportCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
                    PanelSet& panels, QWidget& window);
 
     /// Opens the dialog with this chart chosen; nullptr chooses all charts.
-    void askExportOfChart(panels::charts::Panel* chart);
+    void askExportOfChart(panels::charts::ChartFrame* chart);
 
     /// The title of the export that has all charts.
     static QString allChartsTitle();
@@ -40,7 +40,7 @@ private:
     dialogs::exports::ExportDialog& askExport();
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     FileCommands& m_files;
     PanelSet& m_panels;
     QWidget& m_window;

@@ -24,33 +24,33 @@ namespace lightcone::window {
 using faults::actions::Verb;
 using trace::Life;
 
-FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWidget& window)
+FaultCommands::FaultCommands(const WindowContext& shared, ActionRegistry& actions, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
     , m_actions(actions)
     , m_window(window)
 {
-    actions.begin(tr("Requests"));
-    actions.add("traffic", tr("&Traffic"), {}, [this] { switchTraffic(); })->setCheckable(true);
-    actions.begin(tr("Faults"));
+    actions.beginGroup(tr("Requests"));
+    actions.add("traffic", tr("&Traffic"), {}, [this] { toggleTraffic(); })->setCheckable(true);
+    actions.beginGroup(tr("Faults"));
     actions.add(
-        "crash", tr("Crash"), {Qt::CTRL | Qt::Key_D}, [this] { onSelected(m_crashes); },
+        "crash", tr("Crash"), {Qt::CTRL | Qt::Key_D}, [this] { applyToSelectedNode(m_crashes); },
         QStringLiteral("crash"));
     actions.add(
         "pauseNode", tr("Pause node"), {Qt::CTRL | Qt::SHIFT | Qt::Key_D},
-        [this] { onSelected(m_pauses); }, QStringLiteral("pause"));
+        [this] { applyToSelectedNode(m_pauses); }, QStringLiteral("pause"));
     actions.add(
         "partition", tr("Partition"), {Qt::CTRL | Qt::Key_P}, [this] { askPartition(); },
         QStringLiteral("partition"));
     actions.add("isolate", tr("Isolate"), {Qt::CTRL | Qt::Key_I},
-                [this] { onSelected(Verb::Isolate); });
+                [this] { applyToSelectedNode(Verb::Isolate); });
     actions.add(
         "slowLink", tr("Slow link"), {Qt::CTRL | Qt::SHIFT | Qt::Key_L}, [this] { askLink(); },
         QStringLiteral("slow"));
     actions.add("rules", tr("&Message rules…"), {Qt::CTRL | Qt::Key_M}, [this] {
-        dialogs::general::RuleDialog dialog(m_shared.run, &m_window);
+        dialogs::general::MessageRuleDialog dialog(m_shared.run, &m_window);
         if (dialog.exec() == QDialog::Accepted) {
-            act(dialog.line());
+            act(dialog.scenarioLine());
         }
     });
     actions.add("heal", tr("&Heal all links"), {Qt::CTRL | Qt::SHIFT | Qt::Key_H},
@@ -66,11 +66,11 @@ FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWid
     actions.add("line", tr("Run a scenario &line…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Return},
                 [this] { askLine(); });
     actions.add("undo", tr("&Undo"), {QKeySequence::Undo}, [this] { undo(); });
-    connect(&shared.run, &common::run::RunView::branchChanged, this, &FaultCommands::tellUndone);
+    connect(&shared.run, &common::run::RunView::branchChanged, this, &FaultCommands::reportUndo);
     actions.add("redo", tr("&Redo"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z, Qt::CTRL | Qt::Key_Y},
                 [this] {
                     m_shared.run.session().redo();
-                    m_shared.run.soon();
+                    m_shared.run.pollSoon();
                 });
 }
 
@@ -78,13 +78,13 @@ FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWid
 bool FaultCommands::hasTraffic()
 {
     const auto& run = m_shared.run;
-    m_traffic->update(*run.trace(), EventId(run.events()));
+    m_traffic->update(*run.trace(), EventId(run.eventCount()));
     const auto end = m_traffic->end();
     // The clients of a workload send from the start.
     return end ? run.now() < *end : trace::capabilitiesOf(run.trace()->about()).hasWorkload;
 }
 
-void FaultCommands::switchTraffic()
+void FaultCommands::toggleTraffic()
 {
     auto& run = m_shared.run;
     auto lines = scenario::parser::trafficSwitchLines(hasTraffic());
@@ -101,7 +101,7 @@ void FaultCommands::heal()
 {
     const auto& run = m_shared.run;
     const auto links = run.state() ? run.state()->links : std::vector<trace::LinkState>();
-    const bool isChanged = run.can().repeat
+    const bool isChanged = run.abilities().repeat
         && std::ranges::any_of(links, [](const auto& link) { return !link.model.empty(); });
     const bool isCut = std::ranges::any_of(links, &trace::LinkState::cut);
     act(isChanged && !isCut ? QStringLiteral("network reset") : QStringLiteral("heal"));
@@ -114,13 +114,13 @@ void FaultCommands::repair()
 {
     auto& run = m_shared.run;
     const auto at = m_shared.cursor.event();
-    const bool atEnd = at.value >= run.events();
+    const bool atEnd = at.value >= run.eventCount();
     // RunView::state() can lag behind the cursor, and miss the newest fault.
-    run.fetch(run.snapshot().current, at,
+    run.fetchState(run.snapshot().current, at,
               [self = QPointer(this), &run, at, atEnd,
                trace = std::weak_ptr(run.trace())](const session::StatePtr& state) {
                   if (self && trace.lock() == run.trace()) {
-                      self->repairAt(*state, atEnd ? EventId(run.events()) : at);
+                      self->repairAt(*state, atEnd ? EventId(run.eventCount()) : at);
                   }
               });
 }
@@ -135,7 +135,7 @@ void FaultCommands::repairAt(const trace::ClusterState& state, EventId at)
         requested.push_back("cpu " + run.trace()->about().nameOf(node) + " ok");
     }
     for (auto& line : requested) {
-        if (const auto why = run.whyNot(line, at)) {
+        if (const auto why = run.whyCannotAct(line, at)) {
             refusal = tr("Some faults cannot be repaired. %1: %2").arg(q(line), translated(*why));
         } else {
             lines.push_back(std::move(line));
@@ -144,13 +144,13 @@ void FaultCommands::repairAt(const trace::ClusterState& state, EventId at)
     if (lines.empty()) {
         emit statusReported(tr("There are no known faults to repair."));
     } else if (const auto done = run.session().actTogether(lines, at)) {
-        emit run.acted();
-        run.soon();
+        emit run.actAccepted();
+        run.pollSoon();
     } else {
         refusal = translated(done.error().message);
     }
     if (!refusal.isEmpty()) {
-        emit run.failed(refusal);
+        emit run.actFailed(refusal);
     }
 }
 
@@ -158,11 +158,11 @@ void FaultCommands::undo()
 {
     m_undone = m_shared.run.snapshot().branch();
     m_shared.run.session().undo();
-    m_shared.run.soon();
+    m_shared.run.pollSoon();
 }
 
 /// An undo can take a long run and its notes away, so it says how much.
-void FaultCommands::tellUndone()
+void FaultCommands::reportUndo()
 {
     const auto before = std::exchange(m_undone, std::nullopt);
     const auto& run = m_shared.run;
@@ -170,7 +170,7 @@ void FaultCommands::tellUndone()
         return;
     }
     const auto kept =
-        before->id == run.snapshot().current ? EventId(run.events()) : before->forkedAt;
+        before->id == run.snapshot().current ? EventId(run.eventCount()) : before->forkedAt;
     if (kept.value >= before->events) {
         return;
     }
@@ -180,7 +180,7 @@ void FaultCommands::tellUndone()
     const auto events = tr("%Ln events", nullptr, static_cast<int>(count));
     emit undone(lost > 0 ? tr("Undid your last action, %1 and %2 of your notes. Redo restores "
                               "them, unless you perform another action first.")
-                               .arg(events, common::run::EventFormatter::count(lost))
+                               .arg(events, common::run::EventFormatter::countText(lost))
                     : count == 1
                     ? tr("Undid your last action. Redo restores it.")
                     : tr("Undid your last action and %1. Redo restores them.").arg(events));
@@ -193,7 +193,7 @@ QString FaultCommands::translated(const std::string& reason) const
 }
 
 /// If a user may not heal links, the other faults are not allowed either.
-QString FaultCommands::whyNot() const
+QString FaultCommands::whyCannotInject() const
 {
     const auto refused =
         m_shared.run.isOpen() ? m_shared.run.session().whyNot("heal") : std::nullopt;
@@ -202,10 +202,10 @@ QString FaultCommands::whyNot() const
 
 void FaultCommands::refresh()
 {
-    const bool acts = m_shared.run.takesActs();
-    const auto why = whyNot();
+    const bool acts = m_shared.run.acceptsActs();
+    const auto why = whyCannotInject();
     for (const auto* id : {"partition", "isolate", "slowLink", "rules", "heal", "repair"}) {
-        m_actions.allow(QString::fromLatin1(id), acts, why);
+        m_actions.setEnabled(QString::fromLatin1(id), acts, why);
     }
     const auto name = selectedName();
     const auto whose = name.isEmpty() ? tr("the selected node") : name;
@@ -213,17 +213,17 @@ void FaultCommands::refresh()
     m_actions["diskSlow"]->setText(tr("Slow down the disk of %1").arg(whose));
     m_actions["diskFull"]->setText(tr("Fill the disk of %1").arg(whose));
     m_actions["diskOk"]->setText(tr("Repair the disk of %1").arg(whose));
-    const auto whyNone = !m_shared.run.can().simulate
+    const auto whyNone = !m_shared.run.abilities().simulate
         ? tr("Clock and disk faults are available only in simulations.")
         : name.isEmpty() ? tr("Select a node first.")
                          : QString();
     for (const auto* id : {"clock", "diskSlow", "diskFull", "diskOk"}) {
-        m_actions.allow(QString::fromLatin1(id), acts, why.isEmpty() ? whyNone : why);
+        m_actions.setEnabled(QString::fromLatin1(id), acts, why.isEmpty() ? whyNone : why);
     }
     const auto& trace = m_shared.run.trace();
     const auto refused = acts ? m_shared.run.session().whyNot("load stop") : std::nullopt;
     const bool loads = acts && !trace->about().card.requests.empty() && !refused;
-    m_actions.allow(QStringLiteral("traffic"), loads, refused ? translated(*refused) : QString());
+    m_actions.setEnabled(QStringLiteral("traffic"), loads, refused ? translated(*refused) : QString());
     m_actions["traffic"]->setChecked(loads && hasTraffic());
     m_actions["line"]->setEnabled(acts);
     m_actions["undo"]->setEnabled(acts && m_shared.run.session().canUndo());
@@ -244,17 +244,17 @@ void FaultCommands::refreshCrashAndPause(bool acts, const QString& why)
                                                                : tr("Crash"));
     m_actions["pauseNode"]->setText(life == Life::Paused ? tr("Resume node") : tr("Pause node"));
     if (!acts || name.isEmpty()) {
-        m_actions.allow(QStringLiteral("crash"), acts, why);
-        m_actions.allow(QStringLiteral("pauseNode"), acts, why);
+        m_actions.setEnabled(QStringLiteral("crash"), acts, why);
+        m_actions.setEnabled(QStringLiteral("pauseNode"), acts, why);
         return;
     }
     const auto offer = [&](const char* id, Verb verb) {
         const auto line = q(faults::actions::lineOf(verb, name.toStdString()));
-        const auto refused = m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event());
+        const auto refused = m_shared.run.whyCannotAct(line.toStdString(), m_shared.cursor.event());
         auto* action = m_actions[QString::fromLatin1(id)];
         action->setEnabled(!refused);
-        const bool kills = verb == Verb::Crash && m_shared.run.can().endProcesses;
-        action->setToolTip(plainTip(refused     ? translated(*refused)
+        const bool kills = verb == Verb::Crash && m_shared.run.abilities().endProcesses;
+        action->setToolTip(plainTooltip(refused     ? translated(*refused)
                                         : kills ? tr("Crash %1 (kills its process)").arg(name)
                                                 : sentenceOf(verb, name)));
     };
@@ -298,7 +298,7 @@ void FaultCommands::act(const QString& line)
     m_shared.run.act(line.toStdString(), m_shared.cursor.event());
 }
 
-void FaultCommands::onSelected(Verb verb)
+void FaultCommands::applyToSelectedNode(Verb verb)
 {
     if (!selectedName().isEmpty()) {
         act(q(faults::actions::lineOf(verb, selectedName().toStdString())));
@@ -306,7 +306,7 @@ void FaultCommands::onSelected(Verb verb)
     }
     auto* menu = new QMenu(&m_window);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    fillNodes(*menu, verb);
+    fillNodeMenu(*menu, verb);
     menu->popup(QCursor::pos());
 }
 
@@ -315,7 +315,7 @@ void FaultCommands::askPartition()
     const auto trace = m_shared.run.trace(); // the window may show another one meanwhile
     dialogs::general::PartitionDialog dialog(trace->about(), m_shared.cursor.node(), &m_window);
     if (dialog.exec() == QDialog::Accepted) {
-        act(q(dialog.line()));
+        act(q(dialog.scenarioLine()));
     }
 }
 
@@ -329,10 +329,10 @@ void FaultCommands::askLinkBetween(NodeId from, NodeId to)
     const auto trace = m_shared.run.trace();
     dialogs::general::LinkDialog dialog(trace->about(), from, to, &m_window);
     if (trace::capabilitiesOf(trace->about()).proxiesLinks) {
-        dialog.offerOnly([this](const auto& line) { return !m_shared.run.session().whyNot(line); });
+        dialog.disableImpossibleFaults([this](const auto& line) { return !m_shared.run.session().whyNot(line); });
     }
     if (dialog.exec() == QDialog::Accepted) {
-        act(q(dialog.line()));
+        act(q(dialog.scenarioLine()));
     }
 }
 
@@ -403,7 +403,7 @@ void FaultCommands::askAction(const QString& title, const QString& label, const 
     }
 }
 
-void FaultCommands::fillNodes(QMenu& menu, Verb verb)
+void FaultCommands::fillNodeMenu(QMenu& menu, Verb verb)
 {
     menu.clear();
     if (!m_shared.run.trace()) {
@@ -413,21 +413,21 @@ void FaultCommands::fillNodes(QMenu& menu, Verb verb)
         const auto name = q(member.name);
         const auto now = applicableVerb(lifeOf(member.id), verb);
         const auto line = q(faults::actions::lineOf(now, name.toStdString()));
-        const auto refused = m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event());
+        const auto refused = m_shared.run.whyCannotAct(line.toStdString(), m_shared.cursor.event());
         auto* action = menu.addAction(sentenceOf(now, name), this, [this, line] { act(line); });
         action->setEnabled(!refused);
-        action->setToolTip(refused ? plainTip(translated(*refused)) : QString());
+        action->setToolTip(refused ? plainTooltip(translated(*refused)) : QString());
     }
 }
 
-QStringList FaultCommands::linesFor(NodeId node) const
+QStringList FaultCommands::faultLinesFor(NodeId node) const
 {
     QStringList lines;
     const auto life = lifeOf(node);
     const auto name = q(m_shared.run.trace()->about().nameOf(node));
     for (const auto each : {Verb::Crash, Verb::Pause, Verb::Isolate}) {
         const auto line = q(faults::actions::lineOf(applicableVerb(life, each), name.toStdString()));
-        if (!m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event())) {
+        if (!m_shared.run.whyCannotAct(line.toStdString(), m_shared.cursor.event())) {
             lines << line;
         }
     }

@@ -22,7 +22,7 @@ class FaultCommands final : public QObject
     Q_OBJECT
 
 public:
-    FaultCommands(const WindowContext& shared, Actions& actions, QWidget& window);
+    FaultCommands(const WindowContext& shared, ActionRegistry& actions, QWidget& window);
 
     /// Executes a scenario line at the cursor.
     void act(const QString& line);
@@ -34,13 +34,13 @@ public:
 
     /// Fills a menu with one entry for each node. For Crash and Pause, a node that is down or
     /// paused gets the opposite.
-    void fillNodes(QMenu& menu, faults::actions::Verb verb);
+    void fillNodeMenu(QMenu& menu, faults::actions::Verb verb);
 
     /// The faults of one node that are possible at the cursor: "crash n1", "pause n1".
-    [[nodiscard]] QStringList linesFor(NodeId node) const;
+    [[nodiscard]] QStringList faultLinesFor(NodeId node) const;
 
     /// Why no faults can be injected; empty if they can.
-    [[nodiscard]] QString whyNot() const;
+    [[nodiscard]] QString whyCannotInject() const;
     /// The engine's reason in the window's language.
     [[nodiscard]] QString translated(const std::string& reason) const;
 
@@ -52,14 +52,14 @@ signals:
 
 private:
     bool hasTraffic();
-    void switchTraffic();
+    void toggleTraffic();
     void undo();
     void heal();
     void repair();
     void repairAt(const trace::ClusterState& state, EventId at);
-    void tellUndone();
+    void reportUndo();
     void refreshCrashAndPause(bool acts, const QString& why);
-    void onSelected(faults::actions::Verb verb);
+    void applyToSelectedNode(faults::actions::Verb verb);
     void askPartition();
     void askLink();
     void askLine();
@@ -73,9 +73,9 @@ private:
     [[nodiscard]] QString selectedName() const;
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     QWidget& m_window;
-    common::run::OfTrace<scenario::parser::LoadTracker> m_traffic{m_shared.run};
+    common::run::TraceScoped<scenario::parser::LoadTracker> m_traffic{m_shared.run};
     std::optional<session::Branch> m_undone; ///< the branch before an undo that is under way
     faults::actions::Verb m_crashes = faults::actions::Verb::Crash; ///< what "crash" does now
     faults::actions::Verb m_pauses = faults::actions::Verb::Pause; ///< what "pauseNode" does now

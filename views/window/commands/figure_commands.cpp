@@ -11,7 +11,7 @@
 
 namespace lightcone::window {
 
-FigureCommands::FigureCommands(const WindowContext& shared, Actions& actions, QWidget& window,
+FigureCommands::FigureCommands(const WindowContext& shared, ActionRegistry& actions, QWidget& window,
                                const QWidget& requests)
     : QObject(&window)
     , m_shared(shared)
@@ -20,7 +20,7 @@ FigureCommands::FigureCommands(const WindowContext& shared, Actions& actions, QW
     auto* picture = actions.add("copyFigure", tr("Copy as a picture"), {Qt::CTRL | Qt::Key_C},
                                 [this] { copy({}); });
     auto* mermaid = actions.add("copyMermaid", tr("Copy as Mermaid"), {},
-                                [this] { copy(dialogs::exports::Offers::mermaid()); });
+                                [this] { copy(dialogs::exports::ExportOfferFactory::mermaidFormat()); });
     const auto refresh = [this, picture, mermaid] {
         const auto& selection = m_shared.run.selection();
         for (auto* action : {picture, mermaid}) {
@@ -55,22 +55,22 @@ bool FigureCommands::eventFilter(QObject* watched, QEvent* event)
     return event->isAccepted();
 }
 
-void FigureCommands::copy(const dialogs::exports::Format& format)
+void FigureCommands::copy(const dialogs::exports::FileFormat& format)
 {
-    const auto offer = dialogs::exports::Offers(m_shared.theme, m_shared.run).selection();
+    const auto offer = dialogs::exports::ExportOfferFactory(m_shared.theme, m_shared.run).selectionOffer();
     if (!offer) {
         return;
     }
     delete m_newest;
     m_newest = new QObject(this);
     new dialogs::exports::BackgroundJob(
-        dialogs::exports::painted(offer->prepare({format}), m_shared.theme), m_shared.run,
-        *m_newest, [this](const Result<dialogs::exports::Product>& product) {
+        dialogs::exports::withPreviewImage(offer->prepare({format}), m_shared.theme), m_shared.run,
+        *m_newest, [this](const Result<dialogs::exports::ExportOutput>& product) {
             if (product) {
                 dialogs::exports::copyToClipboard(*product);
                 emit statusReported(tr("Copied the diagram to the clipboard."));
             } else {
-                emit m_shared.run.failed(common::run::errorText(product.error()));
+                emit m_shared.run.actFailed(common::run::errorText(product.error()));
             }
         });
 }

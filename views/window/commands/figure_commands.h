@@ -15,7 +15,7 @@ class FigureCommands final : public QObject
 
 public:
     /// `requests` is the one table in which Ctrl+C copies the figure, and not a cell.
-    FigureCommands(const WindowContext& shared, Actions& actions, QWidget& window,
+    FigureCommands(const WindowContext& shared, ActionRegistry& actions, QWidget& window,
                    const QWidget& requests);
 
 signals:
@@ -25,7 +25,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void copy(const dialogs::exports::Format& format);
+    void copy(const dialogs::exports::FileFormat& format);
 
     WindowContext m_shared;
     const QWidget& m_requests;

@@ -7,31 +7,31 @@
 
 namespace lightcone::window {
 
-HelpCommands::HelpCommands(const WindowContext& shared, Actions& actions, QWidget& window)
+HelpCommands::HelpCommands(const WindowContext& shared, ActionRegistry& actions, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
     , m_actions(actions)
     , m_window(window)
 {
-    m_actions.begin(tr("Help"));
+    m_actions.beginGroup(tr("Help"));
     m_actions.add("contents", tr("&Manual"), {}, [this] {
         dialogs::general::showManual(m_shared.services.manual, QStringLiteral("start.md"),
                                      m_window);
     });
     m_actions.add("keys", tr("&Keyboard shortcuts"), {QKeySequence::HelpContents},
-                  [this] { showKeys(); });
+                  [this] { showShortcuts(); });
     m_actions.add("questions", tr("&Query language"), {Qt::SHIFT | Qt::Key_F1},
-                  [this] { showQuestions(); });
+                  [this] { showQueryHelp(); });
     m_actions.add("about", tr("&About Lightcone"), {}, [this] { showAbout(); });
 }
 
-void HelpCommands::showKeys()
+void HelpCommands::showShortcuts()
 {
     auto* context = new ShortcutsDialog(m_shared.theme, m_actions, &m_window);
     context->show();
 }
 
-void HelpCommands::showQuestions()
+void HelpCommands::showQueryHelp()
 {
     auto* context = new QueryHelpDialog(m_shared.theme, m_shared.run, &m_window);
     context->show();

@@ -14,15 +14,15 @@ class HelpCommands final : public QObject
     Q_OBJECT
 
 public:
-    HelpCommands(const WindowContext& shared, Actions& actions, QWidget& window);
+    HelpCommands(const WindowContext& shared, ActionRegistry& actions, QWidget& window);
 
 private:
-    void showKeys();
-    void showQuestions();
+    void showShortcuts();
+    void showQueryHelp();
     void showAbout();
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     QWidget& m_window;
 };
 

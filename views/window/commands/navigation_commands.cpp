@@ -13,7 +13,7 @@
 
 namespace lightcone::window {
 
-NavigationCommands::NavigationCommands(const WindowContext& shared, Actions& actions,
+NavigationCommands::NavigationCommands(const WindowContext& shared, ActionRegistry& actions,
                                        PanelSet& panels, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
@@ -21,17 +21,17 @@ NavigationCommands::NavigationCommands(const WindowContext& shared, Actions& act
     , m_panels(panels)
     , m_window(window)
 {
-    auto& transport = m_shared.transport;
-    m_actions.begin(tr("Timeline"));
+    auto& transport = m_shared.playback;
+    m_actions.beginGroup(tr("Timeline"));
     m_actions.add("back", tr("Clear selection"), {Qt::ALT | Qt::Key_Left, Qt::Key_Back},
                   [this] { leaveSelection(); });
     m_actions.add("goTo", tr("&Go to event…"), {Qt::CTRL | Qt::Key_G}, [this] { askGoTo(); });
     m_actions.add("nextOfNode", tr("Next event of the selected node"), {Qt::CTRL | Qt::Key_Right},
-                  [&transport] { transport.nextOfNode(); });
+                  [&transport] { transport.goToNextOfNode(); });
     m_actions.add("previousOfNode", tr("Previous event of the selected node"),
-                  {Qt::CTRL | Qt::Key_Left}, [&transport] { transport.previousOfNode(); });
+                  {Qt::CTRL | Qt::Key_Left}, [&transport] { transport.goToPreviousOfNode(); });
     auto* cone = m_actions.add("cone", tr("Causal c&one"), {Qt::CTRL | Qt::Key_J},
-                               [this] { m_shared.cursor.setCone(m_actions["cone"]->isChecked()); });
+                               [this] { m_shared.cursor.setShowsCone(m_actions["cone"]->isChecked()); });
     cone->setCheckable(true);
     panels.addCommands(PanelCommand::Kind::Navigate);
     m_actions.add("filter", tr("&Filter events"), {QKeySequence::Find}, [this] {
@@ -52,29 +52,29 @@ void NavigationCommands::refresh()
     for (const auto* id : {"nextOfNode", "previousOfNode"}) {
         m_actions[QString::fromLatin1(id)]->setEnabled(open && m_shared.cursor.node());
     }
-    m_actions["cone"]->setChecked(m_shared.cursor.cone());
+    m_actions["cone"]->setChecked(m_shared.cursor.showsCone());
 }
 
 void NavigationCommands::leaveSelection()
 {
     auto& selection = m_shared.run.selection();
     const bool isNarrating = m_panels.lesson().player().isNarrating();
-    isNarrating ? selection.clear() : selection.leave(); // a lesson owns the cursor
+    isNarrating ? selection.clear() : selection.leaveLevel(); // a lesson owns the cursor
 }
 
 void NavigationCommands::askGoTo()
 {
     const auto maxEvent = static_cast<int>(
-        std::min<std::uint64_t>(m_shared.run.events(), std::numeric_limits<int>::max()));
+        std::min<std::uint64_t>(m_shared.run.eventCount(), std::numeric_limits<int>::max()));
     bool accepted = false;
     const auto now = static_cast<int>(m_shared.cursor.event().value);
     const int event = QInputDialog::getInt(
         &m_window, tr("Go to event"),
         tr("Event number (1 to %1):")
-            .arg(common::run::EventFormatter::count(static_cast<std::uint64_t>(maxEvent))),
+            .arg(common::run::EventFormatter::countText(static_cast<std::uint64_t>(maxEvent))),
         std::max(now, 1), 1, std::max(maxEvent, 1), 1, &accepted);
     if (accepted) {
-        m_shared.transport.goTo(EventId(static_cast<std::uint64_t>(event)));
+        m_shared.playback.goTo(EventId(static_cast<std::uint64_t>(event)));
     }
 }
 

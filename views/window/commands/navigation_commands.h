@@ -16,7 +16,7 @@ class NavigationCommands final : public QObject
     Q_OBJECT
 
 public:
-    NavigationCommands(const WindowContext& shared, Actions& actions, PanelSet& panels,
+    NavigationCommands(const WindowContext& shared, ActionRegistry& actions, PanelSet& panels,
                        QWidget& window);
 
     void refresh();
@@ -26,7 +26,7 @@ private:
     void askGoTo();
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     PanelSet& m_panels;
     QWidget& m_window;
 };

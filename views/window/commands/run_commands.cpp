@@ -18,7 +18,7 @@
 
 namespace lightcone::window {
 
-RunCommands::RunCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+RunCommands::RunCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
                          PanelSet& panels, ProgramPanels& programs, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
@@ -28,7 +28,7 @@ RunCommands::RunCommands(const WindowContext& shared, Actions& actions, FileComm
     , m_programs(programs)
     , m_window(window)
 {
-    actions.begin(tr("Run"));
+    actions.beginGroup(tr("Run"));
     addPlayback();
     addSearches();
     addRequests();
@@ -36,9 +36,9 @@ RunCommands::RunCommands(const WindowContext& shared, Actions& actions, FileComm
 
 void RunCommands::addPlayback()
 {
-    auto& transport = m_shared.transport;
+    auto& transport = m_shared.playback;
     auto* play = m_actions.add(
-        "play", tr("Play"), {Qt::Key_Space, Qt::Key_F5}, [this] { m_panels.lesson().space(); },
+        "play", tr("Play"), {Qt::Key_Space, Qt::Key_F5}, [this] { m_panels.lesson().handleSpaceKey(); },
         QStringLiteral("play"), render::ColorRole::Cursor);
     play->setAutoRepeat(false);
     m_actions.add(
@@ -49,25 +49,25 @@ void RunCommands::addPlayback()
         [&transport] { transport.stepBack(); }, QStringLiteral("step-back"));
     m_actions.add(
         "toStart", tr("Go to start"), {Qt::CTRL | Qt::Key_Home},
-        [&transport] { transport.toStart(); }, QStringLiteral("to-start"));
+        [&transport] { transport.goToStart(); }, QStringLiteral("to-start"));
     m_actions.add(
-        "toEnd", tr("Go to end"), {Qt::CTRL | Qt::Key_End}, [&transport] { transport.toEnd(); },
+        "toEnd", tr("Go to end"), {Qt::CTRL | Qt::Key_End}, [&transport] { transport.goToEnd(); },
         QStringLiteral("to-end"));
     m_actions
         .add("lesson", tr("Narrate the &lesson"), {Qt::Key_F7},
-             [this] { m_panels.lesson().tell(m_actions["lesson"]->isChecked()); })
+             [this] { m_panels.lesson().setNarrating(m_actions["lesson"]->isChecked()); })
         ->setCheckable(true);
     m_actions.add("faster", tr("Faster"), {Qt::CTRL | Qt::Key_BracketRight},
                   [&transport] { transport.setPace(transport.pace() + 1); });
     m_actions.add("slower", tr("Slower"), {Qt::CTRL | Qt::Key_BracketLeft},
                   [&transport] { transport.setPace(transport.pace() - 1); });
     m_actions.add("fastest", tr("As fast as possible"), {Qt::CTRL | Qt::Key_Backslash},
-                  [&transport] { transport.setPace(common::run::Transport::paceCount - 1); });
+                  [&transport] { transport.setPace(common::run::PlaybackController::paceCount - 1); });
     auto* byHand = m_actions.add("byHand", tr("&Manual stepping"), {Qt::CTRL | Qt::Key_H}, [this] {
         const bool on = m_actions["byHand"]->isChecked();
-        m_shared.transport.setByHand(on);
+        m_shared.playback.setManual(on);
         if (on) {
-            m_panels.stage().revealBeside(PanelId::Flights);
+            m_panels.stage().revealBeside(PanelId::InFlight);
         }
     });
     byHand->setCheckable(true);
@@ -80,14 +80,14 @@ void RunCommands::addSearches()
                   [this] { askRunFor(); });
     m_actions.add("find", tr("Find a run &where…"), {Qt::CTRL | Qt::Key_F6}, [this] { askFind(); });
     m_actions.add("shrink", tr("Shrink this failing run"), {}, [this] { shrinkRun(); });
-    m_actions.need(search::find::Module::name, {"find", "shrink"});
+    m_actions.requireModule(search::find::Module::name, {"find", "shrink"});
 }
 
 void RunCommands::addRequests()
 {
     m_actions.add("request", tr("Enter a re&quest"), {Qt::CTRL | Qt::Key_L}, [this] {
         if (!m_panels.controls().isVisible()) {
-            m_panels.stage().reveal(PanelId::Happened);
+            m_panels.stage().reveal(PanelId::Episodes);
         }
         m_panels.controls().focusRequest();
     });
@@ -99,41 +99,41 @@ void RunCommands::refresh()
 {
     const auto& run = m_shared.run;
     const bool open = run.isOpen() && run.trace();
-    const bool acts = run.takesActs();
+    const bool acts = run.acceptsActs();
     for (const auto* id : {"toStart", "toEnd", "step", "stepBack", "until"}) {
         m_actions[QString::fromLatin1(id)]->setEnabled(open);
     }
     m_actions["runFor"]->setEnabled(acts);
-    m_actions["find"]->setEnabled((acts && run.can().repeat) || (open && run.can().checkAtEnd));
-    m_actions["shrink"]->setEnabled(open && (run.can().simulate || m_programs.hasFailed()));
+    m_actions["find"]->setEnabled((acts && run.abilities().repeat) || (open && run.abilities().checkAtEnd));
+    m_actions["shrink"]->setEnabled(open && (run.abilities().simulate || m_programs.hasFailed()));
     for (const auto* id : {"request", "send"}) {
-        m_actions.allow(QString::fromLatin1(id), true, m_shared.transport.whyNotRequest());
+        m_actions.setEnabled(QString::fromLatin1(id), true, m_shared.playback.whyCannotRequest());
     }
     const auto& player = m_panels.lesson().player();
     m_actions["lesson"]->setEnabled(open && player.hasTexts());
     m_actions["lesson"]->setChecked(player.isNarrating());
     m_actions["byHand"]->setEnabled(acts && !run.showsRealNodes());
-    m_actions["byHand"]->setChecked(m_shared.transport.isByHand());
+    m_actions["byHand"]->setChecked(m_shared.playback.isManual());
 }
 
 void RunCommands::askUntil(const QString& question)
 {
     auto* dialog =
-        new dialogs::general::UntilDialog(m_shared.theme, m_shared.cursor, m_shared.run,
-                                          m_shared.settings.questions(), question, &m_window);
-    connect(dialog, &dialogs::general::UntilDialog::reached, this,
+        new dialogs::general::RunUntilDialog(m_shared.theme, m_shared.cursor, m_shared.run,
+                                          m_shared.settings.recentQueries(), question, &m_window);
+    connect(dialog, &dialogs::general::RunUntilDialog::eventChosen, this,
             [this](const QString& asked, EventId event) {
-                m_shared.settings.asked(asked);
-                m_shared.transport.goTo(event);
+                m_shared.settings.addRecentQuery(asked);
+                m_shared.playback.goTo(event);
             });
-    connect(dialog, &dialogs::general::UntilDialog::watched, this, [this](const QString& asked) {
-        m_shared.settings.asked(asked);
-        (void)m_panels.timeline().watch(asked.toStdString());
+    connect(dialog, &dialogs::general::RunUntilDialog::watchRequested, this, [this](const QString& asked) {
+        m_shared.settings.addRecentQuery(asked);
+        (void)m_panels.timeline().addWatch(asked.toStdString());
         m_panels.stage().reveal(PanelId::Timeline);
     });
-    connect(dialog, &dialogs::general::UntilDialog::started, this, [this](const QString& asked) {
-        m_shared.settings.asked(asked);
-        m_shared.transport.toEnd();
+    connect(dialog, &dialogs::general::RunUntilDialog::started, this, [this](const QString& asked) {
+        m_shared.settings.addRecentQuery(asked);
+        m_shared.playback.goToEnd();
     });
     dialog->show();
 }
@@ -147,21 +147,21 @@ void RunCommands::askRunFor()
     if (!time) {
         return;
     }
-    m_shared.transport.toEnd();
+    m_shared.playback.goToEnd();
     m_shared.run.session().runFor(*time);
-    m_shared.run.soon();
+    m_shared.run.pollSoon();
 }
 
 void RunCommands::askFind()
 {
-    if (m_shared.run.can().checkAtEnd) {
+    if (m_shared.run.abilities().checkAtEnd) {
         m_programs.findSeeds();
         return;
     }
-    m_shared.transport.pause();
-    auto* dialog = new dialogs::general::FindDialog(m_shared.theme, m_shared.run,
+    m_shared.playback.pause();
+    auto* dialog = new dialogs::general::FindRunDialog(m_shared.theme, m_shared.run,
                                                     m_shared.cursor.instant(), &m_window);
-    connect(dialog, &dialogs::general::FindDialog::runRequested, this,
+    connect(dialog, &dialogs::general::FindRunDialog::runRequested, this,
             [this, dialog](const QString& scenario) {
                 const auto open = [&](const Progress&) {
                     return m_shared.services.openText(scenario.toStdString());
@@ -181,14 +181,14 @@ void RunCommands::askFind()
 
 void RunCommands::shrinkRun()
 {
-    if (m_shared.run.can().checkAtEnd) {
+    if (m_shared.run.abilities().checkAtEnd) {
         m_programs.shrink();
         return;
     }
-    m_shared.transport.pause();
+    m_shared.playback.pause();
     const auto text = m_shared.run.session().toScenarioText();
     const auto trace = m_shared.run.trace();
-    const EventId last(m_shared.run.events());
+    const EventId last(m_shared.run.eventCount());
     const auto open = [&](const Progress& progress) {
         auto parsed = text ? scenario::parser::parseScenario(*text) : text.error();
         const auto plan = parsed ? preparePlan(std::move(*parsed)) : parsed.error();

@@ -18,7 +18,7 @@ class RunCommands final : public QObject
     Q_OBJECT
 
 public:
-    RunCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+    RunCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
                 PanelSet& panels, ProgramPanels& programs, QWidget& window);
 
     /// Opens the dialog "Run until" with this query, which may be empty.
@@ -35,7 +35,7 @@ private:
     void shrinkRun();
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     FileCommands& m_files;
     PanelSet& m_panels;
     ProgramPanels& m_programs;

@@ -10,10 +10,10 @@
 
 namespace lightcone::window {
 
-using panels::editor::Document;
+using panels::editor::ScenarioDocument;
 
-ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions,
-                                   FileCommands& files, Stage& stage, const LessonWriter& lessons)
+ScenarioCommands::ScenarioCommands(const WindowContext& shared, ActionRegistry& actions,
+                                   FileCommands& files, Stage& stage, const LessonAuthoring& lessons)
     : QObject(&files)
     , m_shared(shared)
     , m_files(files)
@@ -26,7 +26,7 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions
                .content = m_pane,
                .offered = true});
     stage.setOffered(PanelId::Scenario, false);
-    actions.begin(tr("View"));
+    actions.beginGroup(tr("View"));
     auto* action = actions.add("scenarioText", tr("Scenario te&xt"), {Qt::Key_F3}, [this] {
         if (m_stage.isShown(PanelId::Scenario)) {
             m_stage.setOffered(PanelId::Scenario, false);
@@ -40,8 +40,8 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions
             [this, action] { action->setChecked(m_stage.isShown(PanelId::Scenario)); });
 
     auto* faults = stage.findChild<panels::strip::FaultEditor*>();
-    connect(faults, &panels::strip::FaultEditor::began, this, [this, faults] {
-        if (m_pane->document().isAhead()) {
+    connect(faults, &panels::strip::FaultEditor::editStarted, this, [this, faults] {
+        if (m_pane->document().hasUnappliedEdits()) {
             faults->cancel();
             m_stage.reveal(PanelId::Scenario);
             emit faults->failed(tr("Your edits to the scenario have not run and would be lost. Fix "
@@ -53,14 +53,14 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions
         m_pane->showPreview(preview ? QString::fromStdString(preview->edited.text) : QString(),
                             preview ? static_cast<int>(preview->edited.line) : 0);
         if (faults->state() == panels::strip::FaultEditor::State::Committed) {
-            m_files.keep();
+            m_files.markWorthKeeping();
         }
     });
 
     auto& document = m_pane->document();
     const auto watch = [this, &document, &lessons] {
         const auto& path = m_files.shownPath();
-        const auto can = m_shared.run.can();
+        const auto can = m_shared.run.abilities();
         const bool isLesson = path == lessons.path() && path != m_files.sessionFile().path;
         const bool follows =
             QFileInfo(path).suffix() == u"scenario" && can.repeat && can.grow && !isLesson;
@@ -68,27 +68,27 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions
     };
     connect(&files, &FileCommands::pathChanged, this, watch);
     connect(&files, &FileCommands::saved, this, watch);
-    connect(&document.file(), &common::run::FileWatch::changed, this, &ScenarioCommands::reload);
-    connect(&document, &Document::applied, this, [this, &document] {
+    connect(&document.file(), &common::run::FileWatch::fileChanged, this, &ScenarioCommands::reload);
+    connect(&document, &ScenarioDocument::applied, this, [this, &document] {
         if (std::exchange(m_reloaded, {}) == document.text() && !m_hadWork) {
             m_files.markSaved();
         } else {
-            m_files.keep();
+            m_files.markWorthKeeping();
         }
     });
-    connect(&document, &Document::changed, this, [this, &document] {
-        if (document.state() == Document::State::Wrong && document.text() == m_reloaded) {
+    connect(&document, &ScenarioDocument::changed, this, [this, &document] {
+        if (document.state() == ScenarioDocument::State::Invalid && document.text() == m_reloaded) {
             m_stage.reveal(PanelId::Scenario);
         }
     });
 }
 
-void ScenarioCommands::takeOver(const ScenarioCommands& old)
+void ScenarioCommands::restoreFrom(const ScenarioCommands& old)
 {
     if (old.m_stage.isShown(PanelId::Scenario)) {
         m_stage.reveal(PanelId::Scenario);
     }
-    if (old.m_pane->document().isAhead()) {
+    if (old.m_pane->document().hasUnappliedEdits()) {
         m_pane->document().edit(old.m_pane->document().text());
     }
 }
@@ -105,12 +105,12 @@ void ScenarioCommands::reload(const QString& text)
     } else if (session::readMetadata(bytes).fingerprints.empty()) {
         m_reloaded = text;
         m_hadWork ? document.replace(text) : document.edit(text);
-    } else if (m_hadWork || document.isAhead()) {
+    } else if (m_hadWork || document.hasUnappliedEdits()) {
         emit m_files.statusReported(
             tr("%1 has changed on disk. It is not reloaded, because this session has unsaved work.")
                 .arg(QFileInfo(document.file().path()).fileName()));
     } else if (const auto plan = session::loadPlan(document.file().path().toStdString()); !plan) {
-        emit m_shared.run.failed(common::run::errorText(plan.error()));
+        emit m_shared.run.actFailed(common::run::errorText(plan.error()));
     } else {
         m_files.open(document.file().path());
     }

@@ -6,7 +6,7 @@
 
 namespace lightcone::window {
 
-class LessonWriter;
+class LessonAuthoring;
 
 /// Puts the scenario's text on the stage, and reloads its file when another program saves it.
 class ScenarioCommands final : public QObject
@@ -14,10 +14,10 @@ class ScenarioCommands final : public QObject
     Q_OBJECT
 
 public:
-    ScenarioCommands(const WindowContext&, Actions&, FileCommands&, Stage&, const LessonWriter&);
+    ScenarioCommands(const WindowContext&, ActionRegistry&, FileCommands&, Stage&, const LessonAuthoring&);
 
     /// Continues with the pane and the unfinished text of a replaced window.
-    void takeOver(const ScenarioCommands& old);
+    void restoreFrom(const ScenarioCommands& old);
 
 private:
     void reload(const QString& text);

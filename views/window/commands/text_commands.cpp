@@ -12,7 +12,7 @@
 
 namespace lightcone::window {
 
-TextCommands::TextCommands(const WindowContext& shared, Actions& actions, FileCommands& files)
+ClipboardCommands::ClipboardCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files)
     : QObject(&files)
     , m_shared(shared)
     , m_files(files)
@@ -22,29 +22,29 @@ TextCommands::TextCommands(const WindowContext& shared, Actions& actions, FileCo
     actions.add("pasteText", tr("Open from clipboard"),
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_V, Qt::CTRL | Qt::Key_V}, [this] { paste(); });
     const auto refresh = [this, copies] {
-        copies->setEnabled(m_shared.run.trace() && m_shared.run.can().simulate);
+        copies->setEnabled(m_shared.run.trace() && m_shared.run.abilities().simulate);
     };
     connect(&shared.run, &common::run::RunView::branchChanged, this, refresh);
     refresh();
 }
 
-void TextCommands::copy()
+void ClipboardCommands::copy()
 {
     auto& run = m_shared.run;
     const auto scenario = run.session().toScenarioText();
     const auto here = m_shared.cursor.event();
     if (!scenario || here > session::lastMarkedEvent) {
-        emit run.failed(scenario ? tr("Copy as text works only within the first two million "
+        emit run.actFailed(scenario ? tr("Copy as text works only within the first two million "
                                       "events. Save the trace instead.")
                                  : common::run::errorMessage(scenario.error()));
         return;
     }
     QGuiApplication::clipboard()->setText(q(session::withOpeningEvent(*scenario, *run.trace(), here)));
     emit m_files.statusReported(tr("Copied. Edit ▸ Open from clipboard opens this run at event %1.")
-                          .arg(common::run::EventFormatter::count(here.value)));
+                          .arg(common::run::EventFormatter::countText(here.value)));
 }
 
-void TextCommands::paste()
+void ClipboardCommands::paste()
 {
     const auto* copied = QGuiApplication::clipboard()->mimeData();
     if (const auto files = copied != nullptr ? FileCommands::filesIn(*copied) : QString();

@@ -7,12 +7,12 @@
 namespace lightcone::window {
 
 /// Passes short runs through the clipboard, as scenarios that open at an event.
-class TextCommands final : public QObject
+class ClipboardCommands final : public QObject
 {
     Q_OBJECT
 
 public:
-    TextCommands(const WindowContext& shared, Actions& actions, FileCommands& files);
+    ClipboardCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files);
 
 private:
     void copy();

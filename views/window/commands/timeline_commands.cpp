@@ -64,7 +64,7 @@ QStringList typeNames(const render::MessageTypes& types)
 
 } // namespace
 
-TimelineCommands::TimelineCommands(const WindowContext& shared, Actions& actions,
+TimelineCommands::TimelineCommands(const WindowContext& shared, ActionRegistry& actions,
                                    panels::timeline::Canvas& canvas)
     : QObject(&canvas)
     , m_shared(shared)
@@ -81,33 +81,33 @@ TimelineCommands::TimelineCommands(const WindowContext& shared, Actions& actions
                 [turn] { turn(render::ClockKind::Lamport); });
     actions.add("vectorClocks", tr("Show or hide vector clocks"), {},
                 [turn] { turn(render::ClockKind::Vector); });
-    actions.add("hideTypes", tr("Hide message types…"), {}, [this] { askTypes(); });
-    actions.add("foldNodes", tr("Fold nodes into one lane…"), {}, [this] { askNodes(); });
-    actions.add("foldQuiet", tr("Fold all quiet intervals"), {}, [this] { foldQuiet({}); });
+    actions.add("hideTypes", tr("Hide message types…"), {}, [this] { askHiddenTypes(); });
+    actions.add("foldNodes", tr("Fold nodes into one lane…"), {}, [this] { askFoldedNodes(); });
+    actions.add("foldQuiet", tr("Fold all quiet intervals"), {}, [this] { foldIdleTime({}); });
     actions.add("showAll", tr("Show everything again"), {}, [this] { m_canvas.showEverything(); });
     actions.add("note", tr("Add a note at this event…"), {Qt::CTRL | Qt::Key_T},
-                [this] { askText(m_shared.cursor.event(), {}); });
+                [this] { askAnnotationText(m_shared.cursor.event(), {}); });
     actions.add("arrow", tr("Draw an arrow from this event"), {Qt::CTRL | Qt::SHIFT | Qt::Key_T},
                 [this] { beginArrow(m_shared.cursor.event()); });
     canvas.setContextMenuPolicy(Qt::CustomContextMenu);
     connect(&canvas, &QWidget::customContextMenuRequested, this, [this](QPoint at) {
         if (m_shared.run.trace()) {
             QMenu menu(&m_canvas);
-            fill(menu, at);
+            fillContextMenu(menu, at);
             menu.exec(m_canvas.mapToGlobal(at));
         }
     });
-    connect(&canvas, &panels::timeline::Canvas::picked, this,
-            [this](EventId to) { askText(*m_arrowFrom, to == *m_arrowFrom ? EventId{} : to); });
-    connect(&canvas, &panels::timeline::Canvas::annotationOpened, this, &TimelineCommands::askText);
-    connect(&canvas, &panels::timeline::Canvas::shownChanged, this, &TimelineCommands::refresh);
+    connect(&canvas, &panels::timeline::Canvas::eventPicked, this,
+            [this](EventId to) { askAnnotationText(*m_arrowFrom, to == *m_arrowFrom ? EventId{} : to); });
+    connect(&canvas, &panels::timeline::Canvas::annotationOpened, this, &TimelineCommands::askAnnotationText);
+    connect(&canvas, &panels::timeline::Canvas::viewChanged, this, &TimelineCommands::refresh);
     connect(&shared.cursor, &common::theme::Cursor::changed, this, &TimelineCommands::refresh);
     refresh();
 }
 
 void TimelineCommands::refresh()
 {
-    const bool open = m_shared.run.trace() && m_canvas.prepared();
+    const bool open = m_shared.run.trace() && m_canvas.renderedTimeline();
     for (const auto* id : {"zoomToFit", "stepsAxis", "lamportClocks", "vectorClocks", "hideTypes",
                            "foldNodes", "foldQuiet"}) {
         m_actions[id]->setEnabled(open);
@@ -115,10 +115,10 @@ void TimelineCommands::refresh()
     for (const auto* id : {"note", "arrow"}) {
         m_actions[id]->setEnabled(open && m_shared.cursor.event());
     }
-    m_actions["showAll"]->setEnabled(m_canvas.isReduced());
+    m_actions["showAll"]->setEnabled(m_canvas.hasHiddenParts());
 }
 
-void TimelineCommands::fill(QMenu& menu, QPoint at)
+void TimelineCommands::fillContextMenu(QMenu& menu, QPoint at)
 {
     using Kind = render::HitTarget::Kind;
     const auto subject = m_canvas.subjectAt(at);
@@ -133,8 +133,8 @@ void TimelineCommands::fill(QMenu& menu, QPoint at)
     }
     if (subject.kind == Kind::Annotation) {
         menu.addAction(tr("Edit text…"), this,
-                       common::run::onThisTrace(m_shared.run, [this, subject] {
-                           askText(subject.event, subject.last);
+                       common::run::guardedByTrace(m_shared.run, [this, subject] {
+                           askAnnotationText(subject.event, subject.last);
                        }));
         menu.addAction(tr("Remove"), this, [this, trace, subject] {
             trace->annotations().remove(subject.event, subject.last);
@@ -143,16 +143,16 @@ void TimelineCommands::fill(QMenu& menu, QPoint at)
     } else if (event) {
         menu.addAction(
             m_actions["note"]->text(), this,
-            common::run::onThisTrace(m_shared.run, [this, event] { askText(event, {}); }));
+            common::run::guardedByTrace(m_shared.run, [this, event] { askAnnotationText(event, {}); }));
         menu.addAction(
             m_actions["arrow"]->text(), this,
-            common::run::onThisTrace(m_shared.run, [this, event] { beginArrow(event); }));
+            common::run::guardedByTrace(m_shared.run, [this, event] { beginArrow(event); }));
     }
     menu.addSeparator();
     if (subject.kind == Kind::Message && event && (*trace)[subject.event].payload) {
         const std::string type((*trace)[subject.event].payload->name());
-        menu.addAction(tr("Hide all %1").arg(plainEntry(q(type))), this, [this, type] {
-            auto hidden = m_canvas.hidden();
+        menu.addAction(tr("Hide all %1").arg(escapeMnemonics(q(type))), this, [this, type] {
+            auto hidden = m_canvas.hiddenTypes();
             hidden.insert(type);
             m_canvas.hideTypes(std::move(hidden));
         });
@@ -160,17 +160,17 @@ void TimelineCommands::fill(QMenu& menu, QPoint at)
     menu.addActions({m_actions["hideTypes"], m_actions["foldNodes"]});
     if (!m_canvas.showsSteps()) {
         menu.addAction(tr("Fold this quiet interval"), this,
-                       [this, around = m_canvas.scale().at(at.x())] { foldQuiet(around); });
+                       [this, around = m_canvas.scale().at(at.x())] { foldIdleTime(around); });
         menu.addAction(m_actions["foldQuiet"]);
     }
     menu.addActions({m_actions["showAll"], m_actions["zoomToFit"]});
 }
 
-void TimelineCommands::askTypes()
+void TimelineCommands::askHiddenTypes()
 {
     const auto chosen =
-        askSome(m_canvas, tr("Hide these message types:"), typeNames(m_canvas.prepared()->types),
-                typeNames(m_canvas.hidden()));
+        askSome(m_canvas, tr("Hide these message types:"), typeNames(m_canvas.renderedTimeline()->types),
+                typeNames(m_canvas.hiddenTypes()));
     if (chosen) {
         render::MessageTypes hidden;
         for (const auto& name : *chosen) {
@@ -180,14 +180,14 @@ void TimelineCommands::askTypes()
     }
 }
 
-void TimelineCommands::askNodes()
+void TimelineCommands::askFoldedNodes()
 {
     const auto trace = m_shared.run.trace();
     const auto shown = m_canvas.pictureOptions().timelineOptions;
     QStringList names;
     std::vector<NodeId> members;
     for (const auto& member : trace->about().members) {
-        if (std::ranges::count(m_canvas.prepared()->lanes, shown.laneOf(member.id)) > 0) {
+        if (std::ranges::count(m_canvas.renderedTimeline()->lanes, shown.laneOf(member.id)) > 0) {
             names << q(trace->about().nameOf(member.id));
             members.push_back(member.id);
         }
@@ -203,9 +203,9 @@ void TimelineCommands::askNodes()
 }
 
 /// Without an instant it folds all of them.
-void TimelineCommands::foldQuiet(std::optional<Instant> around)
+void TimelineCommands::foldIdleTime(std::optional<Instant> around)
 {
-    auto folds = render::quietIntervals(*m_shared.run.trace(), EventId(m_shared.run.events()));
+    auto folds = render::quietIntervals(*m_shared.run.trace(), EventId(m_shared.run.eventCount()));
     const auto isWanted = [&](const render::FoldedInterval& fold) {
         return !around || (fold.from <= *around && *around <= fold.to);
     };
@@ -224,14 +224,14 @@ void TimelineCommands::foldQuiet(std::optional<Instant> around)
 void TimelineCommands::beginArrow(EventId from)
 {
     *m_arrowFrom = from;
-    m_canvas.pick();
+    m_canvas.startPicking();
     emit statusReported(tr("Click the arrow's target event, or go to it and press Enter. Esc cancels."));
 }
 
-void TimelineCommands::askText(EventId event, EventId to)
+void TimelineCommands::askAnnotationText(EventId event, EventId to)
 {
     const auto trace = m_shared.run.trace();
-    if (std::max(event, to).value > m_shared.run.events()) {
+    if (std::max(event, to).value > m_shared.run.eventCount()) {
         return; // a lesson has hidden it while a menu was open
     }
     auto& all = trace->annotations();

@@ -16,27 +16,27 @@ class TimelineCommands final : public QObject
     Q_OBJECT
 
 public:
-    TimelineCommands(const WindowContext& shared, Actions& actions,
+    TimelineCommands(const WindowContext& shared, ActionRegistry& actions,
                      panels::timeline::Canvas& canvas);
 
     /// The commands for what is at this point of the timeline.
-    void fill(QMenu& menu, QPoint at);
+    void fillContextMenu(QMenu& menu, QPoint at);
 
 signals:
     void statusReported(const QString& message);
 
 private:
     void refresh();
-    void askTypes();
-    void askNodes();
-    void foldQuiet(std::optional<Instant> around);
-    void askText(EventId event, EventId to);
+    void askHiddenTypes();
+    void askFoldedNodes();
+    void foldIdleTime(std::optional<Instant> around);
+    void askAnnotationText(EventId event, EventId to);
     void beginArrow(EventId from);
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     panels::timeline::Canvas& m_canvas;
-    common::run::OfTrace<EventId> m_arrowFrom{m_shared.run};
+    common::run::TraceScoped<EventId> m_arrowFrom{m_shared.run};
 };
 
 } // namespace lightcone::window

@@ -8,7 +8,7 @@
 
 namespace lightcone::window {
 
-ViewCommands::ViewCommands(const WindowContext& shared, Actions& actions, PanelSet& panels,
+ViewCommands::ViewCommands(const WindowContext& shared, ActionRegistry& actions, PanelSet& panels,
                            QWidget& window)
     : QObject(&window)
     , m_shared(shared)
@@ -16,7 +16,7 @@ ViewCommands::ViewCommands(const WindowContext& shared, Actions& actions, PanelS
     , m_panels(panels)
     , m_window(window)
 {
-    actions.begin(tr("View"));
+    actions.beginGroup(tr("View"));
     actions.add("palette", tr("Search commands…"), {Qt::CTRL | Qt::Key_K},
                 [this] { emit paletteRequested(); });
     panels.addCommands(PanelCommand::Kind::Show);
@@ -37,7 +37,7 @@ void ViewCommands::addLayout()
     });
     m_panels.addCommands(PanelCommand::Kind::Toggle);
     m_actions.add("fill", tr("&Fill the window with this picture"), {Qt::Key_F9},
-                  [&stage] { stage.toggleFill(); });
+                  [&stage] { stage.toggleMaximized(); });
     m_actions.add("resetLayout", tr("&Reset the layout"), {}, [this] {
         m_shared.settings.forgetLayout();
         emit defaultLayoutRequested();
@@ -68,7 +68,7 @@ void ViewCommands::addAppearance()
                   [this] { emit textSizeChosen(-1); });
     m_actions.add("systemText", tr("Text size: system default"), {Qt::CTRL | Qt::Key_0},
                   [this] { emit textSizeChosen(0); });
-    const auto look = [this](const QString& id, const QString& text, common::theme::Mode mode) {
+    const auto look = [this](const QString& id, const QString& text, common::theme::ThemeMode mode) {
         auto* action = m_actions.add(id, text, {}, [this, mode] {
             m_shared.theme.setMode(mode);
             m_shared.settings.setMode(mode);
@@ -78,9 +78,9 @@ void ViewCommands::addAppearance()
         return action;
     };
     auto* looks = new QActionGroup(&m_window);
-    looks->addAction(look("lookSystem", tr("Theme: system default"), common::theme::Mode::System));
-    looks->addAction(look("lookDark", tr("Theme: dark"), common::theme::Mode::Dark));
-    looks->addAction(look("lookLight", tr("Theme: light"), common::theme::Mode::Light));
+    looks->addAction(look("lookSystem", tr("Theme: system default"), common::theme::ThemeMode::System));
+    looks->addAction(look("lookDark", tr("Theme: dark"), common::theme::ThemeMode::Dark));
+    looks->addAction(look("lookLight", tr("Theme: light"), common::theme::ThemeMode::Light));
     const auto speak = [this](const QString& id, const QString& text, const QString& code) {
         auto* action = m_actions.add(id, text, {}, [this, code] { emit languageChosen(code); });
         action->setCheckable(true);

@@ -16,7 +16,7 @@ class ViewCommands final : public QObject
     Q_OBJECT
 
 public:
-    ViewCommands(const WindowContext& shared, Actions& actions, PanelSet& panels, QWidget& window);
+    ViewCommands(const WindowContext& shared, ActionRegistry& actions, PanelSet& panels, QWidget& window);
 
 signals:
     void paletteRequested();
@@ -30,7 +30,7 @@ private:
     void addAppearance();
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     PanelSet& m_panels;
     QWidget& m_window;
 };

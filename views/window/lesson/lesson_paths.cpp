@@ -23,11 +23,11 @@ QString firstSentence(const QString& text)
 
 } // namespace
 
-std::vector<pages::start::Path> LessonPaths::read(const WindowContext& shared)
+std::vector<pages::start::LessonPathInfo> LessonPaths::read(const WindowContext& shared)
 {
-    std::vector<pages::start::Path> paths;
-    for (const auto& shelf : shared.services.shelves(QLocale().name())) {
-        pages::start::Path path{
+    std::vector<pages::start::LessonPathInfo> paths;
+    for (const auto& shelf : shared.services.lessonGroups(QLocale().name())) {
+        pages::start::LessonPathInfo path{
             shelf.title, shelf.subtitle.isEmpty() ? shelf.summary : shelf.subtitle, {}, {}};
         if (!shelf.items.empty()) {
             // The first lesson shows the problem, often on a single server.
@@ -45,12 +45,12 @@ std::vector<pages::start::Path> LessonPaths::read(const WindowContext& shared)
 }
 
 /// The cluster that a lesson starts, as a picture of its protocol.
-pages::start::Cluster LessonPaths::clusterOf(const QString& lesson)
+pages::start::ClusterThumbnail LessonPaths::clusterOf(const QString& lesson)
 {
     if (const auto known = m_clusters.find(lesson); known != m_clusters.end()) {
         return known->second;
     }
-    pages::start::Cluster cluster;
+    pages::start::ClusterThumbnail cluster;
     if (const auto plan = session::loadPlan(lesson.toStdString())) {
         const auto& about = (*plan)->about;
         std::map<std::uint32_t, int> tiers;

@@ -12,12 +12,12 @@ namespace lightcone::window {
 class LessonPaths
 {
 public:
-    [[nodiscard]] std::vector<pages::start::Path> read(const WindowContext& shared);
+    [[nodiscard]] std::vector<pages::start::LessonPathInfo> read(const WindowContext& shared);
 
 private:
-    [[nodiscard]] pages::start::Cluster clusterOf(const QString& lesson);
+    [[nodiscard]] pages::start::ClusterThumbnail clusterOf(const QString& lesson);
 
-    std::map<QString, pages::start::Cluster> m_clusters; ///< keyed by lesson
+    std::map<QString, pages::start::ClusterThumbnail> m_clusters; ///< keyed by lesson
 };
 
 } // namespace lightcone::window

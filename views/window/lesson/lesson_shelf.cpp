@@ -9,36 +9,36 @@
 
 namespace lightcone::window {
 
-pages::lesson::LessonCard lessonCard(const std::vector<panels::library::ProtocolGroup>& shelves,
+pages::lesson::LessonCard lessonCard(const std::vector<panels::library::LessonGroup>& shelves,
                                      const QString& path, const std::string& scenario,
-                                     const Translation& translation, QString& followed)
+                                     const ScenarioTranslation& translation, QString& followed)
 {
     pages::lesson::LessonCard card;
     if (const auto parsed = scenario::parser::parseScenario(scenario)) {
         const auto add = [&](const std::vector<std::string>& texts, QStringList& to) {
             for (const auto& text : texts) {
-                to << translation.of(QString::fromStdString(text));
+                to << translation.translate(QString::fromStdString(text));
             }
         };
-        card.title = translation.of(QString::fromStdString(parsed->title));
-        add(parsed->learned, card.learned);
+        card.title = translation.translate(QString::fromStdString(parsed->title));
+        add(parsed->learned, card.takeaways);
     }
     if (card.title.isEmpty()) {
         card.title = QFileInfo(path).completeBaseName();
     }
     const auto real = session::realLessonAt(path.toStdString());
-    card.hasTwin = real && !real->twin.empty();
+    card.hasSimulatedTwin = real && !real->twin.empty();
     const auto here = QFileInfo(path).absoluteFilePath();
     const auto isIt = [](const QString& requested) {
-        return [requested](const panels::library::Item& item) {
+        return [requested](const panels::library::LibraryItem& item) {
             return QFileInfo(item.path).absoluteFilePath() == requested;
         };
     };
-    auto shelf = std::ranges::find_if(shelves, [&](const panels::library::ProtocolGroup& group) {
+    auto shelf = std::ranges::find_if(shelves, [&](const panels::library::LessonGroup& group) {
         return group.id == followed && std::ranges::any_of(group.items, isIt(here));
     });
     if (shelf == shelves.end()) {
-        shelf = std::ranges::find_if(shelves, [&](const panels::library::ProtocolGroup& group) {
+        shelf = std::ranges::find_if(shelves, [&](const panels::library::LessonGroup& group) {
             const auto item = std::ranges::find_if(group.items, isIt(here));
             return item != group.items.end() && !item->borrowed;
         });
@@ -49,12 +49,12 @@ pages::lesson::LessonCard lessonCard(const std::vector<panels::library::Protocol
     followed = shelf->id;
     const auto item = std::ranges::find_if(shelf->items, isIt(here));
     card.protocol = shelf->title;
-    const auto isAlike = [&](const panels::library::Item& other) {
+    const auto isAlike = [&](const panels::library::LibraryItem& other) {
         return other.core == item->core;
     };
     card.number = static_cast<int>(std::count_if(shelf->items.begin(), item, isAlike)) + 1;
     card.count = static_cast<int>(std::ranges::count_if(shelf->items, isAlike));
-    card.deeper = !item->core && shelf->items.front().core;
+    card.isAdvanced = !item->core && shelf->items.front().core;
     if (const auto next = item + 1; next != shelf->items.end()) {
         card.nextTitle = next->title;
         card.nextPath = next->path;

@@ -16,7 +16,7 @@
 namespace lightcone::window {
 
 using common::theme::Space;
-using pages::lesson::Player;
+using pages::lesson::LessonPlayer;
 
 namespace {
 
@@ -33,20 +33,20 @@ render::Highlight highlightOf(const scenario::pacing::Focus& focus)
 } // namespace
 
 LessonStage::LessonStage(const WindowContext& shared, panels::topology::Topology& topology,
-                         Notice& notice, Stage& stage)
+                         NoticeBar& notice, Stage& stage)
     : QWidget(&stage)
     , m_shared(shared)
     , m_topology(topology)
     , m_player(shared.theme, shared.cursor, shared.run)
     , m_notice(notice)
     , m_stage(stage)
-    , m_strip(new pages::lesson::Strip(shared.theme, shared.cursor, shared.run, m_player, this))
-    , m_panel(new pages::lesson::Panel(shared.theme, shared.run, m_player, this))
+    , m_strip(new pages::lesson::NarrationBar(shared.theme, shared.cursor, shared.run, m_player, this))
+    , m_panel(new pages::lesson::LessonColumn(shared.theme, shared.run, m_player, this))
 
     , m_legend(new panels::topology::Legend(shared.theme, this))
     , m_skipped(new QLabel(this))
 {
-    m_player.setAutomatic(shared.settings.goesOnByItself());
+    m_player.setAutomatic(shared.settings.autoplay());
     stage.banners().addWidget(&notice);
     stage.narration().addWidget(m_strip);
     stage.setLessonColumn(*m_panel);
@@ -70,35 +70,35 @@ LessonStage::LessonStage(const WindowContext& shared, panels::topology::Topology
 
 void LessonStage::connectLesson()
 {
-    auto& transport = m_shared.transport;
-    connect(m_strip, &pages::lesson::Strip::answered, this, [this] { m_topology.setFocus(); });
-    connect(m_strip, &pages::lesson::Strip::returnRequested, this, [this] { tell(); });
-    connect(m_panel, &pages::lesson::Panel::eventRequested, this, &LessonStage::eventRequested);
-    connect(m_panel, &pages::lesson::Panel::nextLessonRequested, this,
+    auto& transport = m_shared.playback;
+    connect(m_strip, &pages::lesson::NarrationBar::answered, this, [this] { m_topology.setFocus(); });
+    connect(m_strip, &pages::lesson::NarrationBar::returnRequested, this, [this] { setNarrating(); });
+    connect(m_panel, &pages::lesson::LessonColumn::eventRequested, this, &LessonStage::eventRequested);
+    connect(m_panel, &pages::lesson::LessonColumn::nextLessonRequested, this,
             [this] { emit lessonRequested(m_lesson.nextPath); });
-    connect(m_panel, &pages::lesson::Panel::restartRequested, this,
+    connect(m_panel, &pages::lesson::LessonColumn::restartRequested, this,
             [this] { emit lessonRequested(m_path); });
-    connect(m_panel, &pages::lesson::Panel::twinRequested, this, &LessonStage::twinRequested);
+    connect(m_panel, &pages::lesson::LessonColumn::twinRequested, this, &LessonStage::twinRequested);
     const auto pause = [this] {
-        m_player.playOn(false);
-        m_shared.transport.pause();
+        m_player.setPlaying(false);
+        m_shared.playback.pause();
     };
-    connect(m_panel, &pages::lesson::Panel::pauseRequested, this, pause);
-    connect(&m_player, &Player::playRequested, &transport, &common::run::Transport::play);
-    connect(&m_player, &Player::pauseRequested, &transport, &common::run::Transport::pause);
-    connect(&transport, &common::run::Transport::changed, this,
-            [this] { m_panel->setPlaying(m_shared.transport.isPlaying()); });
+    connect(m_panel, &pages::lesson::LessonColumn::pauseRequested, this, pause);
+    connect(&m_player, &LessonPlayer::playRequested, &transport, &common::run::PlaybackController::play);
+    connect(&m_player, &LessonPlayer::pauseRequested, &transport, &common::run::PlaybackController::pause);
+    connect(&transport, &common::run::PlaybackController::changed, this,
+            [this] { m_panel->setPlaying(m_shared.playback.isPlaying()); });
     // Free playback leaves the story.
-    connect(&transport, &common::run::Transport::started, this, [this] {
+    connect(&transport, &common::run::PlaybackController::started, this, [this] {
         if (m_player.isOnLessonPath()) {
             m_player.explore();
         }
     });
     connect(&m_shared.run, &common::run::RunView::opened, this, &LessonStage::showLegend);
     connect(&m_shared.run, &common::run::RunView::stagingChanged, this, &LessonStage::showLegend);
-    connect(&m_player, &Player::changed, this, &LessonStage::refresh);
-    connect(&m_player, &Player::ticked, this, &LessonStage::positionSkipLabel);
-    for (const auto signal : {&Player::changed, &Player::ticked}) {
+    connect(&m_player, &LessonPlayer::changed, this, &LessonStage::refresh);
+    connect(&m_player, &LessonPlayer::ticked, this, &LessonStage::positionSkipLabel);
+    for (const auto signal : {&LessonPlayer::changed, &LessonPlayer::ticked}) {
         connect(&m_player, signal, this,
                 [this] { m_topology.setReplay(m_player.machine().replay()); });
     }
@@ -112,26 +112,26 @@ void LessonStage::addPageKeys()
                 action);
     };
     add(Qt::Key_PageDown,
-        [this] { m_narrating ? m_panel->goOn() : m_shared.transport.stepForward(); });
+        [this] { m_narrating ? m_panel->goForward() : m_shared.playback.stepForward(); });
     add(Qt::Key_PageUp,
-        [this] { m_narrating ? m_player.goBack() : m_shared.transport.stepBack(); });
-    sizeColumn();
+        [this] { m_narrating ? m_player.goBack() : m_shared.playback.stepBack(); });
+    updateColumnWidth();
 }
 
-void LessonStage::takeOver(const LessonStage& old)
+void LessonStage::restoreFrom(const LessonStage& old)
 {
-    m_player.takeOver(old.m_player);
+    m_player.restoreFrom(old.m_player);
     setPath(m_path);
     if (m_player.isOnLessonPath()) {
         m_panel->takeFocus();
     }
 }
 
-void LessonStage::setLarge(bool large)
+void LessonStage::setLargeText(bool large)
 {
     m_topology.showLegend(false);
     m_large = large;
-    sizeColumn();
+    updateColumnWidth();
     showLegend();
 }
 
@@ -142,34 +142,34 @@ void LessonStage::showLegend()
         m_large && trace && (!m_narrating || width() - legendWidth >= narrowestStage);
     m_legend->setVisible(shown);
     if (shown) {
-        m_legend->explain(trace->about(), legendScale, m_shared.run.staging());
+        m_legend->setProtocol(trace->about(), legendScale, m_shared.run.staging());
     }
 }
 
 void LessonStage::setPath(const QString& path)
 {
     m_path = path;
-    Translation translation(path, QLocale().name());
-    translation.leaveOthersTo([&run = m_shared.run](const QString& text) {
+    ScenarioTranslation translation(path, QLocale().name());
+    translation.setFallback([&run = m_shared.run](const QString& text) {
         return run.trace()
             ? common::run::EventFormatter::narration(run.trace()->about(), text.toStdString())
             : text;
     });
     m_shared.run.staged().setTranslate([translation](const std::string& text) {
-        return translation.of(QString::fromStdString(text)).toStdString();
+        return translation.translate(QString::fromStdString(text)).toStdString();
     });
     m_player.setTranslate([translation](const std::string& text) {
-        return translation.of(QString::fromStdString(text));
+        return translation.translate(QString::fromStdString(text));
     });
     m_lesson = m_player.hasTexts()
-        ? lessonCard(m_shared.services.shelves(QLocale().name()), path, m_player.scenario(),
+        ? lessonCard(m_shared.services.lessonGroups(QLocale().name()), path, m_player.scenario(),
                      translation, m_shared.settings.followedPath)
         : pages::lesson::LessonCard{};
     m_player.setRepeats(m_lesson.number > 0);
     m_panel->setLesson(m_lesson);
 }
 
-void LessonStage::begin()
+void LessonStage::startIfLesson()
 {
     const auto& run = m_shared.run;
     if (m_player.hasLeftScript()) {
@@ -177,12 +177,12 @@ void LessonStage::begin()
     }
     // A scenario that has opened as a recording is a lesson on a real system.
     if (run.isOpen()
-        && (run.can().grow ? run.can().repeat : m_path.endsWith(QStringLiteral(".scenario")))) {
-        tell();
+        && (run.abilities().grow ? run.abilities().repeat : m_path.endsWith(QStringLiteral(".scenario")))) {
+        setNarrating();
     }
 }
 
-void LessonStage::tell(bool tells)
+void LessonStage::setNarrating(bool tells)
 {
     if (!tells) {
         m_player.explore();
@@ -191,31 +191,31 @@ void LessonStage::tell(bool tells)
     if (m_player.isOnLessonPath() || !m_player.hasTexts()) {
         return;
     }
-    m_shared.transport.pause();
-    m_player.tell();
+    m_shared.playback.pause();
+    m_player.startOrResume();
     m_panel->takeFocus();
 }
 
-void LessonStage::space()
+void LessonStage::handleSpaceKey()
 {
     if (m_player.isNarrating()) {
-        m_panel->goOn();
+        m_panel->goForward();
     } else {
-        m_shared.transport.playPause();
+        m_shared.playback.playPause();
     }
 }
 
 void LessonStage::refresh()
 {
     const bool telling = m_player.isNarrating();
-    if (m_player.phase() == Player::Phase::Over && !m_path.isEmpty()
+    if (m_player.phase() == LessonPlayer::Phase::Over && !m_path.isEmpty()
         && !m_shared.settings.hasFinished(m_path)) {
-        m_shared.settings.finished(m_path);
+        m_shared.settings.markFinished(m_path);
     }
-    if (m_player.isAutoplay() != m_shared.settings.goesOnByItself()) {
-        m_shared.settings.setGoesOnByItself(m_player.isAutoplay());
+    if (m_player.isAutoplay() != m_shared.settings.autoplay()) {
+        m_shared.settings.setAutoplay(m_player.isAutoplay());
     }
-    light();
+    updateHighlight();
     positionSkipLabel();
     if (telling == m_narrating) {
         return;
@@ -231,7 +231,7 @@ void LessonStage::refresh()
     for (auto* splitter : m_stage.findChildren<QSplitter*>()) {
         splitter->updateGeometry(); // or its layout remembers their width
     }
-    sizeColumn();
+    updateColumnWidth();
     showLegend();
 }
 
@@ -243,14 +243,14 @@ void LessonStage::resizeEvent(QResizeEvent* event)
     }
 }
 
-void LessonStage::sizeColumn()
+void LessonStage::updateColumnWidth()
 {
     const int usual = Stage::columnWidthFor(window()->width());
     const int width = m_large ? usual * 5 / 4 : usual;
 
     m_panel->setFixedWidth(width);
     m_panel->setVisible(m_narrating);
-    pages::lesson::setStyled(*m_panel, "type",
+    pages::lesson::setStyleProperty(*m_panel, "type",
                              QString::fromLatin1(m_large                    ? "huge"
                                                      : width >= largeColumn ? "large"
                                                                             : ""));
@@ -259,16 +259,16 @@ void LessonStage::sizeColumn()
     }
 }
 
-void LessonStage::light()
+void LessonStage::updateHighlight()
 {
-    m_shared.run.staged().setTelling(
-        m_player.isNarrating(), m_player.phase() == Player::Phase::Over || !m_player.isOnLessonPath());
+    m_shared.run.staged().setNarrating(
+        m_player.isNarrating(), m_player.phase() == LessonPlayer::Phase::Over || !m_player.isOnLessonPath());
     const auto highlighted = m_player.isOnLessonPath() ? highlightOf(m_player.focus()) : render::Highlight{};
     m_topology.setHighlight(highlighted);
     emit highlightChanged(highlighted);
     const auto covered = m_player.coveredFields();
-    m_topology.setCovered(covered);
-    emit coveredChanged(!covered.empty());
+    m_topology.setHiddenFields(covered);
+    emit statesHiddenChanged(!covered.empty());
 }
 
 void LessonStage::positionSkipLabel()
@@ -279,7 +279,7 @@ void LessonStage::positionSkipLabel()
         return;
     }
     m_skipped->setText(
-        tr("%1 later").arg(common::run::EventFormatter::time(pages::lesson::roundedToTwoDigits(*skipped))));
+        tr("%1 later").arg(common::run::EventFormatter::durationText(pages::lesson::roundedToTwoDigits(*skipped))));
     m_skipped->adjustSize();
     const auto picture = m_topology.geometry();
     m_skipped->move(picture.center().x() - m_skipped->width() / 2, picture.top() + Space::small);

@@ -21,39 +21,39 @@ class LessonStage final : public QWidget
     Q_OBJECT
 
 public:
-    LessonStage(const WindowContext& shared, panels::topology::Topology& topology, Notice& notice,
+    LessonStage(const WindowContext& shared, panels::topology::Topology& topology, NoticeBar& notice,
                 Stage& stage);
 
-    [[nodiscard]] pages::lesson::Player& player() { return m_player; }
-    [[nodiscard]] const pages::lesson::Player& player() const { return m_player; }
+    [[nodiscard]] pages::lesson::LessonPlayer& player() { return m_player; }
+    [[nodiscard]] const pages::lesson::LessonPlayer& player() const { return m_player; }
 
     /// Shows a button for this command in the lesson's column while it is possible.
-    void offer(QAction& action) { m_panel->offer(action); }
+    void addCommand(QAction& action) { m_panel->addCommand(action); }
 
     /// Shows the column while a lesson is told, in a width that fits the window.
-    void sizeColumn();
+    void updateColumnWidth();
 
     /// Goes on where the lesson of a replaced window is.
-    void takeOver(const LessonStage& old);
+    void restoreFrom(const LessonStage& old);
 
     /// Shows texts that can be read from the back of a room. Closes the picture's own legend.
-    void setLarge(bool large);
+    void setLargeText(bool large);
 
     /// Reads title, order and translation of the open scenario.
     void setPath(const QString& path);
 
     /// Tells the lesson if the open run is one that can be told from its start.
-    void begin();
+    void startIfLesson();
 
     /// Starts the lesson or returns to it; or leaves it, so that the person plays freely.
-    void tell(bool tells = true);
+    void setNarrating(bool tells = true);
 
     /// What Space does: goes on with the lesson, or plays and pauses.
-    void space();
+    void handleSpaceKey();
 
 signals:
     /// Whether the nodes' states would reveal the answer to an open question.
-    void coveredChanged(bool covered);
+    void statesHiddenChanged(bool covered);
     void highlightChanged(const lightcone::render::Highlight& highlight);
     void narratingChanged(bool telling);
     void eventRequested(lightcone::EventId event);
@@ -65,7 +65,7 @@ protected:
 
 private:
     void refresh();
-    void light();
+    void updateHighlight();
     void showLegend();
     void connectLesson();
     void addPageKeys();
@@ -73,12 +73,12 @@ private:
 
     WindowContext m_shared;
     panels::topology::Topology& m_topology;
-    pages::lesson::Player m_player;
-    Notice& m_notice;
+    pages::lesson::LessonPlayer m_player;
+    NoticeBar& m_notice;
     Stage& m_stage;
     pages::lesson::LessonCard m_lesson;
-    pages::lesson::Strip* m_strip;
-    pages::lesson::Panel* m_panel;
+    pages::lesson::NarrationBar* m_strip;
+    pages::lesson::LessonColumn* m_panel;
 
     std::vector<QShortcut*> m_pageKeys;
     panels::topology::Legend* m_legend; ///< beside the picture in a presentation

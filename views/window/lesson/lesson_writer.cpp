@@ -37,8 +37,8 @@ say "The old leader is back, and clients are served."
 
 } // namespace
 
-LessonWriter::LessonWriter(const WindowContext& shared, Actions& actions, FileCommands& files,
-                           Notice& notice, pages::lesson::Player& player, QWidget& window)
+LessonAuthoring::LessonAuthoring(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
+                           NoticeBar& notice, pages::lesson::LessonPlayer& player, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
     , m_files(files)
@@ -46,16 +46,16 @@ LessonWriter::LessonWriter(const WindowContext& shared, Actions& actions, FileCo
     , m_player(player)
     , m_window(window)
 {
-    actions.begin(tr("Help"));
+    actions.beginGroup(tr("Help"));
     actions.add("manual", tr("How to &write a lesson"), {}, [this] {
         dialogs::general::showManual(m_shared.services.manual,
                                      QStringLiteral("reference/scenarios.md"), m_window);
     });
     actions.add("newLesson", tr("New &lesson…"), {}, [this] { askNew(); });
-    connect(&m_file, &common::run::FileWatch::changed, this, &LessonWriter::read);
+    connect(&m_file, &common::run::FileWatch::fileChanged, this, &LessonAuthoring::reloadFile);
     connect(&files, &FileCommands::pathChanged, this, [this](const QString& path) {
         const bool isLesson = path.endsWith(QStringLiteral(".scenario")) && m_player.hasTexts()
-            && m_shared.run.can().grow && m_shared.run.can().repeat
+            && m_shared.run.abilities().grow && m_shared.run.abilities().repeat
             && !m_shared.run.snapshot().opensAt;
         if (path != m_file.path()) {
             m_file.watch(isLesson ? path : QString());
@@ -63,38 +63,38 @@ LessonWriter::LessonWriter(const WindowContext& shared, Actions& actions, FileCo
     });
 }
 
-void LessonWriter::askNew()
+void LessonAuthoring::askNew()
 {
     QFileDialog dialog(&m_window, tr("New lesson"), QDir::homePath(), tr("Scenarios (*.scenario)"));
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     dialog.setOption(QFileDialog::DontConfirmOverwrite); // a file that exists is kept
     dialog.setDefaultSuffix(QStringLiteral("scenario"));
     dialog.selectFile(QStringLiteral("my_lesson.scenario"));
-    if (dialog.exec() != QDialog::Accepted || !follow(dialog.selectedFiles().value(0))) {
+    if (dialog.exec() != QDialog::Accepted || !watchFile(dialog.selectedFiles().value(0))) {
         return;
     }
     if (!QDesktopServices::openUrl(QUrl::fromLocalFile(path()))) {
-        m_notice.tell(tr("Open %1 in a text editor. Lightcone reloads the file when you save it.")
+        m_notice.showInfo(tr("Open %1 in a text editor. Lightcone reloads the file when you save it.")
                           .arg(path()));
     }
 }
 
-bool LessonWriter::follow(const QString& path)
+bool LessonAuthoring::watchFile(const QString& path)
 {
     if (!QFileInfo::exists(path)) {
         if (const auto written = writeFile(path.toStdString(), lessonTemplate); !written) {
-            m_notice.warn(common::run::errorText(written.error()));
+            m_notice.showWarning(common::run::errorText(written.error()));
             return false;
         }
     }
     m_file.watch(path);
-    read();
+    reloadFile();
     return true;
 }
 
 /// Runs the file up to the step that was shown. An error leaves the last run
 /// that worked.
-void LessonWriter::read()
+void LessonAuthoring::reloadFile()
 {
     if (m_files.isOpening()) {
         m_file.retry();
@@ -106,7 +106,7 @@ void LessonWriter::read()
     }
     const auto plan = session::loadPlan(path().toStdString());
     if (!plan) {
-        m_notice.warn(common::run::errorText(plan.error()));
+        m_notice.showWarning(common::run::errorText(plan.error()));
         return;
     }
     m_notice.hide();

@@ -13,26 +13,26 @@ namespace lightcone::window {
 
 /// Helps to write a lesson: the manual of the language, and the open lesson's file, which the
 /// window follows while it is edited in another program.
-class LessonWriter final : public QObject
+class LessonAuthoring final : public QObject
 {
     Q_OBJECT
 
 public:
-    LessonWriter(const WindowContext& shared, Actions& actions, FileCommands& files, Notice& notice,
-                 pages::lesson::Player& player, QWidget& window);
+    LessonAuthoring(const WindowContext& shared, ActionRegistry& actions, FileCommands& files, NoticeBar& notice,
+                 pages::lesson::LessonPlayer& player, QWidget& window);
 
     /// Writes a template if there is no such file, and runs the file now and after each change.
-    bool follow(const QString& path);
+    bool watchFile(const QString& path);
     [[nodiscard]] const QString& path() const { return m_file.path(); }
 
 private:
     void askNew();
-    void read();
+    void reloadFile();
 
     WindowContext m_shared;
     FileCommands& m_files;
-    Notice& m_notice;
-    pages::lesson::Player& m_player;
+    NoticeBar& m_notice;
+    pages::lesson::LessonPlayer& m_player;
     QWidget& m_window;
     common::run::FileWatch m_file;
 };

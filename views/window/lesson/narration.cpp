@@ -5,7 +5,7 @@
 
 namespace lightcone::window {
 
-Translation::Translation(const QString& scenario, const QString& language)
+ScenarioTranslation::ScenarioTranslation(const QString& scenario, const QString& language)
 {
     const QFileInfo info(scenario);
     QFile file(info.path() + QLatin1Char('/') + info.completeBaseName() + QLatin1Char('.')

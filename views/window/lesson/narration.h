@@ -10,29 +10,29 @@ namespace lightcone::window {
 
 /// The translated texts of one scenario, from the file NAME.LANGUAGE.txt beside it. Empty if there
 /// is none; resources/manual/reference/scenarios.md describes the format.
-class Translation
+class ScenarioTranslation
 {
 public:
-    Translation() = default;
-    Translation(const QString& scenario, const QString& language);
+    ScenarioTranslation() = default;
+    ScenarioTranslation(const QString& scenario, const QString& language);
 
     /// Returns the text itself if it has no translation.
-    [[nodiscard]] QString of(const QString& text) const
+    [[nodiscard]] QString translate(const QString& text) const
     {
-        return has(text) || !m_others ? m_texts.value(text, text) : m_others(text);
+        return contains(text) || !m_fallback ? m_texts.value(text, text) : m_fallback(text);
     }
 
     /// What translates the texts that the file lacks, such as those of a found run.
-    void leaveOthersTo(std::function<QString(const QString&)> others)
+    void setFallback(std::function<QString(const QString&)> others)
     {
-        m_others = std::move(others);
+        m_fallback = std::move(others);
     }
 
-    [[nodiscard]] bool has(const QString& text) const { return m_texts.contains(text); }
+    [[nodiscard]] bool contains(const QString& text) const { return m_texts.contains(text); }
 
 private:
     QHash<QString, QString> m_texts;
-    std::function<QString(const QString&)> m_others;
+    std::function<QString(const QString&)> m_fallback;
 };
 
 } // namespace lightcone::window

@@ -72,15 +72,15 @@ StageFooter::StageFooter(const common::theme::Theme& theme, common::run::RunView
     };
     connect(m_everything, &QToolButton::clicked, this,
             [&staged = run.staged()] { staged.showEverything(!staged.showsEverything()); });
-    connect(&theme, &common::theme::Theme::changed, this, &StageFooter::dress);
+    connect(&theme, &common::theme::Theme::changed, this, &StageFooter::applyTheme);
     connect(&run, &common::run::RunView::stagingChanged, this, &StageFooter::arrange);
     connect(&run, &common::run::RunView::stateChanged, this, &StageFooter::readGauges);
     connect(&run.cursor(), &common::theme::Cursor::changed, this, &StageFooter::readGauges);
-    dress();
+    applyTheme();
     arrange();
 }
 
-void StageFooter::dress()
+void StageFooter::applyTheme()
 {
     m_painter = std::make_unique<common::theme::Painter>(m_theme);
     m_measure = std::make_unique<common::theme::FontMeasure>(m_theme);

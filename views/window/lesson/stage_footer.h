@@ -29,7 +29,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void dress();
+    void applyTheme();
     void arrange();
     void readGauges();
     void fadeOut();

@@ -16,7 +16,7 @@
 namespace lightcone::window {
 
 using common::theme::Space;
-using common::theme::Type;
+using common::theme::FontSize;
 using render::ColorRole;
 using render::Typeface;
 
@@ -42,21 +42,21 @@ public:
         if ((option.state & QStyle::State_Selected) != 0) {
             painter->setRenderHint(QPainter::Antialiasing);
             painter->setPen(Qt::NoPen);
-            painter->setBrush(m_theme.colour(ColorRole::Selected));
+            painter->setBrush(m_theme.colorOf(ColorRole::Selected));
             painter->drawRoundedRect(option.rect.adjusted(0, 1, 0, -1), 3, 3);
         }
         auto room = option.rect.adjusted(Space::small, 0, -Space::small, 0);
         const auto keys = index.data(CommandModel::KeysRole).toString();
-        painter->setFont(m_theme.font(Typeface::Data, Type::tiny));
-        painter->setPen(m_theme.colour(ColorRole::Muted));
+        painter->setFont(m_theme.font(Typeface::Data, FontSize::tiny));
+        painter->setPen(m_theme.colorOf(ColorRole::Muted));
         painter->drawText(room, Qt::AlignVCenter | Qt::AlignRight, keys);
         room.setRight(room.right() - painter->fontMetrics().horizontalAdvance(keys)
                       - Space::medium);
-        painter->setFont(m_theme.font(Typeface::Ui, Type::body));
+        painter->setFont(m_theme.font(Typeface::Ui, FontSize::body));
         const auto group = index.data(CommandModel::GroupRole).toString() + QStringLiteral("  ");
         painter->drawText(room, Qt::AlignVCenter | Qt::AlignLeft, group);
         room.setLeft(room.left() + painter->fontMetrics().horizontalAdvance(group));
-        painter->setPen(m_theme.colour(ColorRole::Text));
+        painter->setPen(m_theme.colorOf(ColorRole::Text));
         painter->drawText(room, Qt::AlignVCenter | Qt::AlignLeft,
                           painter->fontMetrics().elidedText(index.data().toString(), Qt::ElideRight,
                                                             room.width()));
@@ -74,15 +74,15 @@ private:
 };
 
 /// The best first.
-enum class Match : std::uint8_t { WholeName, Topic, PartOfName, Lesson, Letters, Mention };
+enum class MatchRank : std::uint8_t { WholeName, Topic, PartOfName, Lesson, Letters, Mention };
 
 /// Smaller is better.
-std::optional<std::pair<Match, int>> matchOf(const QString& typed, const Command& command)
+std::optional<std::pair<MatchRank, int>> matchOf(const QString& typed, const PaletteCommand& command)
 {
     if (const int rank = command.rank ? command.rank(typed) : 0; rank > 0) {
-        return std::pair(rank >= lessons::exactRank       ? Match::Topic
-                             : rank >= lessons::relevantRank ? Match::Lesson
-                                                          : Match::Mention,
+        return std::pair(rank >= lessons::exactRank       ? MatchRank::Topic
+                             : rank >= lessons::relevantRank ? MatchRank::Lesson
+                                                          : MatchRank::Mention,
                          -rank);
     }
     auto score = fuzzyScore(typed, command.text);
@@ -93,10 +93,10 @@ std::optional<std::pair<Match, int>> matchOf(const QString& typed, const Command
         return std::nullopt;
     }
     const auto name = QString(command.text).remove(u'…');
-    const auto match = command.rank                     ? Match::Letters
-        : name.compare(typed, Qt::CaseInsensitive) == 0 ? Match::WholeName
-        : name.contains(typed, Qt::CaseInsensitive)     ? Match::PartOfName
-                                                        : Match::Letters;
+    const auto match = command.rank                     ? MatchRank::Letters
+        : name.compare(typed, Qt::CaseInsensitive) == 0 ? MatchRank::WholeName
+        : name.contains(typed, Qt::CaseInsensitive)     ? MatchRank::PartOfName
+                                                        : MatchRank::Letters;
     return std::pair(match, -*score);
 }
 
@@ -138,17 +138,17 @@ std::optional<int> fuzzyScore(const QString& typed, const QString& text)
     return score * 8 - static_cast<int>(std::min<qsizetype>(text.size(), 64) / 4);
 }
 
-CommandModel::CommandModel(std::vector<Command> commands, QObject* parent)
+CommandModel::CommandModel(std::vector<PaletteCommand> commands, QObject* parent)
     : QAbstractListModel(parent)
     , m_commands(std::move(commands))
 {
-    narrow({});
+    setFilterText({});
 }
 
-void CommandModel::narrow(const QString& typed)
+void CommandModel::setFilterText(const QString& typed)
 {
     beginResetModel();
-    std::vector<std::pair<std::pair<Match, int>, std::size_t>> found;
+    std::vector<std::pair<std::pair<MatchRank, int>, std::size_t>> found;
     for (std::size_t i = 0; i < m_commands.size(); ++i) {
         if (const auto match = matchOf(typed.trimmed(), m_commands[i])) {
             found.emplace_back(*match, i);
@@ -162,7 +162,7 @@ void CommandModel::narrow(const QString& typed)
     endResetModel();
 }
 
-const Command& CommandModel::at(int row) const
+const PaletteCommand& CommandModel::at(int row) const
 {
     return m_commands[m_shown[static_cast<std::size_t>(row)]];
 }
@@ -190,7 +190,7 @@ QVariant CommandModel::data(const QModelIndex& index, int role) const
     }
 }
 
-CommandPalette::CommandPalette(const common::theme::Theme& theme, std::vector<Command> commands,
+CommandPalette::CommandPalette(const common::theme::Theme& theme, std::vector<PaletteCommand> commands,
                                QWidget* parent)
     : QWidget(parent)
     , m_previousFocus(parent->focusWidget())
@@ -226,7 +226,7 @@ CommandPalette::CommandPalette(const common::theme::Theme& theme, std::vector<Co
     parent->installEventFilter(this);
     coverParent();
     connect(m_field, &QLineEdit::textChanged, this, [this, nothing](const QString& text) {
-        m_model.narrow(text);
+        m_model.setFilterText(text);
         nothing->setText(tr("No command and no lesson matches “%1”.").arg(text.trimmed()));
         nothing->setVisible(m_model.rowCount() == 0);
         if (m_model.rowCount() == 0) {
@@ -235,7 +235,7 @@ CommandPalette::CommandPalette(const common::theme::Theme& theme, std::vector<Co
         }
         m_list->setCurrentIndex(m_model.index(0));
     });
-    connect(m_list, &QListView::clicked, this, &CommandPalette::run);
+    connect(m_list, &QListView::clicked, this, &CommandPalette::runSelected);
     m_list->setCurrentIndex(m_model.index(0));
     show();
     m_field->setFocus();
@@ -261,7 +261,7 @@ bool CommandPalette::eventFilter(QObject* watched, QEvent* event)
         event->accept();
         return true;
     case QEvent::KeyPress:
-        return takeKey(static_cast<QKeyEvent*>(event)->key());
+        return handleKey(static_cast<QKeyEvent*>(event)->key());
     case QEvent::FocusOut: // a lesson that goes on below can take the focus
         QTimer::singleShot(0, this, [this] {
             if (isVisible()) {
@@ -274,7 +274,7 @@ bool CommandPalette::eventFilter(QObject* watched, QEvent* event)
     }
 }
 
-bool CommandPalette::takeKey(int key)
+bool CommandPalette::handleKey(int key)
 {
     const int page = std::max(1, m_list->height() / rowHeight - 1);
     const int step = key == Qt::Key_Down ? 1
@@ -285,7 +285,7 @@ bool CommandPalette::takeKey(int key)
     if (key == Qt::Key_Escape) {
         close();
     } else if (key == Qt::Key_Return || key == Qt::Key_Enter) {
-        run();
+        runSelected();
     } else if (step == 0) {
         return false;
     } else if (m_model.rowCount() > 0) {
@@ -305,7 +305,7 @@ void CommandPalette::closeEvent(QCloseEvent* /*event*/)
     (m_previousFocus ? m_previousFocus.data() : parentWidget())->setFocus();
 }
 
-void CommandPalette::run()
+void CommandPalette::runSelected()
 {
     const auto index = m_list->currentIndex();
     if (!index.isValid()) {

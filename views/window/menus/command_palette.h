@@ -15,7 +15,7 @@
 namespace lightcone::window {
 
 /// An entry of the command palette.
-struct Command
+struct PaletteCommand
 {
     QString text;
     QString group; ///< "Faults", "Library": shown in muted colour before the text
@@ -37,16 +37,16 @@ class CommandModel final : public QAbstractListModel
 public:
     enum Role { GroupRole = Qt::UserRole, KeysRole };
 
-    explicit CommandModel(std::vector<Command> commands, QObject* parent = nullptr);
+    explicit CommandModel(std::vector<PaletteCommand> commands, QObject* parent = nullptr);
 
-    void narrow(const QString& typed);
-    [[nodiscard]] const Command& at(int row) const;
+    void setFilterText(const QString& typed);
+    [[nodiscard]] const PaletteCommand& at(int row) const;
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] QVariant data(const QModelIndex& index, int role) const override;
 
 private:
-    std::vector<Command> m_commands;
+    std::vector<PaletteCommand> m_commands;
     std::vector<std::size_t> m_shown;
 };
 
@@ -57,7 +57,7 @@ class CommandPalette final : public QWidget
     Q_OBJECT
 
 public:
-    CommandPalette(const common::theme::Theme& theme, std::vector<Command> commands,
+    CommandPalette(const common::theme::Theme& theme, std::vector<PaletteCommand> commands,
                    QWidget* parent);
 
 protected:
@@ -68,8 +68,8 @@ protected:
 
 private:
     void coverParent();
-    bool takeKey(int key);
-    void run();
+    bool handleKey(int key);
+    void runSelected();
 
     QPointer<QWidget> m_previousFocus;
     QFrame* m_panel;

@@ -8,7 +8,7 @@
 
 namespace lightcone::window {
 
-Menus::Menus(Actions& actions, FileCommands& files, const PanelSet& panels, QMainWindow& window)
+Menus::Menus(ActionRegistry& actions, FileCommands& files, const PanelSet& panels, QMainWindow& window)
     : QObject(&window)
     , m_actions(actions)
     , m_window(window)
@@ -88,7 +88,7 @@ void Menus::fillMenu(QMenu& menu, const QStringList& entries)
         } else if (!entry.endsWith(u'?')) {
             menu.addAction(m_actions[entry]);
         } else if (const auto id = entry.chopped(1);
-                   m_actions.has(id) && m_actions[id]->isEnabled()) {
+                   m_actions.contains(id) && m_actions[id]->isEnabled()) {
             menu.addAction(m_actions[id]);
         }
     }

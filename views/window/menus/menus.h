@@ -19,7 +19,7 @@ class Menus final : public QObject
 
 public:
     /// Needs all actions.
-    Menus(Actions& actions, FileCommands& files, const PanelSet& panels, QMainWindow& window);
+    Menus(ActionRegistry& actions, FileCommands& files, const PanelSet& panels, QMainWindow& window);
 
     /// Removes the commands that act on the open run from the menus and the palette, with their
     /// shortcuts, and disables the menus that become empty.
@@ -36,7 +36,7 @@ private:
     void addMenu(const QString& title, const QStringList& entries);
     void fillMenu(QMenu& menu, const QStringList& entries);
 
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     QMainWindow& m_window;
     QHash<QString, QMenu*> m_submenus; ///< by their names in fillMenu()
 };

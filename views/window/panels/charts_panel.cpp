@@ -15,9 +15,9 @@ namespace lightcone::window {
 ChartsPanel::ChartsPanel(PanelSet& panels, RequestsPanel& requests)
     : WindowPanel(panels)
     , m_requests(requests)
-    , m_view(new panels::charts::Charts(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
+    , m_view(new panels::charts::ChartsView(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
 {
-    m_view->choose(m_shared.settings.charts());
+    m_view->selectCharts(m_shared.settings.charts());
     setTab({.id = PanelId::Charts,
             .area = PanelArea::LowerOrSide,
             .title = tr("Charts"),
@@ -36,28 +36,28 @@ ChartsPanel::ChartsPanel(PanelSet& panels, RequestsPanel& requests)
 
 void ChartsPanel::connectTo(WindowCommands& commands)
 {
-    using panels::charts::Charts;
-    connect(m_view, &Charts::statusReported, &m_panels.notice(), &Notice::tell);
-    connect(m_view, &Charts::exportRequested, &commands.exports(), &ExportCommands::askExportOfChart);
-    connect(m_view, &Charts::chosenChanged, this,
-            [this] { m_shared.settings.setCharts(m_view->chosen()); });
-    connect(m_view, &Charts::percentileChosen, &m_requests, &RequestsPanel::showSlowest);
-    connect(&m_panels.timeline().canvas(), &panels::timeline::Canvas::shownChanged, m_view, [this] {
+    using panels::charts::ChartsView;
+    connect(m_view, &ChartsView::statusReported, &m_panels.notice(), &NoticeBar::showInfo);
+    connect(m_view, &ChartsView::exportRequested, &commands.exports(), &ExportCommands::askExportOfChart);
+    connect(m_view, &ChartsView::selectedChartsChanged, this,
+            [this] { m_shared.settings.setCharts(m_view->selectedCharts()); });
+    connect(m_view, &ChartsView::percentileChosen, &m_requests, &RequestsPanel::showSlowest);
+    connect(&m_panels.timeline().canvas(), &panels::timeline::Canvas::viewChanged, m_view, [this] {
         const auto& scale = m_panels.timeline().canvas().scale();
-        m_view->setTimeline(scale.first, scale.last());
+        m_view->setTimelineRange(scale.first, scale.last());
     });
 }
 
-std::vector<dialogs::exports::Offer> ChartsPanel::exportOffers() const
+std::vector<dialogs::exports::ExportOffer> ChartsPanel::exportOffers() const
 {
     const auto grab = [this] {
         m_stage.reveal(PanelId::Charts);
-        return m_view->settled() || m_shared.run.snapshot().running
+        return m_view->isUpToDate() || m_shared.run.snapshot().running
             ? m_view->findChild<QScrollArea*>()->widget()->grab().toImage()
             : QImage();
     };
     const auto write = [this](const QString& path) { return m_view->write(path); };
-    return {dialogs::exports::Offers::chart(ExportCommands::allChartsTitle(), grab, write)};
+    return {dialogs::exports::ExportOfferFactory::chartOffer(ExportCommands::allChartsTitle(), grab, write)};
 }
 
 } // namespace lightcone::window

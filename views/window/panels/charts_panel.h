@@ -16,12 +16,12 @@ public:
     ChartsPanel(PanelSet& panels, RequestsPanel& requests);
 
     void connectTo(WindowCommands& commands) override;
-    [[nodiscard]] bool settled() const override { return m_view->settled(); }
-    [[nodiscard]] std::vector<dialogs::exports::Offer> exportOffers() const override;
+    [[nodiscard]] bool isUpToDate() const override { return m_view->isUpToDate(); }
+    [[nodiscard]] std::vector<dialogs::exports::ExportOffer> exportOffers() const override;
 
 private:
     RequestsPanel& m_requests;
-    panels::charts::Charts* m_view;
+    panels::charts::ChartsView* m_view;
 };
 
 } // namespace lightcone::window

@@ -6,11 +6,11 @@
 
 namespace lightcone::window {
 
-ChecksPanel::ChecksPanel(PanelSet& panels, HappenedPanel& happened)
+ChecksPanel::ChecksPanel(PanelSet& panels, EpisodesPanel& happened)
     : WindowPanel(panels)
-    , m_happened(happened)
+    , m_episodes(happened)
     , m_view(
-          new panels::inspector::Checks(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
+          new panels::inspector::ChecksView(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
 {
     setTab({.id = PanelId::Checks,
             .area = PanelArea::Column,
@@ -21,20 +21,20 @@ ChecksPanel::ChecksPanel(PanelSet& panels, HappenedPanel& happened)
 
 void ChecksPanel::connectTo(WindowCommands& commands)
 {
-    connect(m_view, &panels::inspector::Checks::findingChosen, &commands.programPanels(),
+    connect(m_view, &panels::inspector::ChecksView::findingChosen, &commands.programPanels(),
             &ProgramPanels::followFinding);
-    connect(m_view, &panels::inspector::Checks::counted, this, &WindowPanel::countsChanged);
+    connect(m_view, &panels::inspector::ChecksView::countsChanged, this, &WindowPanel::countsChanged);
 }
 
 /// The title has counts only if some check has not passed.
 void ChecksPanel::refreshTab()
 {
     const auto& checks = m_view->model();
-    m_happened.view().showChecks(checks.held(), checks.settled() - checks.held(),
+    m_episodes.view().showChecks(checks.holdingCount(), checks.decidedCount() - checks.holdingCount(),
                                  checks.count(panels::inspector::CheckModel::State::Suspect));
-    const auto counted = tr("Checks %1/%2").arg(checks.held()).arg(checks.settled());
+    const auto counted = tr("Checks %1/%2").arg(checks.holdingCount()).arg(checks.decidedCount());
     m_stage.setTitle(PanelId::Checks,
-                     checks.held() == checks.settled() ? tr("Checks")
+                     checks.holdingCount() == checks.decidedCount() ? tr("Checks")
                          : checks.uncheckedCount() > 0
                          ? tr("%1, %2?").arg(counted).arg(checks.uncheckedCount())
                          : counted);

@@ -5,7 +5,7 @@
 
 namespace lightcone::window {
 
-class HappenedPanel;
+class EpisodesPanel;
 
 /// The checks of the run. Their counts also appear in the list of episodes.
 class ChecksPanel final : public WindowPanel
@@ -13,14 +13,14 @@ class ChecksPanel final : public WindowPanel
     Q_OBJECT
 
 public:
-    ChecksPanel(PanelSet& panels, HappenedPanel& happened);
+    ChecksPanel(PanelSet& panels, EpisodesPanel& happened);
 
     void connectTo(WindowCommands& commands) override;
     void refreshTab() override;
 
 private:
-    HappenedPanel& m_happened;
-    panels::inspector::Checks* m_view;
+    EpisodesPanel& m_episodes;
+    panels::inspector::ChecksView* m_view;
 };
 
 } // namespace lightcone::window

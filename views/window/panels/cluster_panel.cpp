@@ -25,7 +25,7 @@ ClusterPanel::ClusterPanel(PanelSet& panels, panels::topology::Topology& topolog
     , m_view(topology)
     , m_lesson(new LessonStage(m_shared, topology, panels.notice(), m_stage))
 {
-    new PictureCorners(m_shared.theme, m_stage, topology);
+    new MaximizeButtons(m_shared.theme, m_stage, topology);
     setTab({.id = PanelId::Cluster,
             .area = PanelArea::Upper,
             .title = tr("Topology"),
@@ -48,7 +48,7 @@ void ClusterPanel::connectTo(WindowCommands& commands)
     connect(m_lesson, &LessonStage::lessonRequested, &commands.files(), &FileCommands::open);
     connect(m_lesson, &LessonStage::twinRequested, this,
             [&commands] { commands.compare().compareWithTwin(); });
-    connect(&m_stage, &Stage::columnRequested, this, [this] { m_lesson->tell(false); });
+    connect(&m_stage, &Stage::columnRequested, this, [this] { m_lesson->setNarrating(false); });
     connectBoard(commands);
     connectFaults(commands.faults());
     connectPlacement();
@@ -61,11 +61,11 @@ void ClusterPanel::connectBoard(WindowCommands& commands)
     connect(
         view, &BoardView::stepChosen, this, [this] { m_stage.bringForward(PanelId::Details); },
         Qt::QueuedConnection);
-    connect(&m_shared.transport, &common::run::Transport::changed, this,
-            [this, view] { view->setPlaying(m_shared.transport.isPlaying()); });
+    connect(&m_shared.playback, &common::run::PlaybackController::changed, this,
+            [this, view] { view->setPlaying(m_shared.playback.isPlaying()); });
     connect(m_actions["step"], &QAction::triggered, this,
             [this] { m_shared.cursor.setMessage({}); });
-    connect(view, &BoardView::injectedBugRequested, &commands.compare(), &CompareCommands::breakRule);
+    connect(view, &BoardView::injectedBugRequested, &commands.compare(), &CompareCommands::compareWithRuleBug);
     connect(view, &BoardView::codeRequested, this, &ClusterPanel::showCode);
 }
 
@@ -123,13 +123,13 @@ void ClusterPanel::showToolsOfLesson()
         }
     }
     m_panels.controls().showRequestRow(sends);
-    m_stage.setOffered(PanelId::Flights, picks);
+    m_stage.setOffered(PanelId::InFlight, picks);
     m_stage.setNarrated(isLesson);
 }
 
-std::vector<dialogs::exports::View> ClusterPanel::exportViews() const
+std::vector<dialogs::exports::ExportableView> ClusterPanel::exportViews() const
 {
-    std::vector<dialogs::exports::View> views;
+    std::vector<dialogs::exports::ExportableView> views;
     views.push_back({tr("Topology"), [this] { return m_view.drawing(); }});
     return views;
 }
@@ -139,12 +139,12 @@ void ClusterPanel::showAlgorithm(const QString& rule)
     auto& view = board();
     m_stage.reveal(PanelId::Cluster);
     if (view.showAlgorithm(rule) && view.isHidden()) {
-        m_stage.fill(PanelId::Cluster); // a small window has no other room for a board
+        m_stage.maximizePanel(PanelId::Cluster); // a small window has no other room for a board
     }
     if (view.showAlgorithm(rule)) {
         view.setFocus(Qt::TabFocusReason);
     } else {
-        m_panels.notice().tell(tr("No algorithm is available at this point of the run."));
+        m_panels.notice().showInfo(tr("No algorithm is available at this point of the run."));
     }
 }
 
@@ -155,7 +155,7 @@ void ClusterPanel::showCode(const node::RuleCard& rule)
     auto places =
         session::codeOfRule(session::codeFolderOf(manual.parent_path(), about.card.id), rule.name);
     if (places.empty()) {
-        m_panels.notice().tell(tr("The source code of this rule is not on this machine."));
+        m_panels.notice().showInfo(tr("The source code of this rule is not on this machine."));
         return;
     }
     (new panels::inspector::CodeDialog(m_shared.theme, common::run::EventFormatter::protocolText(about, rule.text),

@@ -19,7 +19,7 @@ public:
 
     void connectTo(WindowCommands& commands) override;
     void setPath(const QString& path) override;
-    [[nodiscard]] std::vector<dialogs::exports::View> exportViews() const override;
+    [[nodiscard]] std::vector<dialogs::exports::ExportableView> exportViews() const override;
 
     /// Shows the algorithm on the board, at this rule unless `rule` is empty.
     void showAlgorithm(const QString& rule);

@@ -43,7 +43,7 @@ void DetailsPanel::connectTo(WindowCommands& commands)
 void DetailsPanel::followSelection()
 {
     auto& run = m_shared.run;
-    auto* watch = new SelectionWatch(m_stage, run);
+    auto* watch = new DetailsRevealer(m_stage, run);
     watch->watch(m_cluster.view());
     watch->watch(m_cluster.board());
     watch->watch(m_panels.timeline().canvas());
@@ -60,14 +60,14 @@ void DetailsPanel::followSelection()
 
 void DetailsPanel::connectInspector(WindowCommands& commands)
 {
-    using panels::inspector::AccountView;
+    using panels::inspector::ExplanationView;
     using panels::inspector::Inspector;
-    connect(&m_panels.lesson(), &LessonStage::coveredChanged, &m_inspector, &Inspector::setCovered);
-    connect(&m_shared.transport, &common::run::Transport::changed, this,
-            [this] { m_inspector.setPlaying(m_shared.transport.isPlaying()); });
-    connect(m_inspector.findChild<AccountView*>(), &AccountView::ruleRequested, &m_cluster,
+    connect(&m_panels.lesson(), &LessonStage::statesHiddenChanged, &m_inspector, &Inspector::setStatesHidden);
+    connect(&m_shared.playback, &common::run::PlaybackController::changed, this,
+            [this] { m_inspector.setPlaying(m_shared.playback.isPlaying()); });
+    connect(m_inspector.findChild<ExplanationView*>(), &ExplanationView::ruleRequested, &m_cluster,
             &ClusterPanel::showAlgorithm);
-    connect(&m_inspector, &Inspector::untilAsked, &commands.runCommands(), &RunCommands::askUntil);
+    connect(&m_inspector, &Inspector::runUntilRequested, &commands.runCommands(), &RunCommands::askUntil);
     connect(&m_inspector, &Inspector::allFieldsChanged, this,
             [this](bool all) { m_shared.settings.setAllFields(all); });
 }
@@ -78,12 +78,12 @@ void DetailsPanel::connectRequest(WindowCommands& commands)
     connect(m_view, &RequestDetails::faultRequested, this, [this](EventId event) {
         using namespace std::chrono_literals;
         const auto at = m_shared.run.timeOf(event);
-        m_shared.transport.goTo(trace::eventAt(*m_shared.run.trace(), at));
+        m_shared.playback.goTo(trace::eventAt(*m_shared.run.trace(), at));
         m_stage.reveal(PanelId::Timeline);
         m_panels.timeline().showMessages(at - 25ms, at + 300ms);
     });
     connect(m_view, &RequestDetails::whatIfRequested, this,
-            [&commands](EventId act) { commands.compare().whatIfNot(act); });
+            [&commands](EventId act) { commands.compare().compareWithoutAct(act); });
     connect(m_view, &RequestDetails::copyRequested, this,
             [this] { m_actions["copyFigure"]->trigger(); });
     connect(m_view, &RequestDetails::eventsRequested, this, [this](const QString& query) {

@@ -16,7 +16,7 @@ public:
     void connectTo(WindowCommands& commands) override;
 
 private:
-    panels::events::Events* m_view;
+    panels::events::EventsView* m_view;
 };
 
 } // namespace lightcone::window

@@ -4,18 +4,18 @@
 
 namespace lightcone::window {
 
-FlightsPanel::FlightsPanel(PanelSet& panels)
+InFlightPanel::InFlightPanel(PanelSet& panels)
     : WindowPanel(panels)
     , m_view(
-          new panels::inspector::Flights(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
+          new panels::inspector::PendingEventsView(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
 {
-    setTab({.id = PanelId::Flights,
+    setTab({.id = PanelId::InFlight,
             .area = PanelArea::LowerOrSide,
             .title = tr("In flight"),
             .content = m_view});
     const auto toggle = [this] {
-        m_actions["flights"]->isChecked() ? m_stage.reveal(PanelId::Flights)
-                                          : m_stage.setOffered(PanelId::Flights, false);
+        m_actions["flights"]->isChecked() ? m_stage.reveal(PanelId::InFlight)
+                                          : m_stage.setOffered(PanelId::InFlight, false);
     };
     setCommand({.kind = PanelCommand::Kind::Toggle,
                 .id = "flights",
@@ -24,19 +24,19 @@ FlightsPanel::FlightsPanel(PanelSet& panels)
                 .isInViewMenu = true});
 }
 
-void FlightsPanel::connectTo(WindowCommands& /*commands*/)
+void InFlightPanel::connectTo(WindowCommands& /*commands*/)
 {
     connect(&m_stage, &Stage::arranged, this,
-            [this] { m_actions["flights"]->setChecked(m_stage.panel(PanelId::Flights).offered); });
-    connect(m_view, &panels::inspector::Flights::counted, this, &WindowPanel::countsChanged);
+            [this] { m_actions["flights"]->setChecked(m_stage.panel(PanelId::InFlight).offered); });
+    connect(m_view, &panels::inspector::PendingEventsView::messageCountChanged, this, &WindowPanel::countsChanged);
 }
 
 /// During playback, the count would change too fast to be read.
-void FlightsPanel::refreshTab()
+void InFlightPanel::refreshTab()
 {
-    const int messages = m_shared.transport.isPlaying() ? 0 : m_view->model().messages();
-    m_stage.setTitle(PanelId::Flights,
-                     messages > 0 ? tr("In flight %1").arg(common::run::EventFormatter::count(messages))
+    const int messages = m_shared.playback.isPlaying() ? 0 : m_view->model().messageCount();
+    m_stage.setTitle(PanelId::InFlight,
+                     messages > 0 ? tr("In flight %1").arg(common::run::EventFormatter::countText(messages))
                                   : tr("In flight"));
 }
 

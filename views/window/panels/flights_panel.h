@@ -6,18 +6,18 @@
 namespace lightcone::window {
 
 /// The messages in flight. The panel has a tab on demand, and in lessons that pick messages.
-class FlightsPanel final : public WindowPanel
+class InFlightPanel final : public WindowPanel
 {
     Q_OBJECT
 
 public:
-    explicit FlightsPanel(PanelSet& panels);
+    explicit InFlightPanel(PanelSet& panels);
 
     void connectTo(WindowCommands& commands) override;
     void refreshTab() override;
 
 private:
-    panels::inspector::Flights* m_view;
+    panels::inspector::PendingEventsView* m_view;
 };
 
 } // namespace lightcone::window

@@ -8,20 +8,20 @@
 
 namespace lightcone::window {
 
-HappenedPanel::HappenedPanel(PanelSet& panels)
+EpisodesPanel::EpisodesPanel(PanelSet& panels)
     : WindowPanel(panels)
     , m_view(new panels::episodes::EpisodeList(
           m_shared.theme, m_shared.run,
           [&panels](EventId act) { return panels.canRerunWithout(act); }, &m_window))
 {
-    setTab({.id = PanelId::Happened,
+    setTab({.id = PanelId::Episodes,
             .area = PanelArea::Column,
             .title = tr("What happened"),
             .content = m_view,
             .offered = true});
 }
 
-void HappenedPanel::connectTo(WindowCommands& commands)
+void EpisodesPanel::connectTo(WindowCommands& commands)
 {
     using panels::episodes::EpisodeList;
     connect(m_view, &EpisodeList::messagesRequested, this, [this](Instant from, Instant to) {
@@ -34,7 +34,7 @@ void HappenedPanel::connectTo(WindowCommands& commands)
     });
     connect(
         m_view, &EpisodeList::whatIfRequested, this,
-        [&commands](EventId act) { commands.compare().whatIfNot(act); }, Qt::QueuedConnection);
+        [&commands](EventId act) { commands.compare().compareWithoutAct(act); }, Qt::QueuedConnection);
     connect(m_view, &EpisodeList::mitigationsRequested, this,
             [&commands](const explain::incidents::Incident& incident) {
                 commands.experiments().findMitigations(incident);

@@ -6,15 +6,15 @@
 namespace lightcone::window {
 
 /// The list of the run's episodes and incidents.
-class HappenedPanel final : public WindowPanel
+class EpisodesPanel final : public WindowPanel
 {
     Q_OBJECT
 
 public:
-    explicit HappenedPanel(PanelSet& panels);
+    explicit EpisodesPanel(PanelSet& panels);
 
     void connectTo(WindowCommands& commands) override;
-    [[nodiscard]] bool settled() const override { return m_view->settled(); }
+    [[nodiscard]] bool isUpToDate() const override { return m_view->isUpToDate(); }
 
     [[nodiscard]] panels::episodes::EpisodeList& view() const { return *m_view; }
 

@@ -9,7 +9,7 @@ namespace lightcone::window {
 
 LibraryPanel::LibraryPanel(PanelSet& panels)
     : WindowPanel(panels)
-    , m_view(new panels::library::Library(m_shared.theme, &m_window))
+    , m_view(new panels::library::LibraryView(m_shared.theme, &m_window))
 {
     setTab({.id = PanelId::Library,
             .area = PanelArea::Column,
@@ -33,19 +33,19 @@ void LibraryPanel::connectTo(WindowCommands& commands)
         &m_stage, &Stage::arranged, this,
         [this] { m_stage.setOffered(PanelId::Library, m_stage.isInFront(PanelId::Library)); },
         Qt::QueuedConnection);
-    connect(m_view, &panels::library::Library::groupChosen, this,
+    connect(m_view, &panels::library::LibraryView::groupChosen, this,
             [this](const QString& id) { m_shared.settings.followedPath = id; });
-    connect(m_view, &panels::library::Library::chosen, &commands.files(), &FileCommands::open);
+    connect(m_view, &panels::library::LibraryView::fileChosen, &commands.files(), &FileCommands::open);
 }
 
 void LibraryPanel::refreshLibrary()
 {
-    m_view->show(m_shared.services.shelves(QLocale().name()), m_shared.settings.recent());
+    m_view->show(m_shared.services.lessonGroups(QLocale().name()), m_shared.settings.recent());
 }
 
 void LibraryPanel::setPath(const QString& path)
 {
-    m_view->mark(path);
+    m_view->markOpenFile(path);
 }
 
 } // namespace lightcone::window

@@ -18,7 +18,7 @@ public:
     void setPath(const QString& path) override;
 
 private:
-    panels::library::Library* m_view;
+    panels::library::LibraryView* m_view;
 };
 
 } // namespace lightcone::window

@@ -16,7 +16,7 @@ public:
     void refreshTab() override;
 
 private:
-    dialogs::connect::Nodes* m_view;
+    dialogs::connect::LiveNodesView* m_view;
 };
 
 } // namespace lightcone::window

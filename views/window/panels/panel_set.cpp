@@ -16,7 +16,7 @@
 
 namespace lightcone::window {
 
-PanelSet::PanelSet(const WindowContext& shared, Actions& actions, Stage& stage)
+PanelSet::PanelSet(const WindowContext& shared, ActionRegistry& actions, Stage& stage)
     : QObject(stage.window())
     , m_shared(shared)
     , m_actions(actions)
@@ -26,7 +26,7 @@ PanelSet::PanelSet(const WindowContext& shared, Actions& actions, Stage& stage)
     addTabs();
     stage.addFilter(m_filter->button(), *m_filter);
     m_logPanels = new LogPanels(shared, stage, *m_timeline);
-    stage.startOver();
+    stage.resetForRun();
 }
 
 /// The panes get their children in the order of the tabs, not in the order of registration.
@@ -65,17 +65,17 @@ QStringList PanelSet::menuEntries(PanelCommand::Kind kind) const
     return ids;
 }
 
-void PanelSet::frameColumn()
+void PanelSet::buildColumn()
 {
     auto* window = m_stage.window();
     QList<QAction*> ofBranches;
     for (const auto* id : {"fork", "compare", "renameBranch", "removeBranch"}) {
         ofBranches << m_actions[id];
     }
-    m_controls = new Controls(m_shared, m_actions, window);
-    m_stage.frameColumn(
+    m_controls = new RunControls(m_shared, m_actions, window);
+    m_stage.setColumnWidgets(
         *new RunHeading(m_shared.run, ofBranches, window),
-        *new SelectionPath(m_shared.theme, m_shared.run, *m_actions["back"], window), *m_controls);
+        *new SelectionBreadcrumb(m_shared.theme, m_shared.run, *m_actions["back"], window), *m_controls);
 }
 
 void PanelSet::connectTo(WindowCommands& commands)
@@ -85,7 +85,7 @@ void PanelSet::connectTo(WindowCommands& commands)
         panel->connectTo(commands);
         connect(panel, &WindowPanel::countsChanged, this, &PanelSet::refreshTabs);
     }
-    connect(&m_shared.transport, &common::run::Transport::changed, this, &PanelSet::refreshTabs);
+    connect(&m_shared.playback, &common::run::PlaybackController::changed, this, &PanelSet::refreshTabs);
     connect(&m_shared.run, &common::run::RunView::changed, this, &PanelSet::refreshTabs);
 }
 
@@ -110,24 +110,24 @@ void PanelSet::setPath(const QString& path)
     }
 }
 
-bool PanelSet::settled() const
+bool PanelSet::isUpToDate() const
 {
-    return std::ranges::all_of(m_panels, &WindowPanel::settled)
-        && m_logPanels->digester().settled();
+    return std::ranges::all_of(m_panels, &WindowPanel::isUpToDate)
+        && m_logPanels->digester().isUpToDate();
 }
 
-std::vector<dialogs::exports::View> PanelSet::exportViews() const
+std::vector<dialogs::exports::ExportableView> PanelSet::exportViews() const
 {
-    std::vector<dialogs::exports::View> views;
+    std::vector<dialogs::exports::ExportableView> views;
     for (const auto* panel : m_panels) {
         std::ranges::move(panel->exportViews(), std::back_inserter(views));
     }
     return views;
 }
 
-std::vector<dialogs::exports::Offer> PanelSet::exportOffers() const
+std::vector<dialogs::exports::ExportOffer> PanelSet::exportOffers() const
 {
-    std::vector<dialogs::exports::Offer> offers;
+    std::vector<dialogs::exports::ExportOffer> offers;
     for (const auto* panel : m_panels) {
         std::ranges::move(panel->exportOffers(), std::back_inserter(offers));
     }

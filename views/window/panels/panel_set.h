@@ -12,11 +12,11 @@ class Timeline;
 
 namespace lightcone::window {
 
-class Controls;
+class RunControls;
 class FilterBar;
 class LessonStage;
 class LogPanels;
-class Notice;
+class NoticeBar;
 
 /// The panels of a main window, and the few widgets that panels and commands share. It passes each
 /// call to all panels, in the order of their registration.
@@ -26,7 +26,7 @@ class PanelSet final : public QObject
 
 public:
     /// Creates the panels and puts them on the stage, whose window becomes the parent.
-    PanelSet(const WindowContext& shared, Actions& actions, Stage& stage);
+    PanelSet(const WindowContext& shared, ActionRegistry& actions, Stage& stage);
 
     /// Adds the panels' commands of one kind to the current group of the actions.
     void addCommands(PanelCommand::Kind kind);
@@ -34,16 +34,16 @@ public:
     [[nodiscard]] QStringList menuEntries(PanelCommand::Kind kind) const;
 
     /// Creates the column's heading, selection path and controls. Needs all actions.
-    void frameColumn();
+    void buildColumn();
 
     // WindowPanel describes these.
     void connectTo(WindowCommands& commands);
     void refreshTabs();
     void refreshLibrary();
     void setPath(const QString& path);
-    [[nodiscard]] bool settled() const;
-    [[nodiscard]] std::vector<dialogs::exports::View> exportViews() const;
-    [[nodiscard]] std::vector<dialogs::exports::Offer> exportOffers() const;
+    [[nodiscard]] bool isUpToDate() const;
+    [[nodiscard]] std::vector<dialogs::exports::ExportableView> exportViews() const;
+    [[nodiscard]] std::vector<dialogs::exports::ExportOffer> exportOffers() const;
 
     /// Shows a view's query in the filter bar, unless the bar has that query already.
     void adoptFilter(const QString& query);
@@ -51,15 +51,15 @@ public:
     [[nodiscard]] bool canRerunWithout(EventId act) const;
 
     [[nodiscard]] const WindowContext& shared() const { return m_shared; }
-    [[nodiscard]] Actions& actions() const { return m_actions; }
+    [[nodiscard]] ActionRegistry& actions() const { return m_actions; }
     [[nodiscard]] Stage& stage() const { return m_stage; }
     [[nodiscard]] panels::timeline::Timeline& timeline() const { return *m_timeline; }
     [[nodiscard]] FilterBar& filter() const { return *m_filter; }
-    [[nodiscard]] Notice& notice() const { return *m_notice; }
+    [[nodiscard]] NoticeBar& notice() const { return *m_notice; }
     [[nodiscard]] LessonStage& lesson() const { return *m_lesson; }
     [[nodiscard]] LogPanels& logPanels() const { return *m_logPanels; }
     /// Exists after frameColumn().
-    [[nodiscard]] Controls& controls() const { return *m_controls; }
+    [[nodiscard]] RunControls& controls() const { return *m_controls; }
 
 private:
     void registerPanels(); ///< in panels.cpp
@@ -74,16 +74,16 @@ private:
     }
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     Stage& m_stage;
     std::vector<WindowPanel*> m_panels;
     const WindowCommands* m_commands = nullptr;
     panels::timeline::Timeline* m_timeline = nullptr;
     FilterBar* m_filter = nullptr;
-    Notice* m_notice = nullptr;
+    NoticeBar* m_notice = nullptr;
     LessonStage* m_lesson = nullptr;
     LogPanels* m_logPanels = nullptr;
-    Controls* m_controls = nullptr;
+    RunControls* m_controls = nullptr;
 };
 
 } // namespace lightcone::window

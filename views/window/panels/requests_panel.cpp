@@ -11,7 +11,7 @@ namespace lightcone::window {
 
 RequestsPanel::RequestsPanel(PanelSet& panels)
     : WindowPanel(panels)
-    , m_view(new panels::operations::Operations(m_shared.theme, m_shared.run, &m_window))
+    , m_view(new panels::operations::OperationsView(m_shared.theme, m_shared.run, &m_window))
 {
     setTab({.id = PanelId::Requests,
             .area = PanelArea::LowerOrSide,
@@ -37,10 +37,10 @@ void RequestsPanel::connectTo(WindowCommands& commands)
         }
     });
     auto* filter = &m_panels.filter();
-    connect(filter, &FilterBar::changed, this,
+    connect(filter, &FilterBar::queryChanged, this,
             [this](const QString& query) { m_view->filterBy(query); });
     // An operation's name means nothing in another run.
-    connect(&commands.files(), &FileCommands::replacing, this, [filter] {
+    connect(&commands.files(), &FileCommands::aboutToReplaceRun, this, [filter] {
         if (filter->query().startsWith(QStringLiteral("operation =="))) {
             filter->setQuery({});
         }

@@ -21,7 +21,7 @@ public:
 private:
     void reveal();
 
-    panels::operations::Operations* m_view;
+    panels::operations::OperationsView* m_view;
 };
 
 } // namespace lightcone::window

@@ -7,14 +7,14 @@
 namespace lightcone::window {
 
 /// The strip of faults. It has no tab: StripPane places itself below the pictures.
-class StripPanel final : public WindowPanel
+class FaultStripPanel final : public WindowPanel
 {
     Q_OBJECT
 
 public:
-    StripPanel(PanelSet& panels, panels::topology::Topology& topology);
+    FaultStripPanel(PanelSet& panels, panels::topology::Topology& topology);
 
-    [[nodiscard]] bool settled() const override { return m_view->settled(); }
+    [[nodiscard]] bool isUpToDate() const override { return m_view->isUpToDate(); }
 
 private:
     panels::strip::FaultStrip* m_view = nullptr;

@@ -19,7 +19,7 @@ TimelinePanel::TimelinePanel(PanelSet& panels)
             .area = PanelArea::Lower,
             .title = tr("Timeline"),
             .content = m_view,
-            .tools = m_view->head(),
+            .tools = m_view->headerRow(),
             .offered = true});
 }
 
@@ -33,26 +33,26 @@ void TimelinePanel::connectTo(WindowCommands& commands)
     });
     connect(lesson, &LessonStage::eventRequested, this, [this](EventId event) {
         m_stage.reveal(PanelId::Timeline);
-        m_shared.transport.goTo(event);
+        m_shared.playback.goTo(event);
         m_view->canvas().centreOn(m_shared.cursor.instant());
     });
 
     const auto* filter = &m_panels.filter();
-    connect(filter, &FilterBar::changed, this,
+    connect(filter, &FilterBar::queryChanged, this,
             [this](const QString& query) { m_view->filterBy(query); });
     connect(filter, &FilterBar::dismissed, m_view, qOverload<>(&QWidget::setFocus));
-    connect(m_view, &panels::timeline::Timeline::filtered, &m_panels, &PanelSet::adoptFilter);
+    connect(m_view, &panels::timeline::Timeline::filterChanged, &m_panels, &PanelSet::adoptFilter);
 }
 
-std::vector<dialogs::exports::View> TimelinePanel::exportViews() const
+std::vector<dialogs::exports::ExportableView> TimelinePanel::exportViews() const
 {
-    std::vector<dialogs::exports::View> views;
+    std::vector<dialogs::exports::ExportableView> views;
     const auto& selection = m_shared.run.selection();
     const auto& canvas = m_view->canvas();
-    if (selection.isAlone()) {
+    if (selection.isIsolated()) {
         const auto* diagram = m_view->findChild<panels::timeline::SequenceDiagramView*>();
         views.push_back({tr("Timeline"), [drawing = diagram->drawing()] { return drawing; }});
-    } else if (const auto& prepared = canvas.prepared()) {
+    } else if (const auto& prepared = canvas.renderedTimeline()) {
         views.push_back({tr("Timeline"), [prepared] { return prepared->drawing; }});
         if (!selection.innerRange() && !canvas.showsOverview()) {
             views.back().timeline = canvas.pictureOptions();

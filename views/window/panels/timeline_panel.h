@@ -14,8 +14,8 @@ public:
     explicit TimelinePanel(PanelSet& panels);
 
     void connectTo(WindowCommands& commands) override;
-    [[nodiscard]] std::vector<dialogs::exports::View> exportViews() const override;
-    [[nodiscard]] bool settled() const override { return m_view->canvas().settled(); }
+    [[nodiscard]] std::vector<dialogs::exports::ExportableView> exportViews() const override;
+    [[nodiscard]] bool isUpToDate() const override { return m_view->canvas().isUpToDate(); }
 
     [[nodiscard]] panels::timeline::Timeline& view() const { return *m_view; }
 

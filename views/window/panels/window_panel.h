@@ -60,13 +60,13 @@ public:
     virtual void setPath(const QString& /*path*/) { }
 
     /// Whether the panel is up to date with the run.
-    [[nodiscard]] virtual bool settled() const { return true; }
+    [[nodiscard]] virtual bool isUpToDate() const { return true; }
 
     /// The drawings that the export dialog offers.
-    [[nodiscard]] virtual std::vector<dialogs::exports::View> exportViews() const { return {}; }
+    [[nodiscard]] virtual std::vector<dialogs::exports::ExportableView> exportViews() const { return {}; }
 
     /// Other exports, which the dialog lists last.
-    [[nodiscard]] virtual std::vector<dialogs::exports::Offer> exportOffers() const { return {}; }
+    [[nodiscard]] virtual std::vector<dialogs::exports::ExportOffer> exportOffers() const { return {}; }
 
 signals:
     void countsChanged();
@@ -79,7 +79,7 @@ protected:
 
     PanelSet& m_panels;
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     Stage& m_stage;
     QWidget& m_window; ///< the parent of new widgets and dialogs
 

@@ -7,7 +7,7 @@
 namespace lightcone::window {
 
 /// The remembered geometry. Without one: a comfortable size, or the whole screen if it is smaller.
-inline void takeFirstSize(QWidget& window, const QByteArray& remembered)
+inline void applyInitialGeometry(QWidget& window, const QByteArray& remembered)
 {
     constexpr QSize requested(1400, 900);
     const auto room = window.screen()->availableSize();

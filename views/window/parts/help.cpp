@@ -12,7 +12,7 @@
 namespace lightcone::window {
 
 using common::theme::Space;
-using common::theme::Type;
+using common::theme::FontSize;
 using render::Typeface;
 
 namespace {
@@ -42,7 +42,7 @@ QVBoxLayout* scrolled(QDialog* dialog)
 QLabel* heading(const common::theme::Theme& theme, const QString& text, QBoxLayout* into)
 {
     auto* label = new QLabel(text);
-    label->setFont(theme.font(Typeface::UiBold, Type::body));
+    label->setFont(theme.font(Typeface::UiBold, FontSize::body));
     into->addWidget(label);
     return label;
 }
@@ -52,7 +52,7 @@ void addPair(const common::theme::Theme& theme, QGridLayout* grid, const QString
 {
     const int row = grid->rowCount();
     auto* left = new QLabel(mono);
-    left->setFont(theme.font(Typeface::Data, Type::small));
+    left->setFont(theme.font(Typeface::Data, FontSize::small));
     left->setTextFormat(Qt::PlainText);
     left->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* right = new QLabel(text);
@@ -135,7 +135,7 @@ std::vector<ShortcutsDialog::ShortcutGroup> ShortcutsDialog::focusShortcuts()
         {tr("In the manual"), {row("Alt+←", tr("Go back"))}}};
 }
 
-ShortcutsDialog::ShortcutsDialog(const common::theme::Theme& theme, const Actions& interventions, QWidget* parent)
+ShortcutsDialog::ShortcutsDialog(const common::theme::Theme& theme, const ActionRegistry& interventions, QWidget* parent)
     : QDialog(parent)
 {
     setWindowTitle(tr("Keyboard shortcuts"));
@@ -155,7 +155,7 @@ ShortcutsDialog::ShortcutsDialog(const common::theme::Theme& theme, const Action
             for (const auto& key : action->shortcuts()) {
                 keys << key.toString(QKeySequence::NativeText);
             }
-            addPair(theme, grid, keys.join(QStringLiteral("  ")), Actions::plainText(*action));
+            addPair(theme, grid, keys.join(QStringLiteral("  ")), ActionRegistry::plainText(*action));
         }
     }
     for (const auto& place : focusShortcuts()) {
@@ -181,7 +181,7 @@ QueryHelpDialog::QueryHelpDialog(const common::theme::Theme& theme, const common
     column->addWidget(intro);
     auto* grid = gridIn(column);
     const auto examples =
-        run.trace() ? common::run::Examples(run.trace()->about()) : common::run::Examples();
+        run.trace() ? common::run::ExampleQueries(run.trace()->about()) : common::run::ExampleQueries();
     addPair(theme, grid, examples.event, tr("A message was lost"));
     addPair(theme, grid, examples.either, tr("All events that involve a node"));
     addPair(theme, grid, QStringLiteral("note ~ \"time\""), tr("A note that contains the word"));
@@ -198,7 +198,7 @@ QueryHelpDialog::QueryHelpDialog(const common::theme::Theme& theme, const common
             words << QString::fromStdString(word);
         }
         auto* list = new QLabel(words.join(QStringLiteral("  ")));
-        list->setFont(theme.font(Typeface::Data, Type::small));
+        list->setFont(theme.font(Typeface::Data, FontSize::small));
         list->setWordWrap(true);
         list->setTextFormat(Qt::PlainText);
         list->setTextInteractionFlags(Qt::TextSelectableByMouse);

@@ -17,7 +17,7 @@ class ShortcutsDialog final : public QDialog
     Q_OBJECT
 
 public:
-    ShortcutsDialog(const common::theme::Theme& theme, const Actions& interventions, QWidget* parent);
+    ShortcutsDialog(const common::theme::Theme& theme, const ActionRegistry& interventions, QWidget* parent);
 
 private:
     /// The keys that only work where the focus is, each with what it does.

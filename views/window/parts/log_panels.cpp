@@ -10,11 +10,11 @@ namespace lightcone::window {
 namespace {
 
 /// No rule is in doubt, and no remark needs to be read first.
-bool hasOnlyElections(const panels::logs::Digest& digest)
+bool hasOnlyElections(const panels::logs::LogDigest& digest)
 {
     return !digest.summaries.empty() && digest.report.remarks.empty()
         && std::ranges::all_of(digest.files,
-                               [](const auto& file) { return file.second.culprits.empty(); });
+                               [](const auto& file) { return file.second.violatingLines.empty(); });
 }
 
 } // namespace
@@ -26,8 +26,8 @@ LogPanels::LogPanels(const WindowContext& shared, Stage& stage,
     , m_stage(stage)
     , m_timeline(timeline)
     , m_digester(shared.run)
-    , m_findings(new panels::logs::Findings(shared.theme, shared.run, m_digester, &stage))
-    , m_lines(new panels::logs::LogLines(shared.theme, shared.run, m_digester, &stage))
+    , m_findings(new panels::logs::LogFindingsView(shared.theme, shared.run, m_digester, &stage))
+    , m_lines(new panels::logs::LogLinesView(shared.theme, shared.run, m_digester, &stage))
 {
     stage.add({.id = PanelId::Findings,
                .area = PanelArea::Column,
@@ -37,38 +37,38 @@ LogPanels::LogPanels(const WindowContext& shared, Stage& stage,
                .area = PanelArea::LowerOrSide,
                .title = tr("Lines"),
                .content = m_lines});
-    connect(m_findings, &panels::logs::Findings::eventRequested, this, &LogPanels::showEventInTimeline);
-    connect(m_findings, &panels::logs::Findings::filterRequested, &timeline,
+    connect(m_findings, &panels::logs::LogFindingsView::eventRequested, this, &LogPanels::showEventInTimeline);
+    connect(m_findings, &panels::logs::LogFindingsView::filterRequested, &timeline,
             &panels::timeline::Timeline::filterBy);
-    connect(&timeline, &panels::timeline::Timeline::filtered, m_findings,
-            &panels::logs::Findings::setFilter);
-    connect(m_findings, &panels::logs::Findings::unparsedLinesRequested, this, [this] {
+    connect(&timeline, &panels::timeline::Timeline::filterChanged, m_findings,
+            &panels::logs::LogFindingsView::setFilter);
+    connect(m_findings, &panels::logs::LogFindingsView::unparsedLinesRequested, this, [this] {
         m_stage.reveal(PanelId::Lines);
-        m_lines->showUnread();
+        m_lines->showUnparsed();
     });
     connect(&shared.run, &common::run::RunView::opened, this, &LogPanels::updateVisibility);
-    connect(&m_digester, &panels::logs::Digester::changed, this, [this] {
+    connect(&m_digester, &panels::logs::LogDigester::changed, this, [this] {
         if (m_digester.digest() && std::exchange(m_needsInitialEvent, false)) {
-            showEventInTimeline(m_findings->firstSight());
+            showEventInTimeline(m_findings->initialEvent());
             if (hasOnlyElections(*m_digester.digest())) {
-                m_stage.bringForward(PanelId::Happened);
+                m_stage.bringForward(PanelId::Episodes);
             }
         }
     });
 }
 
-void LogPanels::connectTo(const LogCommands& commands, FileCommands& files, const Actions& actions)
+void LogPanels::connectTo(const LogCommands& commands, FileCommands& files, const ActionRegistry& actions)
 {
-    connect(m_findings, &panels::logs::Findings::mappingRequested, actions["mapping"],
+    connect(m_findings, &panels::logs::LogFindingsView::mappingRequested, actions["mapping"],
             &QAction::trigger, Qt::QueuedConnection);
-    connect(m_findings, &panels::logs::Findings::runChoiceRequested, actions["chooseRun"], &QAction::trigger,
+    connect(m_findings, &panels::logs::LogFindingsView::runChoiceRequested, actions["chooseRun"], &QAction::trigger,
             Qt::QueuedConnection);
     const auto offer = [this, &commands] {
-        m_findings->offer(commands.hasMapping(), commands.runs());
+        m_findings->setOfferedLinks(commands.hasMapping(), commands.runCount());
     };
-    connect(&m_digester, &panels::logs::Digester::changed, this, offer);
+    connect(&m_digester, &panels::logs::LogDigester::changed, this, offer);
     connect(&files, &FileCommands::opened, this, offer);
-    connect(&files, &FileCommands::replacing, this, [this] {
+    connect(&files, &FileCommands::aboutToReplaceRun, this, [this] {
         m_needsInitialEvent = true;
         if (m_shown) {
             m_timeline.filterBy({}); // its topics mean nothing in another run
@@ -91,21 +91,21 @@ void LogPanels::updateVisibility()
         return;
     }
     if (m_digester.isFollowing()) {
-        m_stage.bringForward(PanelId::Happened);
+        m_stage.bringForward(PanelId::Episodes);
         return;
     }
     m_stage.bringForward(PanelId::Findings);
     m_stage.revealBeside(PanelId::Lines);
     // The timeline tells the story. Nodes without a state have little to show.
     if (const auto state = trace->about().card.state; !state || state->fields.empty()) {
-        m_stage.suggestShare(33);
+        m_stage.suggestUpperPercent(33);
     }
 }
 
 void LogPanels::showEventInTimeline(EventId event)
 {
     if (event) {
-        m_shared.transport.goTo(event);
+        m_shared.playback.goTo(event);
         m_timeline.canvas().showStepsAround(event);
     }
 }

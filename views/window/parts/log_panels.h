@@ -17,12 +17,12 @@ class LogPanels final : public QObject
 public:
     LogPanels(const WindowContext& shared, Stage& stage, panels::timeline::Timeline& timeline);
 
-    void connectTo(const LogCommands& commands, FileCommands& files, const Actions& actions);
+    void connectTo(const LogCommands& commands, FileCommands& files, const ActionRegistry& actions);
 
     /// Puts the panels in their places, or hides them.
     void updateVisibility();
 
-    [[nodiscard]] panels::logs::Digester& digester() { return m_digester; }
+    [[nodiscard]] panels::logs::LogDigester& digester() { return m_digester; }
     [[nodiscard]] bool areShown() const;
 
 private:
@@ -31,9 +31,9 @@ private:
     WindowContext m_shared;
     Stage& m_stage;
     panels::timeline::Timeline& m_timeline;
-    panels::logs::Digester m_digester;
-    panels::logs::Findings* m_findings;
-    panels::logs::LogLines* m_lines;
+    panels::logs::LogDigester m_digester;
+    panels::logs::LogFindingsView* m_findings;
+    panels::logs::LogLinesView* m_lines;
 
     bool m_shown = false;
 

@@ -23,7 +23,7 @@ auto globalFactorSetter()
 
 } // namespace
 
-double Magnifier::nearest(double requested) const
+double UiScaler::nearestFactor(double requested) const
 {
     const auto* screen = QGuiApplication::primaryScreen();
     if (screen == nullptr || globalFactorSetter() == nullptr) {
@@ -35,7 +35,7 @@ double Magnifier::nearest(double requested) const
     return std::max(1.0, std::min(std::round(requested / step), std::floor(max / step)) * step);
 }
 
-void Magnifier::set(double factor)
+void UiScaler::setFactor(double factor)
 {
     const auto setGlobalFactor = globalFactorSetter();
     if (factor == m_factor || setGlobalFactor == nullptr) {

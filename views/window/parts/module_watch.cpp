@@ -75,7 +75,7 @@ QString ModuleWatch::missingText()
         .arg(titles.join(QStringLiteral(", ")));
 }
 
-QString ModuleWatch::whyNot(const char* module)
+QString ModuleWatch::whyUnavailable(const char* module)
 {
     const auto loaded = modules::load(module, "lightconeModule");
     if (loaded) {

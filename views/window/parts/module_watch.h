@@ -22,7 +22,7 @@ public:
     static QString missingText();
 
     /// Why the module cannot be used; empty if it has been loaded.
-    static QString whyNot(const char* module);
+    static QString whyUnavailable(const char* module);
 
 signals:
     void changed();

@@ -29,7 +29,7 @@ QToolButton* quietButton(const common::theme::Theme& theme, const QString& icon,
 
 } // namespace
 
-Notice::Notice(const common::theme::Theme& theme, QWidget* parent)
+NoticeBar::NoticeBar(const common::theme::Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_text(new QLabel(this))
 {
@@ -42,30 +42,30 @@ Notice::Notice(const common::theme::Theme& theme, QWidget* parent)
     auto* close = quietButton(theme, QStringLiteral("close"), tr("Dismiss"), this);
     connect(close, &QToolButton::clicked, this, &QWidget::hide);
     row->addWidget(close, 0, Qt::AlignTop);
-    m_away.setSingleShot(true);
-    m_away.setInterval(awayAfter);
-    connect(&m_away, &QTimer::timeout, this, &QWidget::hide);
+    m_hideTimer.setSingleShot(true);
+    m_hideTimer.setInterval(awayAfter);
+    connect(&m_hideTimer, &QTimer::timeout, this, &QWidget::hide);
     hide();
 }
 
-void Notice::warn(const QString& sentence)
+void NoticeBar::showWarning(const QString& sentence)
 {
-    show(sentence, QStringLiteral("problem"));
+    showMessage(sentence, QStringLiteral("problem"));
 }
 
-void Notice::tell(const QString& sentence)
+void NoticeBar::showInfo(const QString& sentence)
 {
-    show(sentence, QStringLiteral("told"));
+    showMessage(sentence, QStringLiteral("told"));
 }
 
-void Notice::withdraw(const QString& sentence)
+void NoticeBar::hideMessage(const QString& sentence)
 {
     if (m_text->text() == sentence) {
         hide();
     }
 }
 
-void Notice::show(const QString& sentence, const QString& kind)
+void NoticeBar::showMessage(const QString& sentence, const QString& kind)
 {
     if (sentence.isEmpty()) {
         return;
@@ -77,7 +77,7 @@ void Notice::show(const QString& sentence, const QString& kind)
     }
     m_text->setText(sentence);
     QFrame::show();
-    m_away.start();
+    m_hideTimer.start();
 }
 
 } // namespace lightcone::window

@@ -12,23 +12,23 @@
 namespace lightcone::window {
 
 /// A message of one sentence. It disappears after a while or on a click.
-class Notice final : public QFrame
+class NoticeBar final : public QFrame
 {
     Q_OBJECT
 
 public:
-    explicit Notice(const common::theme::Theme& theme, QWidget* parent = nullptr);
-    void warn(const QString& sentence);
-    void tell(const QString& sentence);
+    explicit NoticeBar(const common::theme::Theme& theme, QWidget* parent = nullptr);
+    void showWarning(const QString& sentence);
+    void showInfo(const QString& sentence);
 
     /// Hides that sentence, if it is still the one that is shown.
-    void withdraw(const QString& sentence);
+    void hideMessage(const QString& sentence);
 
 private:
-    void show(const QString& sentence, const QString& kind);
+    void showMessage(const QString& sentence, const QString& kind);
 
     QLabel* m_text;
-    QTimer m_away;
+    QTimer m_hideTimer;
 };
 
 } // namespace lightcone::window

@@ -41,21 +41,21 @@ void PortalSettings::connectToBus()
 
 void PortalSettings::set(const QString& group, const QString& key, const QDBusVariant& value)
 {
-    m_wasDark = m_wasDark || shade() == common::theme::Shade::Dark;
+    m_wasDark = m_wasDark || colorScheme() == common::theme::ColorScheme::Dark;
     m_groups[group][key] = value.variant();
     emit changed();
 }
 
-std::optional<common::theme::Shade> PortalSettings::shade() const
+std::optional<common::theme::ColorScheme> PortalSettings::colorScheme() const
 {
     constexpr unsigned prefersDark = 1;
     constexpr unsigned prefersLight = 2;
     const auto scheme = m_groups.value(appearanceGroup).value("color-scheme").toUInt();
     if (scheme == prefersDark) {
-        return common::theme::Shade::Dark;
+        return common::theme::ColorScheme::Dark;
     }
     // GNOME leaves its dark mode for "no preference".
-    return scheme == prefersLight || m_wasDark ? std::optional(common::theme::Shade::Light)
+    return scheme == prefersLight || m_wasDark ? std::optional(common::theme::ColorScheme::Light)
                                                : std::nullopt;
 }
 

@@ -25,7 +25,7 @@ public:
     void connectToBus();
 
     /// Nothing if the desktop has not told its colour scheme.
-    [[nodiscard]] std::optional<common::theme::Shade> shade() const;
+    [[nodiscard]] std::optional<common::theme::ColorScheme> colorScheme() const;
 
     /// By how much the desktop's text is larger than that of the window; at least 1.
     [[nodiscard]] double textScale() const;

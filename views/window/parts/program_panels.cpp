@@ -13,7 +13,7 @@
 
 namespace lightcone::window {
 
-ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
+ProgramPanels::ProgramPanels(const WindowContext& shared, ActionRegistry& actions,
                              ProgramCommands& commands, QWidget& window, Stage& stage)
     : QObject(&window)
     , m_shared(shared)
@@ -21,7 +21,7 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
     , m_commands(commands)
     , m_window(window)
     , m_stage(stage)
-    , m_follow(new pages::programs::FollowPanel(shared.theme, shared.cursor, shared.run, &window))
+    , m_follow(new pages::programs::FollowValuePanel(shared.theme, shared.cursor, shared.run, &window))
 
     , m_strip(new pages::programs::ResultStrip(shared.theme, &window))
 {
@@ -31,11 +31,11 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
                .content = m_follow});
     stage.addHeader(*m_strip);
     m_strip->hide();
-    actions.begin(tr("Run"));
+    actions.beginGroup(tr("Run"));
     actions.add("follow", tr("Follow a &value"), {}, [this] { followSelected(); });
-    actions.need(real::programs::Module::name, {"follow"});
-    connect(m_follow, &pages::programs::FollowPanel::valueTreeShown, this, &ProgramPanels::showValueTree);
-    connect(m_follow, &pages::programs::FollowPanel::highlightChanged, this,
+    actions.requireModule(real::programs::Module::name, {"follow"});
+    connect(m_follow, &pages::programs::FollowValuePanel::valueTreeShown, this, &ProgramPanels::showValueTree);
+    connect(m_follow, &pages::programs::FollowValuePanel::highlightChanged, this,
             [this](const render::Highlight& highlight) {
                 *m_highlight = highlight;
                 if (m_treeInFront) {
@@ -48,17 +48,17 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
             emit highlightChanged(visible ? *m_highlight : render::Highlight{});
         }
     });
-    connect(m_strip, &pages::programs::ResultStrip::eventRequested, &shared.transport,
-            &common::run::Transport::goTo);
+    connect(m_strip, &pages::programs::ResultStrip::eventRequested, &shared.playback,
+            &common::run::PlaybackController::goTo);
     connect(&commands, &ProgramCommands::verdictReady, this, &ProgramPanels::handleVerdict);
-    connect(&shared.run, &common::run::RunView::opened, this, &ProgramPanels::adopt);
+    connect(&shared.run, &common::run::RunView::opened, this, &ProgramPanels::resetForRun);
     connect(&shared.run, &common::run::RunView::changed, this, &ProgramPanels::refresh);
     connect(&commands, &ProgramCommands::started, this, &ProgramPanels::refresh);
     connect(&m_back, &QAction::triggered, this,
             [this] { m_commands.askChallenge(q(m_shrunkFrom->id)); });
     m_watchTimer.setInterval(300);
     connect(&m_watchTimer, &QTimer::timeout, this, &ProgramPanels::watchProgram);
-    QTimer::singleShot(0, this, &ProgramPanels::adopt);
+    QTimer::singleShot(0, this, &ProgramPanels::resetForRun);
 }
 
 bool ProgramPanels::canFollow() const
@@ -66,7 +66,7 @@ bool ProgramPanels::canFollow() const
     return m_shared.run.trace() && real::programs::canFollowValues(m_shared.run.trace()->about().card.id);
 }
 
-bool ProgramPanels::isBroken() const
+bool ProgramPanels::hasViolation() const
 {
     return std::ranges::any_of(
         m_shared.run.snapshot().checks,
@@ -75,7 +75,7 @@ bool ProgramPanels::isBroken() const
 
 bool ProgramPanels::hasFailed() const
 {
-    return m_scenario && m_shared.run.snapshot().finished && isBroken();
+    return m_scenario && m_shared.run.snapshot().finished && hasViolation();
 }
 
 /// Returns the result of a run of programs that is over, or of its recording.
@@ -86,12 +86,12 @@ real::programs::RecordedResult ProgramPanels::result() const
         ? run.snapshot().finished
         : run.trace() && trace::capabilitiesOf(run.trace()->about()).hasWorkload;
     const auto module = over ? modules::load<real::programs::Module>() : fail({});
-    return module ? (*module)->recordedResultOf(*run.trace(), EventId(run.events()))
+    return module ? (*module)->recordedResultOf(*run.trace(), EventId(run.eventCount()))
                   : real::programs::RecordedResult{};
 }
 
 /// Learns what the run that was opened is.
-void ProgramPanels::adopt()
+void ProgramPanels::resetForRun()
 {
     auto& run = m_shared.run;
     m_scenario.reset();
@@ -99,7 +99,7 @@ void ProgramPanels::adopt()
     m_follow->clear();
     m_stage.setOffered(PanelId::Follow, false);
     if (const auto text =
-            run.isOpen() && run.can().checkAtEnd ? run.session().toScenarioText() : fail({})) {
+            run.isOpen() && run.abilities().checkAtEnd ? run.session().toScenarioText() : fail({})) {
         if (auto read = scenario::parser::parseScenario(*text)) {
             m_scenario = std::move(*read);
             for (const auto& setting : m_scenario->cluster.settings) {
@@ -136,7 +136,7 @@ QString ProgramPanels::challengeStatusText(const pages::programs::ResultStrip::C
         std::ranges::find(content.targets, Is::Missed, &real::programs::TargetOutcome::status);
     if (missed != content.targets.end() && missed->isExtra) {
         return tr("Not solved yet: %1.")
-            .arg(common::run::Glossary::text("program", missed->measured));
+            .arg(common::run::ProtocolTranslations::text("program", missed->measured));
     }
     return !real::programs::allMet(content.targets) ? tr("Not solved yet.")
         : otherSettings ? tr("All targets are met, but not with the challenge's settings.")
@@ -144,7 +144,7 @@ QString ProgramPanels::challengeStatusText(const pages::programs::ResultStrip::C
 }
 
 /// A race can pass once, so only a count says that the small run passes.
-QString ProgramPanels::titleOfSmallRun() const
+QString ProgramPanels::shrunkRunTitle() const
 {
     if (!m_shared.run.snapshot().finished) {
         return tr("The shrunk run is in progress");
@@ -153,7 +153,7 @@ QString ProgramPanels::titleOfSmallRun() const
     if (again && again->failed > 0) {
         return tr("The shrunk run failed %1 of %2").arg(again->failed).arg(again->runs);
     }
-    if (isBroken()) {
+    if (hasViolation()) {
         return tr("The shrunk run fails");
     }
     return again ? tr("The shrunk run passed %1 of %2").arg(again->passed).arg(again->runs)
@@ -167,37 +167,37 @@ pages::programs::ResultStrip::Content ProgramPanels::content() const
     const bool over = m_scenario && run.snapshot().finished;
     const auto ended = result();
     pages::programs::ResultStrip::Content content;
-    content.figures = ended.figures;
+    content.metrics = ended.figures;
     if (const auto* challenge = m_challenge != nullptr ? m_challenge : ended.challenge;
         challenge != nullptr && run.trace()) {
         content.title =
             tr("Challenge %1: %2")
-                .arg(q(challenge->id), common::run::Glossary::text("program", challenge->title));
+                .arg(q(challenge->id), common::run::ProtocolTranslations::text("program", challenge->title));
         content.targets = modules::loaded<real::programs::Module>().targetOutcomesOf(
-            *challenge, *run.trace(), EventId(run.events()));
+            *challenge, *run.trace(), EventId(run.eventCount()));
         content.statusText = challengeStatusText(content, ended.otherSettings);
     } else if (m_scenario && shrunk) {
-        content.figures.clear();
-        content.title = titleOfSmallRun();
+        content.metrics.clear();
+        content.title = shrunkRunTitle();
         content.statusText =
-            pages::programs::SeedDialog::summaryOf(*shrunk, m_shared.settings.repeated.has_value());
-        content.offers.emplace_back(tr("Save…"), m_actions["saveScenarioAs"]);
+            pages::programs::SeedSearchDialog::summaryOf(*shrunk, m_shared.settings.repeated.has_value());
+        content.actions.emplace_back(tr("Save…"), m_actions["saveScenarioAs"]);
     } else if (over && m_shared.settings.repeated) {
-        content.title = titleOfSmallRun();
-    } else if (hasFailed() || !content.figures.empty()) {
-        content.title = isBroken() ? tr("A check failed") : tr("Metrics of this run");
+        content.title = shrunkRunTitle();
+    } else if (hasFailed() || !content.metrics.empty()) {
+        content.title = hasViolation() ? tr("A check failed") : tr("Metrics of this run");
     }
     if (over && !shrunk && m_shared.settings.programWatch) {
         content.statusText = tr("%1 The run restarts when the program changes.").arg(content.statusText);
     }
     if (!m_scenario && !content.title.isEmpty() && canFollow()) {
-        content.offers.emplace_back(tr("Follow a value"), m_actions["follow"]);
+        content.actions.emplace_back(tr("Follow a value"), m_actions["follow"]);
     }
     if (hasFailed() && !shrunk) {
-        content.offers.emplace_back(tr("Shrink"), m_actions["shrink"]);
+        content.actions.emplace_back(tr("Shrink"), m_actions["shrink"]);
     }
     if (over && !content.title.isEmpty()) {
-        content.offers.emplace_back(tr("Run again"), m_actions["reload"]);
+        content.actions.emplace_back(tr("Run again"), m_actions["reload"]);
     }
     return content;
 }
@@ -208,7 +208,7 @@ void ProgramPanels::refresh()
     auto shows = content();
     const bool shown = !shows.title.isEmpty();
     if (m_scenario && m_shared.settings.shrunk && m_shrunkFrom != nullptr) {
-        shows.offers.emplace_back(tr("Back to %1…").arg(q(m_shrunkFrom->id)), &m_back);
+        shows.actions.emplace_back(tr("Back to %1…").arg(q(m_shrunkFrom->id)), &m_back);
     }
     m_strip->setContent(std::move(shows));
 
@@ -220,13 +220,13 @@ void ProgramPanels::handleVerdict()
     const auto& run = m_shared.run;
     const auto& checks = run.snapshot().checks;
     if (canFollow() && !checks.empty() && checks.front().verdict.isViolated()) {
-        m_follow->follow(std::nullopt);
+        m_follow->followValue(std::nullopt);
     }
     // A run that the person has changed, or that a file has other settings for, solves nothing.
-    if (m_challenge != nullptr && m_commands.showsOwnChoice() && !run.session().canUndo()
+    if (m_challenge != nullptr && m_commands.wasStartedFromDialog() && !run.session().canUndo()
         && real::programs::allMet(modules::loaded<real::programs::Module>().targetOutcomesOf(
-            *m_challenge, *run.trace(), EventId(run.events())))) {
-        m_shared.settings.solved(q(m_challenge->id));
+            *m_challenge, *run.trace(), EventId(run.eventCount())))) {
+        m_shared.settings.markSolved(q(m_challenge->id));
     }
 }
 
@@ -237,7 +237,7 @@ void ProgramPanels::followSelected()
     const auto selected = m_shared.cursor.followsEnd() ? EventId{} : m_shared.cursor.event();
     if (module) {
         showValueTree();
-        m_follow->follow((*module)->valueAt(*m_shared.run.trace(), selected));
+        m_follow->followValue((*module)->valueAt(*m_shared.run.trace(), selected));
     }
 }
 
@@ -246,7 +246,7 @@ void ProgramPanels::followFinding(EventId violation)
     const auto module = m_treeInFront ? modules::load<real::programs::Module>() : fail({});
     if (const auto value =
             module ? (*module)->valueAt(*m_shared.run.trace(), violation) : std::nullopt) {
-        m_follow->follow(value);
+        m_follow->followValue(value);
     }
 }
 
@@ -258,10 +258,10 @@ void ProgramPanels::showValueTree()
 void ProgramPanels::watchProgram()
 {
     auto& settings = m_shared.settings;
-    const auto* dialog = m_window.findChild<pages::programs::SeedDialog*>();
+    const auto* dialog = m_window.findChild<pages::programs::SeedSearchDialog*>();
     // The change is noticed later if the person is busy with something else now.
     if (!settings.programWatch || !settings.lastPrograms || dialog != nullptr
-        || QApplication::activeModalWidget() != nullptr || !m_commands.mayStartUnasked()) {
+        || QApplication::activeModalWidget() != nullptr || !m_commands.canRestartSilently()) {
         return;
     }
     if (settings.programWatch->changed(
@@ -270,20 +270,20 @@ void ProgramPanels::watchProgram()
     }
 }
 
-void ProgramPanels::search(trace::TracePtr failed)
+void ProgramPanels::openSeedSearch(trace::TracePtr failed)
 {
-    if (!m_scenario || m_window.findChild<pages::programs::SeedDialog*>() != nullptr) {
+    if (!m_scenario || m_window.findChild<pages::programs::SeedSearchDialog*>() != nullptr) {
         return;
     }
-    m_shared.transport.pause();
+    m_shared.playback.pause();
     m_shrunkFrom = m_shared.settings.shrunk ? m_shrunkFrom : m_challenge;
     // What the person has done by hand belongs to the runs that are tried.
     const auto text = failed ? fail({}) : m_shared.run.session().toScenarioText();
     const auto acted = text ? scenario::parser::parseScenario(*text) : text.error();
     auto* dialog =
-        new pages::programs::SeedDialog(acted ? *acted : *m_scenario, std::move(failed), &m_window);
+        new pages::programs::SeedSearchDialog(acted ? *acted : *m_scenario, std::move(failed), &m_window);
     connect(dialog, &QDialog::finished, this, [this, dialog](int result) {
-        if (const auto& found = dialog->found();
+        if (const auto& found = dialog->shrunkRun();
             found && result == QDialog::Accepted && !m_commands.startShrunk(*found)) {
             dialog->show();
             return;

@@ -19,11 +19,11 @@ class ProgramPanels final : public QObject
     Q_OBJECT
 
 public:
-    ProgramPanels(const WindowContext& shared, Actions& actions, ProgramCommands& commands,
+    ProgramPanels(const WindowContext& shared, ActionRegistry& actions, ProgramCommands& commands,
                   QWidget& window, Stage& stage);
 
-    void findSeeds() { search(nullptr); }
-    void shrink() { search(m_shared.run.trace()); }
+    void findSeeds() { openSeedSearch(nullptr); }
+    void shrink() { openSeedSearch(m_shared.run.trace()); }
 
     /// Whether the open run is one of programs, is over, and has broken a rule.
     [[nodiscard]] bool hasFailed() const;
@@ -38,34 +38,34 @@ signals:
     void highlightChanged(const render::Highlight& highlight);
 
 private:
-    void adopt();
+    void resetForRun();
     void refresh();
     void handleVerdict();
     void followSelected();
     void showValueTree();
     void watchProgram();
-    void search(trace::TracePtr failed);
+    void openSeedSearch(trace::TracePtr failed);
     [[nodiscard]] bool canFollow() const;
-    [[nodiscard]] bool isBroken() const;
+    [[nodiscard]] bool hasViolation() const;
     [[nodiscard]] real::programs::RecordedResult result() const;
     [[nodiscard]] QString challengeStatusText(const pages::programs::ResultStrip::Content& content,
                                           bool otherSettings) const;
-    [[nodiscard]] QString titleOfSmallRun() const;
+    [[nodiscard]] QString shrunkRunTitle() const;
     [[nodiscard]] pages::programs::ResultStrip::Content content() const;
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     ProgramCommands& m_commands;
     QWidget& m_window;
     Stage& m_stage;
-    pages::programs::FollowPanel* m_follow;
+    pages::programs::FollowValuePanel* m_follow;
     pages::programs::ResultStrip* m_strip;
     std::optional<scenario::parser::Scenario>
         m_scenario; ///< of the open run, if it is one of programs
     const real::programs::Challenge* m_challenge = nullptr;
     QAction m_back; ///< from a small run to its challenge
     const real::programs::Challenge* m_shrunkFrom = nullptr;
-    common::run::OfTrace<render::Highlight> m_highlight{m_shared.run}; ///< of the story
+    common::run::TraceScoped<render::Highlight> m_highlight{m_shared.run}; ///< of the story
     bool m_treeInFront = false;
     QTimer m_watchTimer;
 };

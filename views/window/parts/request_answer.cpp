@@ -8,7 +8,7 @@
 
 namespace lightcone::window {
 
-RequestAnswer::RequestAnswer(const common::theme::Theme& theme, common::run::RunView& run,
+RequestOutcomeLabel::RequestOutcomeLabel(const common::theme::Theme& theme, common::run::RunView& run,
                              QWidget* parent)
     : QLabel(parent)
     , m_theme(theme)
@@ -19,70 +19,70 @@ RequestAnswer::RequestAnswer(const common::theme::Theme& theme, common::run::Run
     setMinimumWidth(1);
     hide();
     const auto forget = [this] {
-        m_asked.clear();
+        m_requestText.clear();
         hide();
     };
     connect(&run, &common::run::RunView::opened, this, forget);
-    connect(&run, &common::run::RunView::failed, this, forget);
-    connect(&run, &common::run::RunView::branchChanged, this, &RequestAnswer::startOver);
-    connect(&run, &common::run::RunView::changed, this, &RequestAnswer::read);
-    connect(&theme, &common::theme::Theme::changed, this, &RequestAnswer::read);
+    connect(&run, &common::run::RunView::actFailed, this, forget);
+    connect(&run, &common::run::RunView::branchChanged, this, &RequestOutcomeLabel::startOver);
+    connect(&run, &common::run::RunView::changed, this, &RequestOutcomeLabel::readNewEvents);
+    connect(&theme, &common::theme::Theme::changed, this, &RequestOutcomeLabel::readNewEvents);
 }
 
-void RequestAnswer::expect(const QString& request, EventId after)
+void RequestOutcomeLabel::trackRequest(const QString& request, EventId after)
 {
-    m_asked = request;
+    m_requestText = request;
     m_after = after;
     startOver();
     show();
 }
 
-void RequestAnswer::startOver()
+void RequestOutcomeLabel::startOver()
 {
-    *m_seen = {.read = m_after};
+    *m_tracked = {.read = m_after};
 }
 
-void RequestAnswer::read()
+void RequestOutcomeLabel::readNewEvents()
 {
     using render::ColorRole;
     using trace::Kind;
-    if (m_asked.isEmpty() || !m_run.trace()) {
+    if (m_requestText.isEmpty() || !m_run.trace()) {
         return;
     }
-    if (m_seen->read < m_after || (m_seen->reply && !m_run.has(m_seen->reply))) {
+    if (m_tracked->read < m_after || (m_tracked->reply && !m_run.hasEvent(m_tracked->reply))) {
         startOver();
     }
     const auto& trace = *m_run.trace();
-    const analysis::requests::RequestModel model(trace, EventId(m_run.events()));
-    while (!m_seen->reply && m_seen->read.value < m_run.events()) {
-        m_seen->read = EventId(m_seen->read.value + 1);
-        const auto& event = trace[m_seen->read];
-        if (!m_seen->act && model.actAt(m_seen->read).verb == faults::actions::Verb::Request) {
-            m_seen->act = m_seen->read;
-        } else if (m_seen->act && event.kind == Kind::Request && event.cause == m_seen->act) {
-            m_seen->request = m_seen->read;
-        } else if (m_seen->request && event.kind == Kind::Reply && event.cause == m_seen->request) {
-            m_seen->reply = m_seen->read;
+    const analysis::requests::RequestModel model(trace, EventId(m_run.eventCount()));
+    while (!m_tracked->reply && m_tracked->read.value < m_run.eventCount()) {
+        m_tracked->read = EventId(m_tracked->read.value + 1);
+        const auto& event = trace[m_tracked->read];
+        if (!m_tracked->act && model.actAt(m_tracked->read).verb == faults::actions::Verb::Request) {
+            m_tracked->act = m_tracked->read;
+        } else if (m_tracked->act && event.kind == Kind::Request && event.cause == m_tracked->act) {
+            m_tracked->request = m_tracked->read;
+        } else if (m_tracked->request && event.kind == Kind::Reply && event.cause == m_tracked->request) {
+            m_tracked->reply = m_tracked->read;
         }
     }
-    if (m_seen->reply) {
-        const auto ended = model.endedAfter(EventId(m_seen->reply.value - 1));
+    if (m_tracked->reply) {
+        const auto ended = model.endedAfter(EventId(m_tracked->reply.value - 1));
         const bool done =
             !ended.empty() && ended.front().outcome == analysis::requests::Outcome::Succeeded;
-        say(tr("Response: %1").arg(common::run::EventFormatter::messageLabel(trace, m_seen->reply)),
+        showOutcome(tr("Response: %1").arg(common::run::EventFormatter::messageLabel(trace, m_tracked->reply)),
             done ? ColorRole::Good : ColorRole::Bad);
-    } else if (m_seen->act) {
-        say(m_run.snapshot().running ? tr("Waiting for the response…")
+    } else if (m_tracked->act) {
+        showOutcome(m_run.snapshot().running ? tr("Waiting for the response…")
                                      : tr("Play to get the response"),
             ColorRole::Muted);
     } else {
-        say({}, ColorRole::Muted);
+        showOutcome({}, ColorRole::Muted);
     }
 }
 
-void RequestAnswer::say(const QString& text, render::ColorRole color)
+void RequestOutcomeLabel::showOutcome(const QString& text, render::ColorRole color)
 {
-    const auto context = QStringLiteral("color: %1;").arg(m_theme.colour(color).name());
+    const auto context = QStringLiteral("color: %1;").arg(m_theme.colorOf(color).name());
     if (styleSheet() != context) {
         setStyleSheet(context);
     }
@@ -90,9 +90,9 @@ void RequestAnswer::say(const QString& text, render::ColorRole color)
         return;
     }
     setText(fontMetrics().elidedText(text, Qt::ElideRight, parentWidget()->width()));
-    setToolTip(plainTip(m_asked + u'\n' + text));
+    setToolTip(plainTooltip(m_requestText + u'\n' + text));
     setAccessibleName(text);
-    if (m_seen->reply) {
+    if (m_tracked->reply) {
         QAccessibleEvent alert(this, QAccessible::Alert);
         QAccessible::updateAccessibility(&alert);
     }

@@ -9,18 +9,18 @@
 namespace lightcone::window {
 
 /// What became of the request that the person has sent last.
-class RequestAnswer final : public QLabel
+class RequestOutcomeLabel final : public QLabel
 {
     Q_OBJECT
 
 public:
-    RequestAnswer(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
+    RequestOutcomeLabel(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
 
     /// A request is about to be sent after this event.
-    void expect(const QString& request, EventId after);
+    void trackRequest(const QString& request, EventId after);
 
 private:
-    struct Seen
+    struct TrackedEvents
     {
         EventId read{};
         EventId act{};
@@ -29,14 +29,14 @@ private:
     };
 
     void startOver();
-    void read();
-    void say(const QString& text, render::ColorRole color);
+    void readNewEvents();
+    void showOutcome(const QString& text, render::ColorRole color);
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
-    QString m_asked; ///< empty: nothing
+    QString m_requestText; ///< empty: nothing
     EventId m_after{};
-    common::run::OfTrace<Seen> m_seen{m_run};
+    common::run::TraceScoped<TrackedEvents> m_tracked{m_run};
 };
 
 } // namespace lightcone::window

@@ -7,13 +7,13 @@
 
 namespace lightcone::window {
 
-SpaceKey::SpaceKey(QObject* parent)
+SpaceKeyFilter::SpaceKeyFilter(QObject* parent)
     : QObject(parent)
 {
     QCoreApplication::instance()->installEventFilter(this);
 }
 
-bool SpaceKey::eventFilter(QObject* watched, QEvent* event)
+bool SpaceKeyFilter::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::FocusIn && watched->isWidgetType()) {
         const auto reason = static_cast<QFocusEvent*>(event)->reason();

@@ -6,12 +6,12 @@ namespace lightcone::window {
 
 /// Decides what Space does. It presses a button that was reached by Tab, and types a blank in a
 /// text field. Everywhere else it plays and pauses.
-class SpaceKey final : public QObject
+class SpaceKeyFilter final : public QObject
 {
     Q_OBJECT
 
 public:
-    explicit SpaceKey(QObject* parent);
+    explicit SpaceKeyFilter(QObject* parent);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

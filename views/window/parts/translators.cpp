@@ -6,7 +6,7 @@
 
 namespace lightcone::window {
 
-void Translators::speak(const QString& language)
+void Translators::setLanguage(const QString& language)
 {
     QCoreApplication::removeTranslator(&m_own);
     QCoreApplication::removeTranslator(&m_qt);

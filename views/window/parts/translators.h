@@ -10,7 +10,7 @@ class Translators
 {
 public:
     /// Windows that exist must be replaced afterwards.
-    void speak(const QString& language);
+    void setLanguage(const QString& language);
 
 private:
     QTranslator m_own;

@@ -42,46 +42,46 @@ void Autosave::watch(FileCommands& files)
         return;
     }
     m_files = &files;
-    connect(&files, &FileCommands::replacing, this, &Autosave::discard);
+    connect(&files, &FileCommands::aboutToReplaceRun, this, &Autosave::discard);
     connect(&files, &FileCommands::closing, this, &Autosave::discard);
     connect(&files, &FileCommands::pathChanged, &m_timer, qOverload<>(&QTimer::start));
     connect(&files, &FileCommands::saved, this, &Autosave::saveIfChanged);
 }
 
-void Autosave::adopt(std::shared_ptr<UnsavedCopy> copy)
+void Autosave::adoptCopy(std::shared_ptr<UnsavedCopy> copy)
 {
     m_writer.start([this, copy = std::move(copy)]() mutable {
         (void)removeCopy();
         m_copy = std::move(copy);
     });
-    m_ordered.reset();
+    m_lastJob.reset();
 }
 
 void Autosave::flush()
 {
     m_writer.waitForDone();
     if (m_timer.isActive() && m_files && m_run.trace()) {
-        auto last = order();
+        auto last = currentJob();
         last.running = false;
-        start(std::move(last));
+        startJob(std::move(last));
         m_writer.waitForDone();
     }
     QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
 }
 
-Autosave::Order Autosave::order() const
+Autosave::SaveJob Autosave::currentJob() const
 {
     const auto& snapshot = m_run.snapshot();
-    const auto can = m_run.can();
-    Order order;
-    order.content.simulated = m_run.takesActs()
+    const auto can = m_run.abilities();
+    SaveJob order;
+    order.content.simulated = m_run.acceptsActs()
         && std::ranges::all_of(snapshot.branches, [](const auto& each) { return each.abilities.repeat; });
     order.content.recorded = !order.content.simulated && !can.grow;
     order.mayHaveWork = order.content.recorded
-        ? std::ranges::count(m_files->unsaved().branches(m_run), snapshot.current,
+        ? std::ranges::count(m_files->unsaved().unsavedBranches(m_run), snapshot.current,
                              &session::Branch::id)
             != 0
-        : (order.content.simulated || can.writeScenario) && UnsavedWork::mayHaveAny(m_run);
+        : (order.content.simulated || can.writeScenario) && UnsavedWork::mayHaveWork(m_run);
     if (!order.mayHaveWork) {
         return order;
     }
@@ -112,19 +112,19 @@ void Autosave::saveIfChanged()
     if (m_pending > 0 || !m_timer.isActive() || !m_files || !m_run.trace()) {
         return;
     }
-    if (auto next = order(); next != m_ordered || (m_failure && next.mayHaveWork)) {
-        start(std::move(next));
+    if (auto next = currentJob(); next != m_lastJob || (m_failure && next.mayHaveWork)) {
+        startJob(std::move(next));
     }
 }
 
 /// No earlier order may be waiting, because it could belong to another session.
-void Autosave::start(Order order)
+void Autosave::startJob(SaveJob order)
 {
     {
         const std::scoped_lock lock(m_mutex);
         m_session = &m_run.session();
     }
-    m_ordered = order;
+    m_lastJob = order;
     ++m_pending;
     m_writer.start([this, order = std::move(order)] {
         const auto done = update(order);
@@ -134,14 +134,14 @@ void Autosave::start(Order order)
             [this, done, hasCopy] {
                 --m_pending;
                 if (!done || hasCopy) { // otherwise nothing was learned about the disk
-                    report(done);
+                    handleResult(done);
                 }
             },
             Qt::QueuedConnection);
     });
 }
 
-void Autosave::report(const Result<void>& done)
+void Autosave::handleResult(const Result<void>& done)
 {
     const auto before = std::exchange(m_failure, done ? std::nullopt : std::optional(done.error()));
     // An error of the disk names a file. One of the session does not, and must not hide it.
@@ -155,7 +155,7 @@ void Autosave::report(const Result<void>& done)
 void Autosave::discard()
 {
     m_timer.stop();
-    m_ordered.reset();
+    m_lastJob.reset();
     {
         const std::scoped_lock lock(m_mutex);
         m_session = nullptr;
@@ -163,7 +163,7 @@ void Autosave::discard()
     m_writer.start([this] { (void)removeCopy(); });
 }
 
-Result<void> Autosave::update(const Order& order)
+Result<void> Autosave::update(const SaveJob& order)
 {
     if (!order.mayHaveWork) {
         return removeCopy();
@@ -202,7 +202,7 @@ Result<void> Autosave::update(const Order& order)
 }
 
 /// The whole run, because its logs may have been rotated, or only pasted.
-Result<void> Autosave::updateRecording(const Order& order)
+Result<void> Autosave::updateRecording(const SaveJob& order)
 {
     auto work = order.trace->annotations().encode(EventId(order.trace->size()));
     if (m_copy && !work.empty() && work == m_writtenWork) {

@@ -36,7 +36,7 @@ public:
     void watch(FileCommands& files);
 
     /// Continues in the copy from which the open run was just recovered.
-    void adopt(std::shared_ptr<UnsavedCopy> copy);
+    void adoptCopy(std::shared_ptr<UnsavedCopy> copy);
 
     /// Returns when the disk has the present state, or writing it has failed.
     void flush();
@@ -49,7 +49,7 @@ signals:
 
 private:
     /// All that a copy depends on. The window's thread gets it without reading a trace.
-    struct Order
+    struct SaveJob
     {
         std::uint64_t revision = 0;
         bool mayHaveWork = false;
@@ -61,18 +61,18 @@ private:
         trace::TracePtr trace{}; ///< these two only if the content is `recorded`
         std::shared_ptr<const trace::StateSource> states{};
         UnsavedCopy::Content content{}; ///< without the session
-        friend bool operator==(const Order&, const Order&) = default;
+        friend bool operator==(const SaveJob&, const SaveJob&) = default;
     };
 
-    [[nodiscard]] Order order() const;
+    [[nodiscard]] SaveJob currentJob() const;
     void saveIfChanged();
-    void start(Order);
-    void report(const Result<void>&);
+    void startJob(SaveJob);
+    void handleResult(const Result<void>&);
     void discard();
 
     // On the other thread:
-    Result<void> update(const Order&);
-    Result<void> updateRecording(const Order&);
+    Result<void> update(const SaveJob&);
+    Result<void> updateRecording(const SaveJob&);
     Result<void> makeCopy();
     Result<void> removeCopy();
 
@@ -80,7 +80,7 @@ private:
     const common::run::RunView& m_run;
     QPointer<FileCommands> m_files;
     QTimer m_timer; ///< runs while the open run is watched
-    std::optional<Order> m_ordered;
+    std::optional<SaveJob> m_lastJob;
     int m_pending = 0; ///< orders that have not been reported
     std::optional<Error> m_failure; ///< of the last write
 

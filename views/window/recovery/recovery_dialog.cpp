@@ -88,7 +88,7 @@ RecoveryDialog::RecoveryDialog(std::vector<std::shared_ptr<UnsavedCopy>> copies,
     m_list->header()->setSectionResizeMode(2, QHeaderView::Stretch);
     for (auto& copy : copies) {
         auto content = copy->read();
-        addRow(m_offers.emplace_back(Offer{std::move(copy), std::move(content)}));
+        addRow(m_copies.emplace_back(RecoverableCopy{std::move(copy), std::move(content)}));
     }
     auto* row = new QHBoxLayout;
     row->addWidget(m_discard);
@@ -115,7 +115,7 @@ RecoveryDialog::RecoveryDialog(std::vector<std::shared_ptr<UnsavedCopy>> copies,
     refresh();
 }
 
-void RecoveryDialog::addRow(const Offer& offer)
+void RecoveryDialog::addRow(const RecoverableCopy& offer)
 {
     const auto& content = offer.content;
     QStringList names;
@@ -134,26 +134,26 @@ void RecoveryDialog::addRow(const Offer& offer)
                     offer.copy->writtenAt().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss")),
                     summary});
     const auto& saved = content.sessionFile.path;
-    item->setToolTip(0, plainTip(saved.isEmpty() ? content.path : saved));
-    item->setToolTip(2, plainTip(summary));
+    item->setToolTip(0, plainTooltip(saved.isEmpty() ? content.path : saved));
+    item->setToolTip(2, plainTooltip(summary));
 }
 
-const RecoveryDialog::Offer* RecoveryDialog::chosen() const
+const RecoveryDialog::RecoverableCopy* RecoveryDialog::selectedCopy() const
 {
     const int row = m_list->indexOfTopLevelItem(m_list->selectedItems().value(0));
-    return row < 0 ? nullptr : &m_offers[static_cast<std::size_t>(row)];
+    return row < 0 ? nullptr : &m_copies[static_cast<std::size_t>(row)];
 }
 
 void RecoveryDialog::refresh()
 {
-    const auto* offer = chosen();
-    const bool opens = offer != nullptr && offer->opens();
+    const auto* offer = selectedCopy();
+    const bool opens = offer != nullptr && offer->canOpen();
     const bool suspect = opens && offer->copy->isMarkedOpening();
-    m_heading->setText(m_offers.empty()
+    m_heading->setText(m_copies.empty()
                            ? tr("There is no unsaved work to recover.")
                            : tr("Lightcone quit before this work was saved. You can also recover "
                                 "it later, under File ▸ Recover unsaved work."));
-    m_later->setText(m_offers.empty() ? tr("&Close") : tr("&Later"));
+    m_later->setText(m_copies.empty() ? tr("&Close") : tr("&Later"));
     m_recover->setEnabled(opens);
     m_save->setEnabled(offer != nullptr);
     m_discard->setEnabled(offer != nullptr);
@@ -178,7 +178,7 @@ void RecoveryDialog::refresh()
 
 void RecoveryDialog::recover()
 {
-    const auto offer = *chosen();
+    const auto offer = *selectedCopy();
     const auto& content = offer.content;
     bool whole = false;
     const auto open = [&](const Progress& progress) -> Result<std::unique_ptr<session::Session>> {
@@ -199,7 +199,7 @@ void RecoveryDialog::recover()
     }
     m_files.markRecovered(knowsFile ? content.sessionFile : SessionFile());
     if (whole) {
-        m_autosave.adopt(offer.copy);
+        m_autosave.adoptCopy(offer.copy);
     } else {
         offer.copy->markOpening(false); // it stays, because it has more than the open run
     }
@@ -209,17 +209,17 @@ void RecoveryDialog::recover()
 
 void RecoveryDialog::saveAs()
 {
-    const auto& content = chosen()->content;
+    const auto& content = selectedCopy()->content;
     const auto name = suggestedFile(content.path) + "-recovered";
     const auto path = content.recorded
-        ? dialogs::exports::askWhere(this, tr("Save trace"), name + ".lightcone",
+        ? dialogs::exports::askSavePath(this, tr("Save trace"), name + ".lightcone",
                                      tr("Traces (*.lightcone)"))
-        : dialogs::exports::askWhere(this, tr("Save session"), name + ".scenario",
+        : dialogs::exports::askSavePath(this, tr("Save session"), name + ".scenario",
                                      tr("Scenarios (*.scenario)"));
     if (path.isEmpty()) {
         return;
     }
-    const auto written = content.recorded ? saveRecordingOfCopy(*chosen()->copy, path)
+    const auto written = content.recorded ? saveRecordingOfCopy(*selectedCopy()->copy, path)
                                           : writeFile(path.toStdString(), content.session);
     if (!written) {
         m_detail->setText(common::run::errorText(written.error()));
@@ -232,7 +232,7 @@ void RecoveryDialog::saveAs()
 void RecoveryDialog::discard()
 {
     removeChosen({});
-    if (m_offers.empty()) {
+    if (m_copies.empty()) {
         reject();
     }
 }
@@ -240,8 +240,8 @@ void RecoveryDialog::discard()
 /// Leaves no row selected, so that a double click cannot remove two copies.
 void RecoveryDialog::removeChosen(const QString& message)
 {
-    const auto row = chosen() - m_offers.data();
-    if (const auto removed = chosen()->copy->remove(); !removed) {
+    const auto row = selectedCopy() - m_copies.data();
+    if (const auto removed = selectedCopy()->copy->remove(); !removed) {
         m_detail->setText((message + u' ' + common::run::errorText(removed.error())).trimmed());
         return;
     }
@@ -249,7 +249,7 @@ void RecoveryDialog::removeChosen(const QString& message)
     {
         const QSignalBlocker quiet(m_list);
         delete m_list->takeTopLevelItem(static_cast<int>(row));
-        m_offers.erase(m_offers.begin() + row);
+        m_copies.erase(m_copies.begin() + row);
         m_list->clearSelection();
     }
     refresh();

@@ -25,19 +25,19 @@ public:
                    FileCommands& files, QWidget* parent);
 
 private:
-    struct Offer
+    struct RecoverableCopy
     {
         std::shared_ptr<UnsavedCopy> copy;
         UnsavedCopy::Content content;
 
-        [[nodiscard]] bool opens() const
+        [[nodiscard]] bool canOpen() const
         {
             return content.recorded || (content.simulated && !content.damaged);
         }
     };
 
-    void addRow(const Offer&);
-    [[nodiscard]] const Offer* chosen() const;
+    void addRow(const RecoverableCopy&);
+    [[nodiscard]] const RecoverableCopy* selectedCopy() const;
     void refresh();
     void recover();
     void saveAs();
@@ -46,7 +46,7 @@ private:
 
     Autosave& m_autosave;
     FileCommands& m_files;
-    std::vector<Offer> m_offers; ///< one for each row
+    std::vector<RecoverableCopy> m_copies; ///< one for each row
     QLabel* m_heading;
     QTreeWidget* m_list;
     QLabel* m_detail;

@@ -37,7 +37,7 @@ void shareRow(QWidget& control)
 
 } // namespace
 
-Controls::Controls(const WindowContext& shared, const Actions& actions, QWidget* parent)
+RunControls::RunControls(const WindowContext& shared, const ActionRegistry& actions, QWidget* parent)
     : QWidget(parent)
     , m_shared(shared)
     , m_actions(actions)
@@ -46,35 +46,35 @@ Controls::Controls(const WindowContext& shared, const Actions& actions, QWidget*
     auto* acting = new QVBoxLayout(m_acting);
     acting->setContentsMargins(0, 0, 0, 0);
     acting->setSpacing(controlGap);
-    m_answer = new RequestAnswer(shared.theme, shared.run, m_acting);
-    acting->addLayout(makeActs());
+    m_outcome = new RequestOutcomeLabel(shared.theme, shared.run, m_acting);
+    acting->addLayout(makeActRow());
     acting->addWidget(new RateSlider(shared, m_acting));
     m_requestRow = new QWidget(m_acting);
-    m_requestRow->setLayout(makeRequest());
+    m_requestRow->setLayout(makeRequestRow());
     m_requestRow->layout()->setContentsMargins(0, 0, 0, 0);
     m_requestRow->hide();
     acting->addWidget(m_requestRow);
-    acting->addWidget(m_answer);
+    acting->addWidget(m_outcome);
 
     auto* rows = new QVBoxLayout(this);
     rows->setContentsMargins(Space::wide, Space::small, Space::wide, Space::small);
     rows->setSpacing(controlGap);
     rows->addWidget(m_acting);
-    rows->addLayout(makeTransport());
+    rows->addLayout(makePlaybackRow());
     m_status = new RunStatus(shared, this);
     rows->addWidget(m_status);
 
-    connect(&shared.transport, &common::run::Transport::changed, this, &Controls::refresh);
-    connect(&shared.cursor, &common::theme::Cursor::changed, this, &Controls::refresh);
-    connect(&shared.run, &common::run::RunView::opened, this, &Controls::learnRequests);
+    connect(&shared.playback, &common::run::PlaybackController::changed, this, &RunControls::refresh);
+    connect(&shared.cursor, &common::theme::Cursor::changed, this, &RunControls::refresh);
+    connect(&shared.run, &common::run::RunView::opened, this, &RunControls::loadRequestSamples);
     connect(&shared.theme, &common::theme::Theme::changed, this, [this] {
         m_play->setIcon({});
         refreshPlay();
     });
-    learnRequests();
+    loadRequestSamples();
 }
 
-QToolButton* Controls::makeButton(QAction* action, Qt::ToolButtonStyle style)
+QToolButton* RunControls::makeButton(QAction* action, Qt::ToolButtonStyle style)
 {
     auto* button = new QToolButton(this);
     button->setDefaultAction(action);
@@ -85,12 +85,12 @@ QToolButton* Controls::makeButton(QAction* action, Qt::ToolButtonStyle style)
     return button;
 }
 
-QLayout* Controls::makeActs()
+QLayout* RunControls::makeActRow()
 {
     auto* row = makeControlRow();
     for (const auto& [id, text] :
          {std::pair("traffic", tr("Traffic")), std::pair("repair", tr("Repair all"))}) {
-        if (m_actions.has(id)) {
+        if (m_actions.contains(id)) {
             m_actions[id]->setIconText(text);
             row->addWidget(makeButton(m_actions[id], Qt::ToolButtonTextOnly),
                            fontMetrics().horizontalAdvance(text) + Space::section);
@@ -99,10 +99,10 @@ QLayout* Controls::makeActs()
     return row;
 }
 
-QLayout* Controls::makeRequest()
+QLayout* RunControls::makeRequestRow()
 {
     m_request = new QLineEdit(this);
-    m_request->setFont(m_shared.theme.font(render::Typeface::Data, common::theme::Type::small));
+    m_request->setFont(m_shared.theme.font(render::Typeface::Data, common::theme::FontSize::small));
     m_request->setAccessibleName(tr("Client request"));
     auto* completer = new QCompleter(&m_samples, this);
     completer->setCaseSensitivity(Qt::CaseInsensitive);
@@ -111,8 +111,8 @@ QLayout* Controls::makeRequest()
     m_send->setObjectName(QStringLiteral("sendRequest"));
     shareRow(*m_request);
     shareRow(*m_send);
-    connect(m_request, &QLineEdit::returnPressed, this, &Controls::sendRequest);
-    connect(m_send, &QPushButton::clicked, this, &Controls::sendRequest);
+    connect(m_request, &QLineEdit::returnPressed, this, &RunControls::sendRequest);
+    connect(m_send, &QPushButton::clicked, this, &RunControls::sendRequest);
 
     auto* row = makeControlRow();
     row->addWidget(m_request, 19);
@@ -120,7 +120,7 @@ QLayout* Controls::makeRequest()
     return row;
 }
 
-QLayout* Controls::makeTransport()
+QLayout* RunControls::makePlaybackRow()
 {
     auto* row = makeControlRow();
     row->addWidget(makeButton(m_actions["stepBack"], Qt::ToolButtonIconOnly), 4);
@@ -148,24 +148,24 @@ QLayout* Controls::makeTransport()
     return row;
 }
 
-void Controls::fillSpeeds(QMenu& menu)
+void RunControls::fillSpeeds(QMenu& menu)
 {
-    auto& transport = m_shared.transport;
+    auto& transport = m_shared.playback;
     menu.clear();
-    for (int place = common::run::Transport::paceCount - 1; place >= 0; --place) {
+    for (int place = common::run::PlaybackController::paceCount - 1; place >= 0; --place) {
         auto* action =
-            menu.addAction(common::run::Transport::paceText(place), this, [&transport, place] {
-                transport.setByHand(false);
+            menu.addAction(common::run::PlaybackController::paceText(place), this, [&transport, place] {
+                transport.setManual(false);
                 transport.setPace(place);
             });
         action->setCheckable(true);
-        action->setChecked(place == transport.pace() && !transport.isByHand());
+        action->setChecked(place == transport.pace() && !transport.isManual());
     }
     menu.addSeparator();
     menu.addAction(m_actions["byHand"]);
 }
 
-void Controls::learnRequests()
+void RunControls::loadRequestSamples()
 {
     QStringList samples;
     if (const auto& trace = m_shared.run.trace()) {
@@ -179,12 +179,12 @@ void Controls::learnRequests()
     refresh();
 }
 
-void Controls::showRequestRow(bool shown)
+void RunControls::showRequestRow(bool shown)
 {
     m_requestRow->setVisible(shown);
 }
 
-void Controls::keyPressEvent(QKeyEvent* event)
+void RunControls::keyPressEvent(QKeyEvent* event)
 {
     if (event->key() == Qt::Key_Escape && m_requestRow->isAncestorOf(window()->focusWidget())) {
         showRequestRow(false);
@@ -193,7 +193,7 @@ void Controls::keyPressEvent(QKeyEvent* event)
     }
 }
 
-void Controls::focusRequest()
+void RunControls::focusRequest()
 {
     showRequestRow(true);
     m_request->setFocus();
@@ -201,30 +201,30 @@ void Controls::focusRequest()
 }
 
 // An empty field sends the sample that it displays.
-void Controls::sendRequest()
+void RunControls::sendRequest()
 {
     auto words = m_request->text().trimmed();
     if (words.isEmpty() && !m_samples.stringList().isEmpty()) {
         words = m_samples.stringList().first();
     }
     if (!words.isEmpty() && m_shared.run.isOpen()) {
-        m_answer->expect(words, m_shared.cursor.event());
+        m_outcome->trackRequest(words, m_shared.cursor.event());
         m_shared.run.act("request " + words.toStdString(), m_shared.cursor.event());
     }
 }
 
-void Controls::refresh()
+void RunControls::refresh()
 {
-    const auto& transport = m_shared.transport;
+    const auto& transport = m_shared.playback;
     const bool isReal = transport.followsRealNodes();
     m_speed->setEnabled(!isReal);
     m_speed->setToolTip(
         isReal ? tr("Real nodes run in real time; recorded events can be replayed at any speed")
-            : transport.isByHand() ? tr("manual stepping")
-                                   : common::run::Transport::paceText(transport.pace()));
+            : transport.isManual() ? tr("manual stepping")
+                                   : common::run::PlaybackController::paceText(transport.pace()));
 
-    m_acting->setVisible(common::run::Evidence::whyFixed(m_shared.run.trace()).isEmpty());
-    const auto whyNot = transport.whyNotRequest();
+    m_acting->setVisible(common::run::EventProvenance::readOnlyReason(m_shared.run.trace()).isEmpty());
+    const auto whyNot = transport.whyCannotRequest();
     for (QWidget* each : {static_cast<QWidget*>(m_request), static_cast<QWidget*>(m_send)}) {
         each->setEnabled(whyNot.isEmpty());
         each->setToolTip(
@@ -235,11 +235,11 @@ void Controls::refresh()
     refreshPlay();
 }
 
-void Controls::refreshPlay()
+void RunControls::refreshPlay()
 {
     auto* play = m_actions["play"];
-    const bool playing = m_shared.transport.isPlaying();
-    const auto why = m_shared.transport.whyNotPlay();
+    const bool playing = m_shared.playback.isPlaying();
+    const auto why = m_shared.playback.whyCannotPlay();
     play->setText(playing ? tr("Pause") : tr("Play"));
     play->setEnabled(playing || why.isEmpty());
     play->setToolTip(why.isEmpty() ? QStringLiteral("%1 (%2)").arg(

@@ -11,15 +11,15 @@ class QPushButton;
 
 namespace lightcone::window {
 
-class RequestAnswer;
+class RequestOutcomeLabel;
 
 /// The foot of the column: traffic, repair and the transport; on demand, a client's request.
-class Controls final : public QWidget
+class RunControls final : public QWidget
 {
     Q_OBJECT
 
 public:
-    Controls(const WindowContext& shared, const Actions& actions, QWidget* parent);
+    RunControls(const WindowContext& shared, const ActionRegistry& actions, QWidget* parent);
 
     [[nodiscard]] RunStatus& status() const { return *m_status; }
 
@@ -32,21 +32,21 @@ protected:
 
 private:
     QToolButton* makeButton(QAction* action, Qt::ToolButtonStyle style);
-    QLayout* makeActs();
-    QLayout* makeRequest();
-    QLayout* makeTransport();
+    QLayout* makeActRow();
+    QLayout* makeRequestRow();
+    QLayout* makePlaybackRow();
     void fillSpeeds(QMenu& menu);
     void refresh();
     void refreshPlay();
-    void learnRequests();
+    void loadRequestSamples();
 
     WindowContext m_shared;
-    const Actions& m_actions;
+    const ActionRegistry& m_actions;
     QWidget* m_acting; ///< what a run that cannot be changed does not show
     QWidget* m_requestRow = nullptr;
     QLineEdit* m_request = nullptr;
     QPushButton* m_send = nullptr;
-    RequestAnswer* m_answer = nullptr;
+    RequestOutcomeLabel* m_outcome = nullptr;
     QPushButton* m_play = nullptr;
     QToolButton* m_speed = nullptr;
     RunStatus* m_status = nullptr;

@@ -30,7 +30,7 @@ FilterBar::FilterBar(const common::theme::Theme& theme, common::run::RunView& ru
     m_button->setCheckable(true);
     m_field->setAccessibleName(tr("Event filter"));
     m_field->setClearButtonEnabled(true);
-    new common::run::WordCompleter(*m_field, run, analysis::query::Scope::Events);
+    new common::run::QueryCompleter(*m_field, run, analysis::query::Scope::Events);
     m_cone->setText(tr("Causal cone"));
     m_cone->setToolTip(tr("Highlights the causes and consequences of the selected event (C)"));
     m_cone->setCheckable(true);
@@ -38,7 +38,7 @@ FilterBar::FilterBar(const common::theme::Theme& theme, common::run::RunView& ru
     m_error->setTextFormat(Qt::PlainText);
     m_error->setWordWrap(true);
     m_error->hide();
-    m_field->setFont(theme.font(render::Typeface::Data, common::theme::Type::small));
+    m_field->setFont(theme.font(render::Typeface::Data, common::theme::FontSize::small));
 
     auto* row = new QHBoxLayout;
     row->addWidget(m_field, 1);
@@ -53,37 +53,37 @@ FilterBar::FilterBar(const common::theme::Theme& theme, common::run::RunView& ru
     connect(m_button, &QToolButton::toggled, this, &QWidget::setVisible);
     connect(m_button, &QToolButton::clicked, this,
             [this](bool open) { open ? focusField() : dismiss(); });
-    connect(m_field, &QLineEdit::returnPressed, this, &FilterBar::apply);
+    connect(m_field, &QLineEdit::returnPressed, this, &FilterBar::applyQuery);
     connect(m_field, &QLineEdit::textChanged, this, [this](const QString& text) {
         // Clearing the field removes the filter at once; a new filter waits for the Return key.
         if (text.isEmpty()) {
-            apply();
+            applyQuery();
         }
     });
-    connect(m_cone, &QToolButton::clicked, &cursor, &common::theme::Cursor::setCone);
+    connect(m_cone, &QToolButton::clicked, &cursor, &common::theme::Cursor::setShowsCone);
     const auto showCone = [this, &cursor] {
-        m_cone->setChecked(cursor.cone());
-        m_button->setChecked(m_button->isChecked() || cursor.cone());
+        m_cone->setChecked(cursor.showsCone());
+        m_button->setChecked(m_button->isChecked() || cursor.showsCone());
     };
     connect(&cursor, &common::theme::Cursor::changed, this, showCone);
-    connect(&run, &common::run::RunView::opened, this, &FilterBar::adopt);
+    connect(&run, &common::run::RunView::opened, this, &FilterBar::resetForRun);
     const auto showButton = [this] {
         m_button->setVisible(!m_run.staging() || m_button->isChecked());
     };
     connect(&run, &common::run::RunView::stagingChanged, this, showButton);
     connect(m_button, &QToolButton::toggled, this, showButton);
     showCone();
-    adopt();
+    resetForRun();
 }
 
 /// A filter that makes no sense in the new run stays in the field, with the reason.
-void FilterBar::adopt()
+void FilterBar::resetForRun()
 {
     const auto examples =
-        m_run.trace() ? common::run::Examples(m_run.trace()->about()) : common::run::Examples();
+        m_run.trace() ? common::run::ExampleQueries(m_run.trace()->about()) : common::run::ExampleQueries();
     m_field->setPlaceholderText(tr("Filter, such as %1").arg(examples.event));
     const auto text = m_field->text();
-    apply();
+    applyQuery();
     if (!m_error->isHidden() && !m_query.isEmpty()) {
         setQuery({});
         setQuery(text);
@@ -96,7 +96,7 @@ void FilterBar::setQuery(const QString& query)
         m_button->setChecked(true);
     }
     m_field->setText(query);
-    apply();
+    applyQuery();
 }
 
 void FilterBar::focusField()
@@ -110,14 +110,14 @@ void FilterBar::dismiss()
 {
     const bool focused = isAncestorOf(window()->focusWidget());
     setQuery({});
-    m_run.cursor().setCone(false);
+    m_run.cursor().setShowsCone(false);
     m_button->setChecked(false);
     if (focused) {
         emit dismissed();
     }
 }
 
-void FilterBar::apply()
+void FilterBar::applyQuery()
 {
     const auto text = m_field->text().trimmed();
     if (!text.isEmpty() && m_run.trace()) {
@@ -136,7 +136,7 @@ void FilterBar::apply()
     }
     showError({});
     if (std::exchange(m_query, text) != text) {
-        emit changed(text);
+        emit queryChanged(text);
     }
 }
 
@@ -144,7 +144,7 @@ void FilterBar::showError(const QString& sentence)
 {
     m_error->setText(sentence);
     m_error->setHidden(sentence.isEmpty());
-    pages::lesson::setStyled(*m_field, "wrong", !sentence.isEmpty());
+    pages::lesson::setStyleProperty(*m_field, "wrong", !sentence.isEmpty());
 }
 
 void FilterBar::keyPressEvent(QKeyEvent* event)

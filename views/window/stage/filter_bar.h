@@ -30,7 +30,7 @@ public:
     void dismiss();
 
 signals:
-    void changed(const QString& query);
+    void queryChanged(const QString& query);
     /// The user has closed the bar.
     void dismissed();
 
@@ -38,8 +38,8 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void apply();
-    void adopt();
+    void applyQuery();
+    void resetForRun();
     void showError(const QString& sentence);
 
     common::run::RunView& m_run;

@@ -24,12 +24,12 @@ bool mayEndFaults(const session::Snapshot& snapshot)
 QString textOfInjected(const session::InjectedFault& fault)
 {
     return fault.by.empty() ? q(fault.line)
-                            : InjectedFaults::tr("%1 (by %2)").arg(q(fault.line), q(fault.by));
+                            : InjectedFaultsButton::tr("%1 (by %2)").arg(q(fault.line), q(fault.by));
 }
 
 } // namespace
 
-InjectedFaults::InjectedFaults(common::run::RunView& run, QWidget* parent)
+InjectedFaultsButton::InjectedFaultsButton(common::run::RunView& run, QWidget* parent)
     : QToolButton(parent)
     , m_run(run)
 {
@@ -39,24 +39,24 @@ InjectedFaults::InjectedFaults(common::run::RunView& run, QWidget* parent)
     setFocusPolicy(Qt::TabFocus);
     setPopupMode(InstantPopup);
     setMenu(new QMenu(this));
-    connect(menu(), &QMenu::aboutToShow, this, &InjectedFaults::fillMenu);
-    connect(&run, &common::run::RunView::changed, this, &InjectedFaults::refresh);
+    connect(menu(), &QMenu::aboutToShow, this, &InjectedFaultsButton::fillMenu);
+    connect(&run, &common::run::RunView::changed, this, &InjectedFaultsButton::refresh);
     refresh();
 }
 
-void InjectedFaults::refresh()
+void InjectedFaultsButton::refresh()
 {
     const auto count = m_run.snapshot().injected.size();
     setText(tr("Active injected faults: %1").arg(count));
     setHidden(count == 0);
 }
 
-void InjectedFaults::fillMenu()
+void InjectedFaultsButton::fillMenu()
 {
     const auto& snapshot = m_run.snapshot();
     const auto offer = [&](const QString& text, const std::vector<session::InjectedFault>& faults) {
         menu()
-            ->addAction(plainEntry(text), this, [this, faults] { end(m_run, faults, *window()); })
+            ->addAction(escapeMnemonics(text), this, [this, faults] { endFaults(m_run, faults, *window()); })
             ->setEnabled(mayEndFaults(snapshot));
     };
     menu()->clear();
@@ -68,7 +68,7 @@ void InjectedFaults::fillMenu()
           snapshot.injected);
 }
 
-bool InjectedFaults::end(common::run::RunView& run,
+bool InjectedFaultsButton::endFaults(common::run::RunView& run,
                          const std::vector<session::InjectedFault>& faults, QWidget& window)
 {
     auto* watch = run.isOpen() ? run.session().liveWatch() : nullptr;
@@ -90,7 +90,7 @@ bool InjectedFaults::end(common::run::RunView& run,
     return done.has_value();
 }
 
-bool InjectedFaults::mayLeave(common::run::RunView& run, QWidget& window)
+bool InjectedFaultsButton::confirmLeave(common::run::RunView& run, QWidget& window)
 {
     const auto* watch = run.isOpen() ? run.session().liveWatch() : nullptr;
     const auto faults = run.snapshot().injected;
@@ -114,7 +114,7 @@ bool InjectedFaults::mayLeave(common::run::RunView& run, QWidget& window)
     box.button(QMessageBox::Cancel)->setText(tr("Cancel"));
     box.setDefaultButton(QMessageBox::Yes);
     const auto answer = box.exec();
-    return answer == QMessageBox::No || (answer == QMessageBox::Yes && end(run, faults, window));
+    return answer == QMessageBox::No || (answer == QMessageBox::Yes && endFaults(run, faults, window));
 }
 
 } // namespace lightcone::window

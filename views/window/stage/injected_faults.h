@@ -7,22 +7,22 @@
 namespace lightcone::window {
 
 /// Counts the injected faults that act on real nodes, whoever injected them. Its menu ends them.
-class InjectedFaults final : public QToolButton
+class InjectedFaultsButton final : public QToolButton
 {
     Q_OBJECT
 
 public:
-    InjectedFaults(common::run::RunView& run, QWidget* parent);
+    InjectedFaultsButton(common::run::RunView& run, QWidget* parent);
 
     /// Offers to end the faults that would outlive the run. False if the user stays.
-    [[nodiscard]] static bool mayLeave(common::run::RunView& run, QWidget& window);
+    [[nodiscard]] static bool confirmLeave(common::run::RunView& run, QWidget& window);
 
 private:
     void refresh();
     void fillMenu();
 
     /// Says why if it fails.
-    static bool end(common::run::RunView& run, const std::vector<session::InjectedFault>&,
+    static bool endFaults(common::run::RunView& run, const std::vector<session::InjectedFault>&,
                     QWidget& window);
 
     common::run::RunView& m_run;

@@ -42,7 +42,7 @@ void Overlay::paintEvent(QPaintEvent* /*event*/)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(m_theme.colour(render::ColorRole::Background));
+    painter.setBrush(m_theme.colorOf(render::ColorRole::Background));
     painter.drawRoundedRect(rect(), 6, 6);
 }
 

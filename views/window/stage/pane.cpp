@@ -27,7 +27,7 @@ void moveIntoLayout(QWidget& holder, QBoxLayout& layout, QWidget& widget, bool s
 
 } // namespace
 
-QToolButton* makeFillButton(const common::theme::Theme& theme, QWidget* parent)
+QToolButton* makeMaximizeButton(const common::theme::Theme& theme, QWidget* parent)
 {
     auto* button = new QToolButton(parent);
     button->setProperty("bare", true);
@@ -57,7 +57,7 @@ Pane::Pane(const common::theme::Theme& theme, PaneStyle style, QWidget* parent)
     , m_head(new QWidget(this))
     , m_tabs(new QTabBar(m_head))
     , m_tools(new QWidget(m_head))
-    , m_fill(makeFillButton(theme, m_head))
+    , m_maximize(makeMaximizeButton(theme, m_head))
     , m_row(new QHBoxLayout(m_head))
     , m_column(new QVBoxLayout(this))
 {
@@ -68,7 +68,7 @@ Pane::Pane(const common::theme::Theme& theme, PaneStyle style, QWidget* parent)
     m_tabs->setUsesScrollButtons(true);
     m_tabs->setAccessibleName(tr("Panels"));
     (new QHBoxLayout(m_tools))->setContentsMargins(0, 0, 0, 0);
-    m_fill->setVisible(style != PaneStyle::Plain);
+    m_maximize->setVisible(style != PaneStyle::Plain);
 
     const bool plain = style == PaneStyle::Plain;
     m_row->setContentsMargins(plain ? Space::medium - 2 : Space::medium, plain ? 0 : 6,
@@ -76,7 +76,7 @@ Pane::Pane(const common::theme::Theme& theme, PaneStyle style, QWidget* parent)
     m_row->setSpacing(plain ? 0 : 6);
     m_row->addWidget(m_tabs);
     m_row->addWidget(m_tools, 1);
-    m_row->addWidget(m_fill);
+    m_row->addWidget(m_maximize);
 
     // A card's content must not paint over its border and its round corners.
     const int border = style == PaneStyle::Card ? 1 : 0;
@@ -85,11 +85,11 @@ Pane::Pane(const common::theme::Theme& theme, PaneStyle style, QWidget* parent)
     m_column->addWidget(m_head);
 
     connect(m_tabs, &QTabBar::currentChanged, this,
-            [this](int index) { emit chosen(m_listed.at(static_cast<std::size_t>(index))); });
+            [this](int index) { emit tabChosen(m_listed.at(static_cast<std::size_t>(index))); });
     connect(&theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
 }
 
-void Pane::hold(const std::vector<const StagePanel*>& panels, const StagePanel* front)
+void Pane::setPanels(const std::vector<const StagePanel*>& panels, const StagePanel* front)
 {
     const auto place = [this](const StagePanel& panel, bool shown) {
         moveIntoLayout(*this, *m_column, *panel.content, shown);
@@ -139,7 +139,7 @@ void Pane::listTabs(const std::vector<const StagePanel*>& panels, const StagePan
     m_tabs->updateGeometry(); // a hidden bar does not tell its layout
 }
 
-void Pane::rename(const StagePanel& panel)
+void Pane::updateTabTitle(const StagePanel& panel)
 {
     if (const auto found = std::ranges::find(m_listed, panel.id); found != m_listed.end()) {
         m_tabs->setTabText(static_cast<int>(found - m_listed.begin()), panel.title);
@@ -171,9 +171,9 @@ void Pane::paintEvent(QPaintEvent* /*event*/)
     const bool lends = m_front != nullptr && m_front->autoFillBackground();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(m_theme.colour(ColorRole::Line));
+    painter.setPen(m_theme.colorOf(ColorRole::Line));
     painter.setBrush(lends ? m_front->palette().color(QPalette::Window)
-                           : m_theme.colour(ColorRole::Panel));
+                           : m_theme.colorOf(ColorRole::Panel));
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), cardRadius, cardRadius);
 }
 

@@ -14,7 +14,7 @@ namespace lightcone::window {
 
 /// Everything that the stage can show, in the order of the tabs. `Scenario` stays the last.
 enum class PanelId {
-    Happened,
+    Episodes,
     Findings,
     Details,
     Checks,
@@ -27,7 +27,7 @@ enum class PanelId {
     Requests,
     Charts,
     Nodes,
-    Flights,
+    InFlight,
     Scenario, ///< always beside the timeline
 };
 
@@ -43,7 +43,7 @@ enum class PanelArea {
 /// A view with its tab.
 struct StagePanel
 {
-    PanelId id = PanelId::Happened;
+    PanelId id = PanelId::Episodes;
     PanelArea area = PanelArea::Column;
     QString title{};
     QWidget* content = nullptr;
@@ -53,7 +53,7 @@ struct StagePanel
 };
 
 /// Fills the window with a picture, and returns from there.
-QToolButton* makeFillButton(const common::theme::Theme& theme, QWidget* parent);
+QToolButton* makeMaximizeButton(const common::theme::Theme& theme, QWidget* parent);
 
 /// A row of tabs above one of several panels. It only shows what the Stage decides.
 class Pane final : public QWidget
@@ -70,20 +70,20 @@ public:
     Pane(const common::theme::Theme& theme, PaneStyle style, QWidget* parent);
 
     /// Takes these panels from wherever they are. `front` is one of them, or nullptr.
-    void hold(const std::vector<const StagePanel*>& panels, const StagePanel* front);
+    void setPanels(const std::vector<const StagePanel*>& panels, const StagePanel* front);
     void showTabs(bool shown);
     /// Shows the new title of a panel that it holds.
-    void rename(const StagePanel& panel);
+    void updateTabTitle(const StagePanel& panel);
 
     /// Adds a button at the end of the tab row, before the one that fills the window.
     void addButton(QWidget& button);
     /// Adds a row between the tabs and the panel.
     void addBar(QWidget& bar);
-    [[nodiscard]] QToolButton& fillButton() const { return *m_fill; }
+    [[nodiscard]] QToolButton& maximizeButton() const { return *m_maximize; }
 
 signals:
     /// The user has chosen a tab.
-    void chosen(lightcone::window::PanelId id);
+    void tabChosen(lightcone::window::PanelId id);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -96,7 +96,7 @@ private:
     QWidget* m_head;
     QTabBar* m_tabs;
     QWidget* m_tools;
-    QToolButton* m_fill;
+    QToolButton* m_maximize;
     QBoxLayout* m_row;
     QBoxLayout* m_column;
     std::vector<PanelId> m_listed; ///< in the order of m_tabs

@@ -9,33 +9,33 @@ namespace lightcone::window {
 
 using panels::topology::Topology;
 
-PictureCorners::PictureCorners(const common::theme::Theme& theme, Stage& stage, Topology& topology)
+MaximizeButtons::MaximizeButtons(const common::theme::Theme& theme, Stage& stage, Topology& topology)
     : QObject(&topology)
     , m_topology(topology)
-    , m_nodes(makeFillButton(theme, &topology))
-    , m_board(makeFillButton(theme, topology.findChild<panels::topology::BoardView*>()))
+    , m_nodes(makeMaximizeButton(theme, &topology))
+    , m_board(makeMaximizeButton(theme, topology.findChild<panels::topology::BoardView*>()))
 {
     m_nodes->setObjectName(QStringLiteral("fillWithNodes"));
     m_board->setObjectName(QStringLiteral("fillWithBoard"));
     for (auto* button : {m_nodes, m_board}) {
-        const auto part = button == m_nodes ? Topology::Parts::Nodes : Topology::Parts::Board;
+        const auto part = button == m_nodes ? Topology::VisibleParts::Nodes : Topology::VisibleParts::Board;
         connect(button, &QToolButton::clicked, this, [this, &stage, part](bool fills) {
-            m_topology.showParts(fills ? part : Topology::Parts::Both);
-            stage.fill(fills ? std::optional(PanelId::Cluster) : std::nullopt);
+            m_topology.showParts(fills ? part : Topology::VisibleParts::Both);
+            stage.maximizePanel(fills ? std::optional(PanelId::Cluster) : std::nullopt);
         });
         button->parentWidget()->installEventFilter(this);
     }
     connect(&stage, &Stage::arranged, this, [this, &stage] {
-        if (!stage.isFilledBy(PanelId::Cluster)) {
+        if (!stage.isPanelMaximized(PanelId::Cluster)) {
             m_nodes->setChecked(false);
             m_board->setChecked(false);
-            m_topology.showParts(Topology::Parts::Both);
+            m_topology.showParts(Topology::VisibleParts::Both);
         }
     });
     positionButtons();
 }
 
-bool PictureCorners::eventFilter(QObject* /*watched*/, QEvent* event)
+bool MaximizeButtons::eventFilter(QObject* /*watched*/, QEvent* event)
 {
     switch (event->type()) {
     case QEvent::Resize:
@@ -50,7 +50,7 @@ bool PictureCorners::eventFilter(QObject* /*watched*/, QEvent* event)
     return false;
 }
 
-void PictureCorners::positionButtons()
+void MaximizeButtons::positionButtons()
 {
     constexpr int margin = common::theme::Space::small; // between a picture's edge and its card
 

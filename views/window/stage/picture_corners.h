@@ -6,10 +6,10 @@
 namespace lightcone::window {
 
 /// The buttons in the corners of the nodes and of the board, which fill the window with either.
-class PictureCorners final : public QObject
+class MaximizeButtons final : public QObject
 {
 public:
-    PictureCorners(const common::theme::Theme& theme, Stage& stage,
+    MaximizeButtons(const common::theme::Theme& theme, Stage& stage,
                    panels::topology::Topology& topology);
 
 protected:

@@ -54,7 +54,7 @@ RateSlider::RateSlider(const WindowContext& shared, QWidget* parent)
                              m_shared.cursor.event());
         }
     });
-    connect(&shared.run, &common::run::RunView::failed, this, [this] {
+    connect(&shared.run, &common::run::RunView::actFailed, this, [this] {
         m_shownRate.reset();
         refresh();
     });
@@ -72,8 +72,8 @@ void RateSlider::refresh()
 {
     const auto& run = m_shared.run;
     std::optional<double> rate;
-    if (run.trace() && run.takesActs()) {
-        m_load->update(*run.trace(), EventId(run.events()));
+    if (run.trace() && run.acceptsActs()) {
+        m_load->update(*run.trace(), EventId(run.eventCount()));
         rate = m_load->rate();
     }
     setVisible(rate.has_value());

@@ -24,7 +24,7 @@ private:
     void showRate(double requestsASecond);
 
     WindowContext m_shared;
-    common::run::OfTrace<scenario::parser::LoadTracker> m_load{m_shared.run};
+    common::run::TraceScoped<scenario::parser::LoadTracker> m_load{m_shared.run};
     std::optional<double> m_shownRate;
     QSlider* m_slider;
     QLabel* m_label;

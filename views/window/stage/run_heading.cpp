@@ -53,7 +53,7 @@ QString RunHeading::title() const
     const auto live = sees.seesRequests ? tr("live") : tr("live, read-only");
     const auto origin = m_run.showsRealNodes()           ? live
         : sees.readsLines                                ? tr("from logs")
-        : m_run.can().grow && !m_run.can().writeScenario ? tr("simulated")
+        : m_run.abilities().grow && !m_run.abilities().writeScenario ? tr("simulated")
         : m_run.isRecorded() && !hasSeed                 ? tr("trace")
                                                          : tr("seed %1").arg(about.seed);
     return tr("%1 · %n nodes · %2", nullptr, static_cast<int>(about.members.size()))
@@ -69,7 +69,7 @@ void RunHeading::refresh()
     if (open) {
         const auto name =
             fontMetrics().elidedText(q(m_run.snapshot().branch().name), Qt::ElideRight, widestName);
-        m_branch->setText(plainEntry(name) + QStringLiteral(" ▾"));
+        m_branch->setText(escapeMnemonics(name) + QStringLiteral(" ▾"));
     }
 }
 
@@ -80,10 +80,10 @@ void RunHeading::fillBranches()
     for (const auto& branch : snapshot.branches) {
         auto* action =
             m_branches->addAction(tr("%1, %Ln events", nullptr, static_cast<int>(branch.events))
-                                      .arg(plainEntry(q(branch.name))),
+                                      .arg(escapeMnemonics(q(branch.name))),
                                   this, [this, id = branch.id] {
                                       m_run.session().switchTo(id);
-                                      m_run.soon();
+                                      m_run.pollSoon();
                                   });
         action->setCheckable(true);
         action->setChecked(branch.id == snapshot.current);

@@ -84,10 +84,10 @@ RunStatus::RunStatus(const WindowContext& shared, QWidget* parent)
     for (auto* label : {m_position, m_origin, m_missing}) {
         rows->addWidget(label);
     }
-    rows->addWidget(new InjectedFaults(shared.run, this), 0, Qt::AlignLeft);
+    rows->addWidget(new InjectedFaultsButton(shared.run, this), 0, Qt::AlignLeft);
 
-    connect(m_toEnd, &QToolButton::clicked, &shared.transport, &common::run::Transport::toEnd);
-    connect(&shared.transport, &common::run::Transport::changed, this, &RunStatus::refresh);
+    connect(m_toEnd, &QToolButton::clicked, &shared.playback, &common::run::PlaybackController::goToEnd);
+    connect(&shared.playback, &common::run::PlaybackController::changed, this, &RunStatus::refresh);
     connect(&shared.cursor, &common::theme::Cursor::changed, this, &RunStatus::refresh);
     refresh();
     showModules();
@@ -103,7 +103,7 @@ void RunStatus::showModules()
 {
     const auto missing = static_cast<int>(modules::unbuiltModules().size());
     m_missing->setText(tr("Modules not built yet: %1").arg(missing));
-    m_missing->setToolTip(plainTip(ModuleWatch::missingText()));
+    m_missing->setToolTip(plainTooltip(ModuleWatch::missingText()));
     m_missing->setHidden(missing == 0);
 }
 
@@ -113,17 +113,17 @@ void RunStatus::refresh()
     const bool open = run.isOpen() && run.trace();
     showActivity();
     m_position->setVisible(open);
-    m_toEnd->setVisible(open && !m_shared.cursor.followsEnd() && !m_shared.transport.atEnd());
+    m_toEnd->setVisible(open && !m_shared.cursor.followsEnd() && !m_shared.playback.atEnd());
     // A simulation's heading says enough. Real nodes need the warning, and their what-ifs the
     // reassurance.
-    m_origin->setVisible(open && (run.showsRealNodes() || (run.can().grow && !run.can().repeat)));
+    m_origin->setVisible(open && (run.showsRealNodes() || (run.abilities().grow && !run.abilities().repeat)));
     if (!open) {
         return;
     }
     m_position->setText(
-        common::run::bothTimes(*run.trace(), m_shared.cursor.instant()) + QStringLiteral(" · ")
+        common::run::runAndLocalTimeText(*run.trace(), m_shared.cursor.instant()) + QStringLiteral(" · ")
         + tr("event %1 of %2")
-              .arg(EventFormatter::count(m_shared.cursor.event().value), EventFormatter::count(run.events())));
+              .arg(EventFormatter::countText(m_shared.cursor.event().value), EventFormatter::countText(run.eventCount())));
     m_origin->setText(originText());
     m_position->setToolTip(m_position->text() + u'\n' + m_origin->text());
 }
@@ -132,7 +132,7 @@ void RunStatus::showActivity()
 {
     const auto& run = m_shared.run;
     const auto& snapshot = run.snapshot();
-    const bool playing = m_shared.transport.isPlaying();
+    const bool playing = m_shared.playback.isPlaying();
     const bool isBehind = snapshot.following.lag > Duration::zero();
     const bool reachesNone = run.showsRealNodes()
         && std::ranges::count(snapshot.nodes, session::LiveNode::State::Connected,
@@ -149,9 +149,9 @@ void RunStatus::showActivity()
                             : playing && !snapshot.running  ? tr("Replaying recorded events")
                             : snapshot.question             ? tr("Waiting for your answer")
                             : alarms > 0
-                            ? tr("%1 · alarms: %2").arg(EventFormatter::status(snapshot)).arg(alarms)
-                            : EventFormatter::status(snapshot));
-    pages::lesson::setStyled(
+                            ? tr("%1 · alarms: %2").arg(EventFormatter::statusText(snapshot)).arg(alarms)
+                            : EventFormatter::statusText(snapshot));
+    pages::lesson::setStyleProperty(
         *m_activity, "tone",
         QString::fromLatin1(alarms > 0 || (playing && reachesNone) ? "bad"
                                 : playing && !isBehind && !missesOne && snapshot.symptoms.empty()
@@ -179,7 +179,7 @@ QString RunStatus::originText() const
             ? tr("Live: faults act on the real nodes")
             : tr("Live: no node accepts injected faults");
     }
-    if (run.can().endProcesses) {
+    if (run.abilities().endProcesses) {
         return tr("Requests and faults come from seed %1").arg(about.seed);
     }
     if (trace::capabilitiesOf(about).readsLines) {
@@ -188,7 +188,7 @@ QString RunStatus::originText() const
     if (run.isRecorded()) {
         return tr("Trace: nothing is running");
     }
-    return !run.can().repeat ? tr("Simulation: the real nodes are not affected")
+    return !run.abilities().repeat ? tr("Simulation: the real nodes are not affected")
                              : tr("Every run replays exactly from seed %1").arg(about.seed);
 }
 

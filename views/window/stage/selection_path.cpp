@@ -15,7 +15,7 @@
 
 namespace lightcone::window {
 
-SelectionPath::SelectionPath(const common::theme::Theme& theme, common::run::RunView& run,
+SelectionBreadcrumb::SelectionBreadcrumb(const common::theme::Theme& theme, common::run::RunView& run,
                              QAction& back, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
@@ -49,13 +49,13 @@ SelectionPath::SelectionPath(const common::theme::Theme& theme, common::run::Run
         m_path, &QLabel::linkActivated, this,
         [this](const QString& depth) { m_run.selection().truncate(depth.toUInt()); },
         Qt::QueuedConnection);
-    connect(&run, &common::run::RunView::selectionChanged, this, &SelectionPath::refresh);
-    connect(&run.cursor(), &common::theme::Cursor::changed, this, &SelectionPath::refresh);
-    connect(&theme, &common::theme::Theme::changed, this, &SelectionPath::refresh);
+    connect(&run, &common::run::RunView::selectionChanged, this, &SelectionBreadcrumb::refresh);
+    connect(&run.cursor(), &common::theme::Cursor::changed, this, &SelectionBreadcrumb::refresh);
+    connect(&theme, &common::theme::Theme::changed, this, &SelectionBreadcrumb::refresh);
     refresh();
 }
 
-QString SelectionPath::labelOf(common::run::Selection::Level level) const
+QString SelectionBreadcrumb::labelOf(common::run::Selection::Level level) const
 {
     using Level = common::run::Selection::Level;
     const auto& selection = m_run.selection();
@@ -63,8 +63,8 @@ QString SelectionPath::labelOf(common::run::Selection::Level level) const
     switch (level) {
     case Level::Range:
         return tr("%1 to %2")
-            .arg(common::run::timeIn(*m_run.trace(), selection.range()->from),
-                 common::run::timeIn(*m_run.trace(), selection.range()->to));
+            .arg(common::run::runTimeText(*m_run.trace(), selection.range()->from),
+                 common::run::runTimeText(*m_run.trace(), selection.range()->to));
     case Level::Incident: {
         const auto time = q(explain::episodes::instantText(selection.incident()->begins, about));
         return time.isEmpty() ? tr("incident") : tr("incident at %1").arg(time);
@@ -72,7 +72,7 @@ QString SelectionPath::labelOf(common::run::Selection::Level level) const
     case Level::Episode: {
         constexpr int maxWidth = 220;
         render::Vocabulary vocabulary;
-        common::run::EventFormatter::translate(vocabulary, about.card.id);
+        common::run::EventFormatter::translateVocabulary(vocabulary, about.card.id);
         return fontMetrics().elidedText(q(formatEpisode(*selection.episode(), about, vocabulary).title),
                                         Qt::ElideRight, maxWidth);
     }
@@ -81,17 +81,17 @@ QString SelectionPath::labelOf(common::run::Selection::Level level) const
     case Level::Step:
         break;
     }
-    return tr("event %1").arg(common::run::EventFormatter::count(m_run.cursor().event().value));
+    return tr("event %1").arg(common::run::EventFormatter::countText(m_run.cursor().event().value));
 }
 
-void SelectionPath::refresh()
+void SelectionBreadcrumb::refresh()
 {
     const auto levels = m_run.selection().path();
     QString html;
     auto label = !m_run.trace() ? QString() : levels.empty() ? tr("Whole run") : tr("Run");
     for (std::size_t depth = 0; depth < levels.size(); ++depth) {
         html += QStringLiteral("<a href=\"%1\" style=\"color:%2; text-decoration:none\">%3</a> › ")
-                    .arg(QString::number(depth), m_theme.colour(render::ColorRole::Calm).name(), label);
+                    .arg(QString::number(depth), m_theme.colorOf(render::ColorRole::Calm).name(), label);
         label = labelOf(levels[depth]).toHtmlEscaped().replace(u' ', QChar(QChar::Nbsp));
     }
     m_path->setText(html + QStringLiteral("<b>%1</b>").arg(label));

@@ -10,13 +10,13 @@ class QLabel;
 namespace lightcone::window {
 
 /// The selection as a breadcrumb: "Run › incident at 3.0 s › c2#4 › step 812".
-class SelectionPath final : public QWidget
+class SelectionBreadcrumb final : public QWidget
 {
     Q_OBJECT
 
 public:
     /// back: leaves the innermost level.
-    SelectionPath(const common::theme::Theme& theme, common::run::RunView& run, QAction& back,
+    SelectionBreadcrumb(const common::theme::Theme& theme, common::run::RunView& run, QAction& back,
                   QWidget* parent);
 
 private:

@@ -7,7 +7,7 @@
 
 namespace lightcone::window {
 
-SelectionWatch::SelectionWatch(Stage& stage, common::run::RunView& run)
+DetailsRevealer::DetailsRevealer(Stage& stage, common::run::RunView& run)
     : QObject(&stage)
     , m_stage(stage)
     , m_cursor(run.cursor())
@@ -22,16 +22,16 @@ SelectionWatch::SelectionWatch(Stage& stage, common::run::RunView& run)
             m_covers = true;
         }
     });
-    connect(&run, &common::run::RunView::acted, this, [this] {
+    connect(&run, &common::run::RunView::actAccepted, this, [this] {
         // Whoever delivers a message from the details wants to see its effect there.
         const auto& details = *m_stage.panel(PanelId::Details).content;
         if (!details.underMouse() && !details.isAncestorOf(details.window()->focusWidget())) {
-            uncover();
+            restoreCoveredPanel();
         }
     });
 }
 
-bool SelectionWatch::eventFilter(QObject* watched, QEvent* event)
+bool DetailsRevealer::eventFilter(QObject* watched, QEvent* event)
 {
     const auto type = event->type();
     if (type == QEvent::MouseButtonPress || type == QEvent::MouseButtonRelease
@@ -44,13 +44,13 @@ bool SelectionWatch::eventFilter(QObject* watched, QEvent* event)
             // A click on the selected node selects it anew.
             node = hit.kind == render::HitTarget::Kind::Node ? NodeId() : node;
         }
-        QTimer::singleShot(0, this, [this, node, at = m_cursor.event()] { compare(node, at); });
+        QTimer::singleShot(0, this, [this, node, at = m_cursor.event()] { revealIfChanged(node, at); });
     }
     return false;
 }
 
 /// The arguments are what was selected before the click or the key.
-void SelectionWatch::compare(NodeId node, EventId event)
+void DetailsRevealer::revealIfChanged(NodeId node, EventId event)
 {
     const bool selects = m_cursor.node()
         && (m_cursor.node() != node || (m_cursor.event() != event && !m_cursor.followsEnd()));
@@ -58,11 +58,11 @@ void SelectionWatch::compare(NodeId node, EventId event)
         m_stage.bringForward(PanelId::Details);
         m_covers = true;
     } else if (node && !m_cursor.node()) {
-        uncover();
+        restoreCoveredPanel();
     }
 }
 
-void SelectionWatch::uncover()
+void DetailsRevealer::restoreCoveredPanel()
 {
     if (std::exchange(m_covers, false)) {
         m_stage.sendBack(PanelId::Details);

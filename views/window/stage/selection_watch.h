@@ -7,10 +7,10 @@ namespace lightcone::window {
 
 /// Brings the details forward when the user selects a node or a message in a picture. What they
 /// covered comes back when the selection is cleared, or when the user acts on the run.
-class SelectionWatch final : public QObject
+class DetailsRevealer final : public QObject
 {
 public:
-    SelectionWatch(Stage& stage, common::run::RunView& run);
+    DetailsRevealer(Stage& stage, common::run::RunView& run);
 
     /// Selections in this widget count. Others, such as those of an episode, do not.
     void watch(QWidget& view) { view.installEventFilter(this); }
@@ -19,8 +19,8 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void compare(NodeId node, EventId event);
-    void uncover();
+    void revealIfChanged(NodeId node, EventId event);
+    void restoreCoveredPanel();
 
     Stage& m_stage;
     const common::theme::Cursor& m_cursor;

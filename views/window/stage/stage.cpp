@@ -103,14 +103,14 @@ void Stage::build()
 void Stage::connectPanes()
 {
     for (const auto place : paneSlots) {
-        connect(&pane(place), &Pane::chosen, this, &Stage::bringForward);
-        connect(&pane(place).fillButton(), &QToolButton::clicked, this, [this, place](bool fills) {
-            fillWith(fills ? std::optional(place) : std::nullopt);
+        connect(&pane(place), &Pane::tabChosen, this, &Stage::bringForward);
+        connect(&pane(place).maximizeButton(), &QToolButton::clicked, this, [this, place](bool fills) {
+            maximizePane(fills ? std::optional(place) : std::nullopt);
         });
     }
     for (const auto* splitter : {m_columns, m_rows, m_halves}) {
         connect(splitter, &QSplitter::splitterMoved, this,
-                [this, splitter] { noteSizes(splitter); });
+                [this, splitter] { storeSizes(splitter); });
     }
     QCoreApplication::instance()->installEventFilter(this);
 }
@@ -121,7 +121,7 @@ void Stage::add(const StagePanel& panel)
     arrange();
 }
 
-void Stage::frameColumn(QWidget& head, QWidget& path, QWidget& foot)
+void Stage::setColumnWidgets(QWidget& head, QWidget& path, QWidget& foot)
 {
     auto* rows = static_cast<QBoxLayout*>(m_column->layout());
     rows->insertWidget(0, &head);
@@ -161,7 +161,7 @@ Pane& Stage::pane(PaneSlot place) const
     return *m_panes.at(static_cast<std::size_t>(place));
 }
 
-std::vector<PanelId> Stage::offered() const
+std::vector<PanelId> Stage::offeredPanels() const
 {
     std::vector<PanelId> ids;
     for (const auto& each : m_panels) {
@@ -203,14 +203,14 @@ const StagePanel* Stage::frontOf(PaneSlot place) const
     return front;
 }
 
-bool Stage::shows(PaneSlot place) const
+bool Stage::isPaneVisible(PaneSlot place) const
 {
     const bool upper = !m_lesson || m_lessonUpper;
     if (m_presenting) {
         return place == (upper ? PaneSlot::Upper : PaneSlot::Lower);
     }
-    if (m_filled) {
-        return place == *m_filled;
+    if (m_maximized) {
+        return place == *m_maximized;
     }
     const bool lower = !m_lesson || m_lessonLower || !isInFront(PanelId::Timeline);
     if ((place == PaneSlot::Upper && !upper) || (place == PaneSlot::Lower && !lower)) {
@@ -227,13 +227,13 @@ bool Stage::isInFront(PanelId id) const
 
 bool Stage::isShown(PanelId id) const
 {
-    return isInFront(id) && shows(paneSlotOf(id));
+    return isInFront(id) && isPaneVisible(paneSlotOf(id));
 }
 
 void Stage::arrange()
 {
-    if (m_filled && frontOf(*m_filled) == nullptr) {
-        m_filled.reset();
+    if (m_maximized && frontOf(*m_maximized) == nullptr) {
+        m_maximized.reset();
     }
     for (const auto place : paneSlots) {
         std::vector<const StagePanel*> held;
@@ -242,22 +242,22 @@ void Stage::arrange()
                 held.push_back(&each);
             }
         }
-        pane(place).hold(held, frontOf(place));
-        pane(place).fillButton().setChecked(m_filled == place);
+        pane(place).setPanels(held, frontOf(place));
+        pane(place).maximizeButton().setChecked(m_maximized == place);
     }
     pane(PaneSlot::Lower).showTabs(!m_lesson || !isInFront(PanelId::Timeline));
     const int twoLines = 2 * fontMetrics().lineSpacing() + 2 * Space::small + 2;
     m_narrationBand->setFixedHeight(m_narrated && !m_lesson ? twoLines : 0);
 
-    const bool below = shows(PaneSlot::Lower) || shows(PaneSlot::Side);
+    const bool below = isPaneVisible(PaneSlot::Lower) || isPaneVisible(PaneSlot::Side);
     const std::array<std::pair<QWidget*, bool>, 7> parts{
-        {{m_column, shows(PaneSlot::Column)},
-         {m_aside, shows(PaneSlot::Aside)},
-         {&pane(PaneSlot::Upper), shows(PaneSlot::Upper)},
-         {&pane(PaneSlot::Lower), shows(PaneSlot::Lower)},
-         {&pane(PaneSlot::Side), shows(PaneSlot::Side)},
+        {{m_column, isPaneVisible(PaneSlot::Column)},
+         {m_aside, isPaneVisible(PaneSlot::Aside)},
+         {&pane(PaneSlot::Upper), isPaneVisible(PaneSlot::Upper)},
+         {&pane(PaneSlot::Lower), isPaneVisible(PaneSlot::Lower)},
+         {&pane(PaneSlot::Side), isPaneVisible(PaneSlot::Side)},
          {m_below, below},
-         {m_middle, below || shows(PaneSlot::Upper)}}};
+         {m_middle, below || isPaneVisible(PaneSlot::Upper)}}};
     for (const bool shown : {false, true}) { // what goes makes room first
         for (const auto& [part, requested] : parts) {
             if (requested == shown) {
@@ -275,8 +275,8 @@ void Stage::applySizes()
     const auto chosen = [](int size, int usual) { return size > 0 ? size : usual; };
     const int column = chosen(m_sizes.column, columnWidthFor(width()));
     const int aside = chosen(m_sizes.aside, usualAside);
-    const int beside = (shows(PaneSlot::Column) ? column + Space::tight : 0)
-        + (shows(PaneSlot::Aside) ? aside + Space::tight : 0);
+    const int beside = (isPaneVisible(PaneSlot::Column) ? column + Space::tight : 0)
+        + (isPaneVisible(PaneSlot::Aside) ? aside + Space::tight : 0);
     m_columns->setSizes({column, std::max(width() - beside, 1), aside});
 
     constexpr int scale = 100; // above any minimum size, which would distort the shares
@@ -287,7 +287,7 @@ void Stage::applySizes()
     m_halves->setSizes({(100 - side) * scale, side * scale});
 }
 
-void Stage::noteSizes(const QSplitter* moved)
+void Stage::storeSizes(const QSplitter* moved)
 {
     const auto sizes = moved->sizes();
     if (moved == m_rows) {
@@ -303,7 +303,7 @@ void Stage::noteSizes(const QSplitter* moved)
 void Stage::setTitle(PanelId id, const QString& title)
 {
     if (std::exchange(at(id).title, title) != title) {
-        pane(paneSlotOf(id)).rename(panel(id));
+        pane(paneSlotOf(id)).updateTabTitle(panel(id));
     }
 }
 
@@ -321,8 +321,8 @@ void Stage::reveal(PanelId id)
     if (m_lesson && (area == PanelArea::Column || area == PanelArea::ColumnOrAside)) {
         emit columnRequested();
     }
-    if (m_filled != paneSlotOf(id)) {
-        m_filled.reset();
+    if (m_maximized != paneSlotOf(id)) {
+        m_maximized.reset();
     }
     at(id).offered = true;
     bringForward(id);
@@ -331,7 +331,7 @@ void Stage::reveal(PanelId id)
 void Stage::revealBeside(PanelId id)
 {
     m_splitForRun = true;
-    m_filled.reset();
+    m_maximized.reset();
     at(PanelId::Timeline).raised = ++m_raises;
     reveal(id);
 }
@@ -354,39 +354,39 @@ void Stage::setSplit(bool split)
     m_splitForRun = false;
     at(PanelId::Scenario).offered &= split;
     if (split) {
-        m_filled.reset();
+        m_maximized.reset();
     }
     bringForward(PanelId::Timeline);
 }
 
-void Stage::fill(std::optional<PanelId> id)
+void Stage::maximizePanel(std::optional<PanelId> id)
 {
-    fillWith(id ? std::optional(paneSlotOf(*id)) : std::nullopt);
+    maximizePane(id ? std::optional(paneSlotOf(*id)) : std::nullopt);
 }
 
-void Stage::fillWith(std::optional<PaneSlot> place)
+void Stage::maximizePane(std::optional<PaneSlot> place)
 {
-    m_filled = place;
+    m_maximized = place;
     arrange();
     if (const auto* front = place ? frontOf(*place) : nullptr) {
         front->content->setFocus(); // so that Esc arrives here
     }
 }
 
-void Stage::toggleFill()
+void Stage::toggleMaximized()
 {
     auto requested = PaneSlot::Lower;
     for (const auto place : {PaneSlot::Upper, PaneSlot::Side, PaneSlot::Aside}) {
         requested = pane(place).isAncestorOf(window()->focusWidget()) ? place : requested;
     }
-    fillWith(m_filled ? std::nullopt : std::optional(requested));
+    maximizePane(m_maximized ? std::nullopt : std::optional(requested));
 }
 
 void Stage::setLesson(bool lesson)
 {
     m_lesson = lesson;
     at(PanelId::Scenario).offered &= !lesson; // the text has the answers
-    m_filled.reset();
+    m_maximized.reset();
     at(PanelId::Cluster).raised = ++m_raises;
     bringForward(isInFront(PanelId::Scenario) ? PanelId::Scenario : PanelId::Timeline);
 }
@@ -402,7 +402,7 @@ void Stage::showPictures(bool upper, bool lower)
     if (upper != m_lessonUpper || lower != m_lessonLower) {
         m_lessonUpper = upper;
         m_lessonLower = lower;
-        m_filled.reset();
+        m_maximized.reset();
         arrange();
     }
 }
@@ -410,17 +410,17 @@ void Stage::showPictures(bool upper, bool lower)
 void Stage::setPresenting(bool presenting)
 {
     m_presenting = presenting;
-    m_filled.reset();
+    m_maximized.reset();
     arrange();
 }
 
-void Stage::startOver()
+void Stage::resetForRun()
 {
     m_splitForRun = false;
     m_suggestedShare = 0;
-    m_filled.reset();
+    m_maximized.reset();
     const bool edits = isInFront(PanelId::Scenario);
-    for (const auto id : {PanelId::Happened, PanelId::Cluster, PanelId::Timeline}) {
+    for (const auto id : {PanelId::Episodes, PanelId::Cluster, PanelId::Timeline}) {
         at(id).raised = ++m_raises;
     }
     if (edits) { // typing opens runs, and must not hide the text
@@ -429,13 +429,13 @@ void Stage::startOver()
     arrange();
 }
 
-void Stage::suggestShare(int percent)
+void Stage::suggestUpperPercent(int percent)
 {
     m_suggestedShare = percent;
     applySizes();
 }
 
-QByteArray Stage::saved() const
+QByteArray Stage::saveState() const
 {
     return QStringLiteral("%1 %2 %3 %4 %5")
         .arg(m_sizes.column)
@@ -446,7 +446,7 @@ QByteArray Stage::saved() const
         .toLatin1();
 }
 
-void Stage::restore(const QByteArray& saved)
+void Stage::restoreState(const QByteArray& saved)
 {
     const auto words = saved.split(' ');
     const auto number = [&words](qsizetype index, int maximum) {
@@ -458,15 +458,15 @@ void Stage::restore(const QByteArray& saved)
     arrange();
 }
 
-void Stage::takeOver(const Stage& old)
+void Stage::restoreFrom(const Stage& old)
 {
     for (auto& each : m_panels) {
         each.raised = old.panel(each.id).raised;
     }
-    at(PanelId::Flights).offered = old.panel(PanelId::Flights).offered;
+    at(PanelId::InFlight).offered = old.panel(PanelId::InFlight).offered;
     m_raises = old.m_raises;
     m_splitForRun = old.m_splitForRun;
-    restore(old.saved());
+    restoreState(old.saveState());
 }
 
 void Stage::resizeEvent(QResizeEvent* event)
@@ -497,13 +497,13 @@ bool Stage::eventFilter(QObject* watched, QEvent* event)
 
 void Stage::paintEvent(QPaintEvent* /*event*/)
 {
-    QPainter(this).fillRect(rect(), m_theme.colour(render::ColorRole::Background));
+    QPainter(this).fillRect(rect(), m_theme.colorOf(render::ColorRole::Background));
 }
 
 void Stage::keyPressEvent(QKeyEvent* event)
 {
-    if (event->key() == Qt::Key_Escape && m_filled) {
-        fillWith(std::nullopt);
+    if (event->key() == Qt::Key_Escape && m_maximized) {
+        maximizePane(std::nullopt);
     } else if (event->key() == Qt::Key_Escape) {
         emit backRequested();
     } else {

@@ -29,7 +29,7 @@ public:
     /// A panel that only some runs have starts with `offered` false; see setOffered().
     void add(const StagePanel& panel);
     /// What stands above and below the column's tabs.
-    void frameColumn(QWidget& head, QWidget& path, QWidget& foot);
+    void setColumnWidgets(QWidget& head, QWidget& path, QWidget& foot);
     /// Takes the column's place while a lesson is told.
     void setLessonColumn(QWidget& column);
     /// Adds a row across the whole stage.
@@ -48,7 +48,7 @@ public:
     void addFilter(QWidget& button, QWidget& bar);
 
     [[nodiscard]] const StagePanel& panel(PanelId id) const;
-    [[nodiscard]] std::vector<PanelId> offered() const;
+    [[nodiscard]] std::vector<PanelId> offeredPanels() const;
     void setTitle(PanelId id, const QString& title);
     void setOffered(PanelId id, bool offered);
 
@@ -70,10 +70,10 @@ public:
     void setSplit(bool split);
 
     /// Fills the window with the pane of a panel; nothing: shows all panes again.
-    void fill(std::optional<PanelId> id);
-    [[nodiscard]] bool isFilledBy(PanelId id) const { return m_filled == paneSlotOf(id); }
+    void maximizePanel(std::optional<PanelId> id);
+    [[nodiscard]] bool isPanelMaximized(PanelId id) const { return m_maximized == paneSlotOf(id); }
     /// The same for the pane that has the keyboard focus, or back.
-    void toggleFill();
+    void toggleMaximized();
 
     void setLesson(bool lesson);
     /// Which panes a lesson shows: that of the nodes and the board, and that of the timeline.
@@ -81,18 +81,18 @@ public:
     void setPresenting(bool presenting);
     /// Lessons and presentations show only their pictures, and so does a pane that fills the
     /// window.
-    [[nodiscard]] bool showsStrip() const { return !m_lesson && !m_presenting && !m_filled; }
+    [[nodiscard]] bool showsStrip() const { return !m_lesson && !m_presenting && !m_maximized; }
 
     /// Another run has opened: its story and its timeline come to the front.
-    void startOver();
+    void resetForRun();
     /// How many percent of the height this run's nodes need, unless the user has chosen.
-    void suggestShare(int percent);
+    void suggestUpperPercent(int percent);
 
     /// What the user has arranged. restore() ignores what it does not understand.
-    [[nodiscard]] QByteArray saved() const;
-    void restore(const QByteArray& saved);
+    [[nodiscard]] QByteArray saveState() const;
+    void restoreState(const QByteArray& saved);
     /// Shows the same panels as the stage of a replaced window.
-    void takeOver(const Stage& old);
+    void restoreFrom(const Stage& old);
 
 signals:
     /// Panels may have come, gone or moved.
@@ -114,7 +114,7 @@ private:
                                        PaneSlot::Aside};
 
     /// Where the user has dragged the splitters; zero: nowhere.
-    struct Sizes
+    struct SplitterSizes
     {
         int column = 0; ///< pixels
         int aside = 0; ///< pixels
@@ -126,13 +126,13 @@ private:
     void connectPanes();
     void arrange();
     void applySizes();
-    void noteSizes(const QSplitter* moved);
-    void fillWith(std::optional<PaneSlot> place);
+    void storeSizes(const QSplitter* moved);
+    void maximizePane(std::optional<PaneSlot> place);
     [[nodiscard]] StagePanel& at(PanelId id) { return m_panels.at(static_cast<std::size_t>(id)); }
     [[nodiscard]] Pane& pane(PaneSlot place) const;
     [[nodiscard]] PaneSlot paneSlotOf(PanelId id) const;
     [[nodiscard]] const StagePanel* frontOf(PaneSlot place) const;
-    [[nodiscard]] bool shows(PaneSlot place) const;
+    [[nodiscard]] bool isPaneVisible(PaneSlot place) const;
 
     const common::theme::Theme& m_theme;
     std::array<StagePanel, static_cast<std::size_t>(PanelId::Scenario) + 1> m_panels;
@@ -149,10 +149,10 @@ private:
     QBoxLayout* m_narration = nullptr;
     QWidget* m_narrationBand = nullptr;
 
-    Sizes m_sizes;
+    SplitterSizes m_sizes;
     int m_suggestedShare = 0;
     std::uint64_t m_raises = 0;
-    std::optional<PaneSlot> m_filled;
+    std::optional<PaneSlot> m_maximized;
     bool m_split = false;
     bool m_splitForRun = false;
     bool m_narrated = false;

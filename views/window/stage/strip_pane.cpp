@@ -14,7 +14,7 @@ constexpr double laneDropReach = 24;
 
 } // namespace
 
-StripPane::StripPane(const common::theme::Theme& theme, common::run::RunView& run, Stage& stage,
+FaultStripPane::FaultStripPane(const common::theme::Theme& theme, common::run::RunView& run, Stage& stage,
                      panels::timeline::Canvas& canvas)
     : QWidget(&stage)
     , m_run(run)
@@ -45,24 +45,24 @@ StripPane::StripPane(const common::theme::Theme& theme, common::run::RunView& ru
         m_canvas.showPreview(preview ? preview->edited.run.recording.trace : nullptr,
                              {preview, preview ? &preview->cost.episodeLog : nullptr});
     });
-    connect(&editor(), &panels::strip::FaultEditor::began, this, [this] {
+    connect(&editor(), &panels::strip::FaultEditor::editStarted, this, [this] {
         if (!m_canvas.showsOverview()) {
             m_canvas.showOverview();
         }
     });
-    connect(&canvas, &panels::timeline::Canvas::shownChanged, this, &StripPane::readLanes);
-    connect(&canvas, &panels::timeline::Canvas::shownChanged, this, [this] {
+    connect(&canvas, &panels::timeline::Canvas::viewChanged, this, &FaultStripPane::readLanes);
+    connect(&canvas, &panels::timeline::Canvas::viewChanged, this, [this] {
         const common::run::TimeRange viewed{m_canvas.scale().first, m_canvas.scale().last()};
-        m_strip->markViewed(m_canvas.showsOverview() ? std::nullopt : std::optional(viewed));
+        m_strip->setViewedRange(m_canvas.showsOverview() ? std::nullopt : std::optional(viewed));
     });
     m_strip->setNodeFinder(
         [this](QPointF global) { return laneAt(m_canvas.mapFromGlobal(global), laneDropReach); });
     canvas.installEventFilter(this);
 }
 
-void StripPane::readLanes()
+void FaultStripPane::readLanes()
 {
-    const auto& shown = m_canvas.prepared();
+    const auto& shown = m_canvas.renderedTimeline();
     if (!shown || !shown->isOverview || shown->drawing.items.empty()) {
         return;
     }
@@ -76,7 +76,7 @@ void StripPane::readLanes()
     }
 }
 
-NodeId StripPane::laneAt(QPointF at, double reach) const
+NodeId FaultStripPane::laneAt(QPointF at, double reach) const
 {
     if (m_lanes.empty() || !m_canvas.isVisible() || !m_canvas.showsOverview()) {
         return {};
@@ -86,13 +86,13 @@ NodeId StripPane::laneAt(QPointF at, double reach) const
     return distance(nearest) <= reach ? nearest.first : NodeId{};
 }
 
-std::optional<StripPane::Target> StripPane::targetAt(QPointF at) const
+std::optional<FaultStripPane::DragTarget> FaultStripPane::targetAt(QPointF at) const
 {
     const auto& scale = m_canvas.scale();
     const bool showsAll = scale.first <= Instant{} && scale.last() >= m_run.now();
     const auto node = laneAt(at, showsAll ? m_canvas.height() : lanePressReach);
     if (!node || !isVisible() || !m_strip->runStrip() || !editor().canEdit()
-        || at.x() < scale.gutter || at.x() > scale.x(m_run.now()) + panels::strip::gripReach) {
+        || at.x() < scale.gutter || at.x() > scale.x(m_run.now()) + panels::strip::handleReach) {
         return std::nullopt;
     }
     const auto subject = m_canvas.subjectAt(at);
@@ -100,13 +100,13 @@ std::optional<StripPane::Target> StripPane::targetAt(QPointF at) const
         if (subject.kind == render::HitTarget::Kind::Fault && subject.event == bar.hitTarget.event) {
             const double left = scale.x(bar.from);
             const double right = scale.x(bar.to.value_or(m_run.now()));
-            return Target{at, bar, panels::strip::gripAt({left, 0, right - left, 0}, at.x())};
+            return DragTarget{at, bar, panels::strip::dragHandleAt({left, 0, right - left, 0}, at.x())};
         }
     }
-    return Target{at, {.node = node}};
+    return DragTarget{at, {.node = node}};
 }
 
-void StripPane::drag(const Target& target, const QMouseEvent& event)
+void FaultStripPane::drag(const DragTarget& target, const QMouseEvent& event)
 {
     const auto& scale = m_canvas.scale();
     const auto step = roundTickInterval(scale, panels::strip::mouseStep);
@@ -116,20 +116,20 @@ void StripPane::drag(const Target& target, const QMouseEvent& event)
         const auto from = panels::strip::snapped(std::min({first, last, m_run.now() - step}), step);
         const panels::strip::FaultDraft empty{from, from, target.bar.node,
                                               panels::strip::newFaultVerb(event.modifiers())};
-        editor().update(empty.moved(panels::strip::Grip::End,
+        editor().update(empty.moved(panels::strip::DragHandle::End,
                                     std::max({first - from, last - from, step}), step,
                                     m_run.now()));
         return;
     }
     auto draft = editor().original().moved(target.grip, last - first, step, m_run.now());
-    if (target.grip == panels::strip::Grip::Whole) {
-        draft.giveTo(laneAt(event.position(), laneDropReach), target.bar);
+    if (target.grip == panels::strip::DragHandle::Whole) {
+        draft.assignToNode(laneAt(event.position(), laneDropReach), target.bar);
     }
     editor().update(draft);
 }
 
 /// The canvas sees each press, so a click without a drag selects as usual.
-bool StripPane::eventFilter(QObject* /*watched*/, QEvent* event)
+bool FaultStripPane::eventFilter(QObject* /*watched*/, QEvent* event)
 {
     const auto type = event->type();
     if (type == QEvent::MouseButtonRelease) {

@@ -8,12 +8,12 @@ namespace lightcone::window {
 
 /// The strip below the pictures. It also edits faults by drags along the lanes of the overview, and
 /// shows each preview there.
-class StripPane final : public QWidget
+class FaultStripPane final : public QWidget
 {
     Q_OBJECT
 
 public:
-    StripPane(const common::theme::Theme& theme, common::run::RunView& run, Stage& stage,
+    FaultStripPane(const common::theme::Theme& theme, common::run::RunView& run, Stage& stage,
               panels::timeline::Canvas& canvas);
 
     [[nodiscard]] panels::strip::FaultEditor& editor() const { return m_strip->editor(); }
@@ -23,23 +23,23 @@ protected:
 
 private:
     /// What a drag from a point of the overview would edit.
-    struct Target
+    struct DragTarget
     {
         QPointF position{};
         render::FaultActBar bar{}; ///< without an act: a new fault of its node
-        panels::strip::Grip grip = panels::strip::Grip::Whole;
+        panels::strip::DragHandle grip = panels::strip::DragHandle::Whole;
     };
 
     void readLanes();
     [[nodiscard]] NodeId laneAt(QPointF, double reach) const;
-    [[nodiscard]] std::optional<Target> targetAt(QPointF) const;
-    void drag(const Target&, const QMouseEvent&);
+    [[nodiscard]] std::optional<DragTarget> targetAt(QPointF) const;
+    void drag(const DragTarget&, const QMouseEvent&);
 
     common::run::RunView& m_run;
     panels::timeline::Canvas& m_canvas;
     panels::strip::FaultStrip* m_strip;
     std::vector<std::pair<NodeId, double>> m_lanes; ///< their middles; kept during a preview
-    common::run::OfTrace<std::optional<Target>> m_pressed{m_run};
+    common::run::TraceScoped<std::optional<DragTarget>> m_pressed{m_run};
     bool m_isDragging = false;
 };
 

@@ -15,7 +15,7 @@ TEST(Examples, AreQueriesOfEveryProtocol)
         const auto opened = session::openScenario("cluster " + id + "\n");
         ASSERT_TRUE(opened) << id << ": " << opened.error().text();
         const auto about = (*opened)->snapshot().branch().trace->about();
-        const Examples examples(about);
+        const ExampleQueries examples(about);
         const auto parses = [&](const QString& query, analysis::query::Scope scope) {
             const auto parsed = analysis::query::Query::parse(
                 query.toStdString(), analysis::query::QueryContext::forRun(about, scope));
@@ -33,7 +33,7 @@ TEST(Examples, NameTheLeaderOfRaft)
 {
     const auto opened = session::openScenario("cluster raft nodes=5\n");
     ASSERT_TRUE(opened);
-    const Examples examples((*opened)->snapshot().branch().trace->about());
+    const ExampleQueries examples((*opened)->snapshot().branch().trace->about());
     EXPECT_EQ(examples.event, "kind == drop and to == n1");
     EXPECT_EQ(examples.node, "n1.role == leader");
     EXPECT_EQ(examples.count, "count(role == leader and up) == 1");

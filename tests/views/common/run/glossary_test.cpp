@@ -21,12 +21,12 @@ protected:
     GlossaryTest()
     {
         QLocale::setDefault(QLocale(QStringLiteral("zh_CN")));
-        Glossary::setFolder(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
+        ProtocolTranslations::setFolder(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
     }
     ~GlossaryTest() override
     {
         QLocale::setDefault(QLocale::c());
-        Glossary::setFolder({});
+        ProtocolTranslations::setFolder({});
     }
 
     static trace::RunInfo raft()
@@ -60,7 +60,7 @@ TEST_F(GlossaryTest, TranslatesNotesAndKeepsTheTrace)
     EXPECT_EQ(EventFormatter::sentence(trace, other), QStringLiteral("n1 · n2 没有回应"));
     EXPECT_TRUE(EventFormatter::sentence(trace, broken).contains(QStringLiteral("选举安全性")));
     EXPECT_TRUE(EventFormatter::sentence(trace, broken).contains(QStringLiteral("n3 也是")));
-    EXPECT_EQ(EventFormatter::content(trace.about(), trace[act]), QStringLiteral("crash leader"))
+    EXPECT_EQ(EventFormatter::payloadText(trace.about(), trace[act]), QStringLiteral("crash leader"))
         << "a line of a scenario is code";
     EXPECT_EQ(textOf(trace[note]), "becomes leader of term 3") << "queries match this text";
 }
@@ -70,24 +70,24 @@ TEST_F(GlossaryTest, TranslatesReasonsAndPictures)
     const auto about = raft();
     trace::Event reply{{}, Instant{}, NodeId(1), {}, Kind::Reply};
     reply.payload = node::makePayload(node::Refusal{"leads already"});
-    EXPECT_TRUE(EventFormatter::content(about, reply).contains(QStringLiteral("已经是领导者")));
+    EXPECT_TRUE(EventFormatter::payloadText(about, reply).contains(QStringLiteral("已经是领导者")));
     trace::Event timer{{}, Instant{}, NodeId(1), {}, Kind::Timer};
-    EXPECT_EQ(EventFormatter::content(about, timer), QStringLiteral("选举"));
+    EXPECT_EQ(EventFormatter::payloadText(about, timer), QStringLiteral("选举"));
     render::Vocabulary vocabulary;
-    EventFormatter::translate(vocabulary, "raft");
+    EventFormatter::translateVocabulary(vocabulary, "raft");
     EXPECT_EQ(vocabulary.displayName("preCandidate"), "预候选者");
     EXPECT_EQ(vocabulary.displayName("ownField"), "own-field");
     EXPECT_EQ(vocabulary.translate("something new"), "something new");
-    EXPECT_EQ(Glossary::field("load_balancer", "queue"), QStringLiteral("队列"));
-    EXPECT_EQ(Glossary::field("load_balancer", "queue.ownField"), QStringLiteral("queue.ownField"));
+    EXPECT_EQ(ProtocolTranslations::fieldLabel("load_balancer", "queue"), QStringLiteral("队列"));
+    EXPECT_EQ(ProtocolTranslations::fieldLabel("load_balancer", "queue.ownField"), QStringLiteral("queue.ownField"));
 }
 
 TEST_F(GlossaryTest, LeavesEnglishWhereThereIsNoTranslation)
 {
-    EXPECT_EQ(Glossary::text("newcomer", "turns the token"), QStringLiteral("turns the token"));
+    EXPECT_EQ(ProtocolTranslations::text("newcomer", "turns the token"), QStringLiteral("turns the token"));
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
-    EXPECT_EQ(Glossary::of("raft"), nullptr);
-    EXPECT_EQ(Glossary::text("raft", "leader"), QStringLiteral("leader"));
+    EXPECT_EQ(ProtocolTranslations::forProtocol("raft"), nullptr);
+    EXPECT_EQ(ProtocolTranslations::text("raft", "leader"), QStringLiteral("leader"));
 }
 
 // A protocol's id comes from a file, which may be untrusted.
@@ -99,9 +99,9 @@ TEST_F(GlossaryTest, ReadsOnlyBelowItsFolder)
     ASSERT_TRUE(outside.open(QIODevice::WriteOnly));
     outside.write("secret\n= 泄露\n");
     outside.close();
-    Glossary::setFolder(folder.filePath(QStringLiteral("scenarios")));
-    EXPECT_EQ(Glossary::text("..", "secret"), QStringLiteral("secret"));
-    EXPECT_EQ(Glossary::text("../", "secret"), QStringLiteral("secret"));
+    ProtocolTranslations::setFolder(folder.filePath(QStringLiteral("scenarios")));
+    EXPECT_EQ(ProtocolTranslations::text("..", "secret"), QStringLiteral("secret"));
+    EXPECT_EQ(ProtocolTranslations::text("../", "secret"), QStringLiteral("secret"));
 }
 
 } // namespace

@@ -15,7 +15,7 @@ protected:
 
     void poll()
     {
-        view.soon();
+        view.pollSoon();
         QCoreApplication::processEvents();
     }
 
@@ -26,7 +26,7 @@ protected:
     }
 
     RunView view;
-    OfTrace<EventId> kept{view};
+    TraceScoped<EventId> kept{view};
 };
 
 TEST_F(ValueOfTrace, StaysWhileTheTraceGrows)
@@ -34,7 +34,7 @@ TEST_F(ValueOfTrace, StaysWhileTheTraceGrows)
     *kept = EventId(18);
     static_cast<testing_support::FakeSession&>(view.session()).grow(5);
     poll();
-    ASSERT_EQ(view.events(), 23U);
+    ASSERT_EQ(view.eventCount(), 23U);
     EXPECT_EQ(*kept, EventId(18));
 }
 
@@ -55,15 +55,15 @@ TEST_F(ValueOfTrace, RefusesALateResultOfAnotherTrace)
 {
     const auto first = view.trace();
     fork();
-    EXPECT_TRUE(kept.take(view.trace(), EventId(3)));
-    EXPECT_FALSE(kept.take(first, EventId(18)));
+    EXPECT_TRUE(kept.setIfCurrent(view.trace(), EventId(3)));
+    EXPECT_FALSE(kept.setIfCurrent(first, EventId(18)));
     EXPECT_EQ(*kept, EventId(3));
 }
 
 TEST_F(ValueOfTrace, ACommandActsOnlyOnItsOwnTrace)
 {
     int calls = 0;
-    const auto command = onThisTrace(view, [&] { ++calls; });
+    const auto command = guardedByTrace(view, [&] { ++calls; });
     command();
     fork();
     command();

@@ -24,7 +24,7 @@ struct Opened
     void settle()
     {
         for (int i = 0; i < 5; ++i) {
-            view.soon();
+            view.pollSoon();
             QCoreApplication::processEvents();
         }
     }
@@ -36,8 +36,8 @@ struct Opened
 TEST(RunView, ReportsNewEvents)
 {
     Opened run;
-    EXPECT_EQ(run.view.events(), 18U);
-    const QSignalSpy grew(&run.view, &RunView::grew);
+    EXPECT_EQ(run.view.eventCount(), 18U);
+    const QSignalSpy grew(&run.view, &RunView::eventsAppended);
     run.session->grow(5);
     run.settle();
     ASSERT_EQ(grew.count(), 1);
@@ -51,11 +51,11 @@ TEST(RunView, HasATimeForAnEventThatIsGone)
     const auto time = (*run.view.trace())[EventId(8)].at;
     run.session->fork(EventId(8), "shorter");
     run.settle();
-    EXPECT_TRUE(run.view.has(EventId(8)));
+    EXPECT_TRUE(run.view.hasEvent(EventId(8)));
     EXPECT_EQ(run.view.timeOf(EventId(8)), time);
-    EXPECT_FALSE(run.view.has(EventId(9)));
+    EXPECT_FALSE(run.view.hasEvent(EventId(9)));
     EXPECT_EQ(run.view.timeOf(EventId(9)), run.view.now());
-    EXPECT_FALSE(run.view.has({}));
+    EXPECT_FALSE(run.view.hasEvent({}));
     EXPECT_EQ(run.view.timeOf({}), Instant{});
 }
 
@@ -63,12 +63,12 @@ TEST(RunView, FetchesTheStateBeforeTheComparedOne)
 {
     Opened run;
     run.view.requestState(EventId(11));
-    run.view.compareWith(EventId(10));
+    run.view.requestBeforeState(EventId(10));
     run.settle();
     ASSERT_TRUE(run.view.state());
     EXPECT_EQ(run.view.state()->event, EventId(11));
-    ASSERT_TRUE(run.view.before());
-    EXPECT_EQ(run.view.before()->event, EventId(10));
+    ASSERT_TRUE(run.view.beforeState());
+    EXPECT_EQ(run.view.beforeState()->event, EventId(10));
 }
 
 TEST(RunView, NewerRequestsReplaceOlderOnes)
@@ -94,7 +94,7 @@ TEST(RunView, StartsOverOnAnotherBranch)
     run.session->fork(EventId(8), "what if");
     run.settle();
     EXPECT_EQ(changed.count(), 1);
-    EXPECT_EQ(run.view.events(), 8U);
+    EXPECT_EQ(run.view.eventCount(), 8U);
     ASSERT_TRUE(run.view.state());
     EXPECT_EQ(run.view.state()->event, EventId(8));
 }
@@ -106,13 +106,13 @@ TEST(RunView, HidesWhatHasNotBeenTold)
     run.view.hideAfter(EventId(18), now);
     run.session->grow(5);
     run.settle();
-    EXPECT_EQ(run.view.events(), 18U);
+    EXPECT_EQ(run.view.eventCount(), 18U);
     EXPECT_EQ(run.view.now(), now);
-    const QSignalSpy grew(&run.view, &RunView::grew);
+    const QSignalSpy grew(&run.view, &RunView::eventsAppended);
     run.view.hideAfter(EventId(20), now);
-    EXPECT_EQ(run.view.events(), 20U);
-    run.view.hideNothing();
-    EXPECT_EQ(run.view.events(), 23U);
+    EXPECT_EQ(run.view.eventCount(), 20U);
+    run.view.showAllEvents();
+    EXPECT_EQ(run.view.eventCount(), 23U);
     EXPECT_GT(run.view.now(), now);
     EXPECT_EQ(grew.count(), 2);
 }
@@ -121,16 +121,16 @@ TEST(RunView, AnotherBranchIsShownWhole)
 {
     Opened run;
     run.view.hideAfter(EventId(4), run.view.now());
-    EXPECT_EQ(run.view.events(), 4U);
+    EXPECT_EQ(run.view.eventCount(), 4U);
     run.session->fork(EventId(8), "what if");
     run.settle();
-    EXPECT_EQ(run.view.events(), 8U);
+    EXPECT_EQ(run.view.eventCount(), 8U);
 }
 
 TEST(RunView, ReportsErrorsOfActs)
 {
     Opened run;
-    const QSignalSpy failed(&run.view, &RunView::failed);
+    const QSignalSpy failed(&run.view, &RunView::actFailed);
     run.session->syntaxError = "expected a node's name, found '7'";
     run.view.act("crash 7");
     ASSERT_EQ(failed.count(), 1);
@@ -155,7 +155,7 @@ TEST(RunView, CanBeClosedDuringARequest)
     run.settle();
     EXPECT_FALSE(run.view.isOpen());
     EXPECT_FALSE(run.view.state());
-    EXPECT_EQ(run.view.events(), 0U);
+    EXPECT_EQ(run.view.eventCount(), 0U);
 }
 
 } // namespace

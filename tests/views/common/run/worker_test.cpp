@@ -25,12 +25,12 @@ TEST(Worker, ExecutesOnlyTheNewestOrder)
         return false;
     });
     EXPECT_TRUE(worker.idle());
-    worker.order(1);
+    worker.submit(1);
     begun.get_future().wait();
-    EXPECT_FALSE(worker.isStale());
-    worker.order(2);
-    worker.order(3);
-    EXPECT_TRUE(worker.isStale());
+    EXPECT_FALSE(worker.isSuperseded());
+    worker.submit(2);
+    worker.submit(3);
+    EXPECT_TRUE(worker.isSuperseded());
     EXPECT_FALSE(worker.idle());
     go.set_value();
     ASSERT_TRUE(test::comesTrue([&] { return worker.idle(); }));
@@ -50,10 +50,10 @@ TEST(Worker, ContinuesUntilANewerOrderArrives)
         rounds = order;
         return true;
     });
-    worker.order(0);
+    worker.submit(0);
     ASSERT_TRUE(test::comesTrue([&] { return rounds > 3; }));
     EXPECT_FALSE(worker.idle());
-    worker.order(-1);
+    worker.submit(-1);
     ASSERT_TRUE(test::comesTrue([&] { return worker.idle(); }));
     EXPECT_TRUE(second);
 }
@@ -65,7 +65,7 @@ TEST(Worker, CanEndWithWorkRemaining)
         ++rounds;
         return true;
     });
-    worker.order(1);
+    worker.submit(1);
     ASSERT_TRUE(test::comesTrue([&] { return rounds > 0; }));
     // The worker's destructor must not block for ever.
 }

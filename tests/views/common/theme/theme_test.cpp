@@ -26,14 +26,14 @@ using render::Typeface;
 
 TEST(Palette, NamesTheTokenThatIsMissing)
 {
-    const auto palette = Palette::read(R"({"dark": {"ground": "#0F131A"}})", Shade::Dark);
+    const auto palette = Palette::read(R"({"dark": {"ground": "#0F131A"}})", ColorScheme::Dark);
     ASSERT_FALSE(palette.has_value());
     EXPECT_NE(palette.error().message.find("dark.panel"), std::string::npos);
 }
 
 TEST(Palette, ReportsInvalidJson)
 {
-    const auto palette = Palette::read("{", Shade::Light);
+    const auto palette = Palette::read("{", ColorScheme::Light);
     ASSERT_FALSE(palette.has_value());
     EXPECT_NE(palette.error().message.find("not valid JSON"), std::string::npos);
 }
@@ -45,7 +45,7 @@ TEST(Palette, MixesAsATranslucentColourWould)
     EXPECT_NEAR(contrast(QColor("#123456"), QColor("#123456")), 1.0, 0.001);
 }
 
-class Themed : public testing::TestWithParam<Mode>
+class Themed : public testing::TestWithParam<ThemeMode>
 {
 protected:
     Themed() { theme.setMode(GetParam()); }
@@ -60,14 +60,14 @@ TEST_P(Themed, TextHasEnoughContrast)
     for (const auto color : {ColorRole::Text, ColorRole::Muted, ColorRole::Faint, ColorRole::Cursor, ColorRole::Calm, ColorRole::Good,
                            ColorRole::Bad, ColorRole::Strong, ColorRole::Busy}) {
         for (const auto surface : {ColorRole::Background, ColorRole::Panel, ColorRole::Raised, ColorRole::Selected}) {
-            EXPECT_GE(contrast(theme.colour(color), theme.colour(surface)), readable)
+            EXPECT_GE(contrast(theme.colorOf(color), theme.colorOf(surface)), readable)
                 << Palette::tokenOf(color).toStdString() << " on "
                 << Palette::tokenOf(surface).toStdString();
         }
     }
     // Text on these fill colours, as in messages and the main button, uses the background colour.
     for (const auto fill : {ColorRole::Cursor, ColorRole::Calm, ColorRole::Good, ColorRole::Bad, ColorRole::Strong, ColorRole::Busy}) {
-        EXPECT_GE(contrast(theme.colour(ColorRole::Background), theme.colour(fill)), readable)
+        EXPECT_GE(contrast(theme.colorOf(ColorRole::Background), theme.colorOf(fill)), readable)
             << Palette::tokenOf(fill).toStdString();
     }
 }
@@ -76,16 +76,16 @@ TEST_P(Themed, TextHasEnoughContrast)
 TEST_P(Themed, TextOnTintsHasEnoughContrast)
 {
     const auto tinted = [&](ColorRole under, ColorRole over, double share) {
-        return mix(theme.colour(under), theme.colour(over), share);
+        return mix(theme.colorOf(under), theme.colorOf(over), share);
     };
-    EXPECT_GE(contrast(theme.colour(ColorRole::Calm), tinted(ColorRole::Raised, ColorRole::Calm, 0.16)), readable);
-    EXPECT_GE(contrast(theme.colour(ColorRole::Faint), tinted(ColorRole::Raised, ColorRole::Faint, 0.16)), readable);
+    EXPECT_GE(contrast(theme.colorOf(ColorRole::Calm), tinted(ColorRole::Raised, ColorRole::Calm, 0.16)), readable);
+    EXPECT_GE(contrast(theme.colorOf(ColorRole::Faint), tinted(ColorRole::Raised, ColorRole::Faint, 0.16)), readable);
     for (const auto color : {ColorRole::Cursor, ColorRole::Muted}) {
-        EXPECT_GE(contrast(theme.colour(color), tinted(ColorRole::Panel, ColorRole::Cursor, 0.13)), readable);
+        EXPECT_GE(contrast(theme.colorOf(color), tinted(ColorRole::Panel, ColorRole::Cursor, 0.13)), readable);
     }
     for (const auto tint : {ColorRole::Calm, ColorRole::Good, ColorRole::Bad}) {
-        EXPECT_GE(contrast(theme.colour(ColorRole::Text), tinted(ColorRole::Panel, tint, 0.2)), readable);
-        EXPECT_GE(contrast(theme.colour(ColorRole::Muted), tinted(ColorRole::Panel, tint, 0.15)), readable);
+        EXPECT_GE(contrast(theme.colorOf(ColorRole::Text), tinted(ColorRole::Panel, tint, 0.2)), readable);
+        EXPECT_GE(contrast(theme.colorOf(ColorRole::Muted), tinted(ColorRole::Panel, tint, 0.15)), readable);
     }
 }
 
@@ -114,10 +114,10 @@ TEST_P(Themed, OwnersStandOutAndDiffer)
 {
     for (std::size_t i = 0; i < render::ownerColorCount; ++i) {
         const auto here = static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0) + i);
-        EXPECT_GE(contrast(theme.colour(here), theme.colour(ColorRole::Background)), 3.0) << i;
+        EXPECT_GE(contrast(theme.colorOf(here), theme.colorOf(ColorRole::Background)), 3.0) << i;
         for (std::size_t j = 0; j < i; ++j) {
             const auto other = static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0) + j);
-            EXPECT_NE(theme.colour(here), theme.colour(other));
+            EXPECT_NE(theme.colorOf(here), theme.colorOf(other));
         }
     }
 }
@@ -127,21 +127,21 @@ TEST_P(Themed, StyleSheetHasNoTokenLeft)
     const auto context = theme.styleSheet();
     EXPECT_FALSE(context.contains('@'));
     EXPECT_FALSE(context.contains('$'));
-    EXPECT_TRUE(context.contains(theme.colour(ColorRole::Panel).name()));
+    EXPECT_TRUE(context.contains(theme.colorOf(ColorRole::Panel).name()));
 }
 
-INSTANTIATE_TEST_SUITE_P(Shades, Themed, testing::Values(Mode::Dark, Mode::Light));
+INSTANTIATE_TEST_SUITE_P(Shades, Themed, testing::Values(ThemeMode::Dark, ThemeMode::Light));
 
 TEST(Theme, SaysWhenItChanges)
 {
     Theme theme;
-    theme.setMode(Mode::Dark);
+    theme.setMode(ThemeMode::Dark);
     const QSignalSpy spy(&theme, &Theme::changed);
-    const auto before = theme.colour(ColorRole::Background);
-    theme.setMode(Mode::Light);
+    const auto before = theme.colorOf(ColorRole::Background);
+    theme.setMode(ThemeMode::Light);
     EXPECT_EQ(spy.count(), 1);
-    EXPECT_NE(theme.colour(ColorRole::Background), before);
-    theme.setMode(Mode::Light);
+    EXPECT_NE(theme.colorOf(ColorRole::Background), before);
+    theme.setMode(ThemeMode::Light);
     EXPECT_EQ(spy.count(), 1);
 }
 
@@ -185,8 +185,8 @@ bool isDrawnAsTyped(const QFont& font, const QString& text)
 TEST(Theme, CodeHasNoLigatures)
 {
     const Theme theme;
-    const auto data = theme.font(Typeface::Data, Type::title);
-    const auto hint = theme.font(Typeface::Ui, Type::body);
+    const auto data = theme.font(Typeface::Data, FontSize::title);
+    const auto hint = theme.font(Typeface::Ui, FontSize::body);
     for (const auto* sign : {"==", "!=", "<=", ">=", "->", "&&", "||"}) {
         EXPECT_TRUE(isDrawnAsTyped(data, QString::fromLatin1(sign))) << sign;
         EXPECT_TRUE(isDrawnAsTyped(hint, QString::fromLatin1(sign))) << sign;
@@ -199,7 +199,7 @@ TEST(Theme, WidgetsDrawCodeAsTyped)
     theme.applyTo(*static_cast<QApplication*>(QApplication::instance()));
     QLineEdit field;
     QLabel label;
-    label.setFont(theme.font(Typeface::Data, Type::small));
+    label.setFont(theme.font(Typeface::Data, FontSize::small));
     for (QWidget* each : {static_cast<QWidget*>(&field), static_cast<QWidget*>(&label)}) {
         each->ensurePolished(); // the style sheet sets sizes
         EXPECT_TRUE(isDrawnAsTyped(each->font(), QStringLiteral("n1 -> n2 == <=")));
@@ -213,7 +213,7 @@ TEST(Theme, PicturesInSvgHaveNoLigatures)
     const QTemporaryDir folder;
     const auto path = folder.filePath(QStringLiteral("code.svg"));
     const auto written = writePicture(path, QSizeF(200, 40), [&](QPainter& painter) {
-        painter.setFont(theme.font(Typeface::Data, Type::body));
+        painter.setFont(theme.font(Typeface::Data, FontSize::body));
         painter.drawText(10, 20, QStringLiteral("term == 2"));
     });
     ASSERT_TRUE(written) << written.error().message;
@@ -233,13 +233,13 @@ TEST(Theme, PaintsARoundedBoxAsQtDoes)
     drawing.height = 90;
     drawing.add(render::RectItem{{10, 12, 170, 60}, 9, {ColorRole::Calm}, true, {ColorRole::Bad, 2}, true});
     for (const double ratio : {1.0, 1.5, 2.0}) {
-        const auto painted = painter.image(drawing, ratio);
+        const auto painted = painter.renderImage(drawing, ratio);
         auto plain = painted;
-        plain.fill(theme.colour(ColorRole::Background));
+        plain.fill(theme.colorOf(ColorRole::Background));
         QPainter on(&plain);
         on.setRenderHint(QPainter::Antialiasing);
-        on.setPen(QPen(theme.colour(ColorRole::Bad), 2));
-        on.setBrush(theme.colour(ColorRole::Calm));
+        on.setPen(QPen(theme.colorOf(ColorRole::Bad), 2));
+        on.setBrush(theme.colorOf(ColorRole::Calm));
         on.drawRoundedRect(QRectF(10, 12, 170, 60), 9, 9);
         on.end();
         int maximum = 0;
@@ -256,14 +256,14 @@ TEST(Theme, PaintsARoundedBoxAsQtDoes)
 TEST(Theme, TintsIcons)
 {
     Theme theme;
-    theme.setMode(Mode::Dark);
+    theme.setMode(ThemeMode::Dark);
     const auto icon = theme.icon(QStringLiteral("play"), ColorRole::Cursor);
     ASSERT_FALSE(icon.isNull());
     const auto image = icon.pixmap(32, 32).toImage();
     bool tinted = false;
     for (int y = 0; y < image.height() && !tinted; ++y) {
         for (int x = 0; x < image.width() && !tinted; ++x) {
-            tinted = image.pixelColor(x, y) == theme.colour(ColorRole::Cursor);
+            tinted = image.pixelColor(x, y) == theme.colorOf(ColorRole::Cursor);
         }
     }
     EXPECT_TRUE(tinted);

@@ -42,18 +42,18 @@ TEST(ConnectDialog, SaysWhatIsMissingBeforeItIsTried)
 {
     const common::theme::Theme theme;
     const ConnectDialog dialog(theme, {});
-    EXPECT_TRUE(dialog.wrong().contains("cluster file"));
+    EXPECT_TRUE(dialog.inputError().contains("cluster file"));
     EXPECT_FALSE(goOf(dialog)->isEnabled());
     field(dialog, "addresses").setText("nonsense");
-    EXPECT_FALSE(dialog.wrong().isEmpty());
+    EXPECT_FALSE(dialog.inputError().isEmpty());
     field(dialog, "addresses").setText("127.0.0.1:7201, 127.0.0.1:7202");
-    EXPECT_EQ(dialog.wrong(), QString());
+    EXPECT_EQ(dialog.inputError(), QString());
     EXPECT_TRUE(goOf(dialog)->isEnabled());
     field(dialog, "authority").setText("/nowhere/a.pem");
-    EXPECT_TRUE(dialog.wrong().contains("Enter all three"));
+    EXPECT_TRUE(dialog.inputError().contains("Enter all three"));
     field(dialog, "certificate").setText("/nowhere/c.pem");
     field(dialog, "key").setText("/nowhere/k.pem");
-    EXPECT_TRUE(dialog.wrong().contains("/nowhere/a.pem"));
+    EXPECT_TRUE(dialog.inputError().contains("/nowhere/a.pem"));
 }
 
 TEST(ConnectDialog, RemembersNoSecrets)
@@ -61,18 +61,18 @@ TEST(ConnectDialog, RemembersNoSecrets)
     const common::theme::Theme theme;
     auto* dialog = new ConnectDialog(theme, {{}, "127.0.0.1:7201 127.0.0.1:7202"});
     real::cluster::ConnectPlan plan;
-    Remembered remembered;
+    ConnectionSettings remembered;
     QObject::connect(dialog, &ConnectDialog::connectRequested, dialog,
                      [&](const real::cluster::ConnectPlan& got) {
                          plan = got;
-                         remembered = dialog->remembered();
+                         remembered = dialog->connectionSettings();
                      });
     field(*dialog, "token").setText("secret");
     goOf(*dialog)->click();
     ASSERT_EQ(plan.addresses.size(), 2u);
     EXPECT_EQ(plan.addresses[1], "127.0.0.1:7202");
     EXPECT_EQ(plan.token, "secret");
-    for (const auto& text : {remembered.file, remembered.addresses, remembered.authority,
+    for (const auto& text : {remembered.file, remembered.addresses, remembered.caCertificate,
                              remembered.certificate, remembered.key}) {
         EXPECT_FALSE(text.contains("secret"));
     }
@@ -94,7 +94,7 @@ TEST(ConnectDialog, ClusterFileIsEnough)
     ASSERT_EQ(plan->addresses.size(), 1u);
     const common::theme::Theme theme;
     const ConnectDialog dialog(theme, {path});
-    EXPECT_EQ(dialog.wrong(), QString());
+    EXPECT_EQ(dialog.inputError(), QString());
     EXPECT_FALSE(field(dialog, "addresses").isEnabled());
 }
 
@@ -109,10 +109,10 @@ TEST(StartDialog, AnotherChoiceGetsAnotherDirectory)
 {
     const common::theme::Theme theme;
     const QTemporaryDir folder;
-    const std::vector<Offer> offers{{"raft", "Raft", true}, {"saga", "Saga", false}};
+    const std::vector<ClusterProtocol> offers{{"raft", "Raft", true}, {"saga", "Saga", false}};
     const auto first = folder.filePath("cluster");
     writeCluster(first, "raft", "nodes = \"3\"");
-    const StartDialog second(theme, offers, {"saga", 5, first});
+    const StartClusterDialog second(theme, offers, {"saga", 5, first});
     EXPECT_EQ(second.plan().protocol, "raft") << "what the directory has";
     EXPECT_EQ(second.plan().nodes, 3);
     auto* protocol = second.findChild<QComboBox*>();
@@ -127,7 +127,7 @@ TEST(StartDialog, AnotherChoiceGetsAnotherDirectory)
     EXPECT_EQ(second.plan().directory, first + "-raft-5-2");
 
     writeCluster(first + "-saga", "saga", "");
-    const StartDialog third(theme, offers, {"saga", 3, first + "-saga"});
+    const StartClusterDialog third(theme, offers, {"saga", 3, first + "-saga"});
     third.findChild<QComboBox*>()->setCurrentIndex(0);
     EXPECT_EQ(third.plan().directory, first);
 }
@@ -136,8 +136,8 @@ TEST(StartDialog, TakesAnEmptyDirectoryOrAClustersOwn)
 {
     const common::theme::Theme theme;
     const QTemporaryDir folder;
-    const std::vector<Offer> offers{{"raft", "Raft", true}, {"saga", "Saga", false}};
-    const StartDialog dialog(theme, offers, {"raft", 5, folder.filePath("new")});
+    const std::vector<ClusterProtocol> offers{{"raft", "Raft", true}, {"saga", "Saga", false}};
+    const StartClusterDialog dialog(theme, offers, {"raft", 5, folder.filePath("new")});
     EXPECT_EQ(dialog.plan().nodes, 5);
     EXPECT_EQ(dialog.plan().protocol, "raft");
     EXPECT_TRUE(goOf(dialog)->isEnabled());
@@ -147,7 +147,7 @@ TEST(StartDialog, TakesAnEmptyDirectoryOrAClustersOwn)
     writeCluster(folder.filePath("full"), "raft", "");
     field(dialog, "directory").setText(folder.filePath("full") + "/");
     EXPECT_TRUE(goOf(dialog)->isEnabled());
-    const StartDialog other(theme, offers, {"saga", 3, folder.filePath("new")});
+    const StartClusterDialog other(theme, offers, {"saga", 3, folder.filePath("new")});
     EXPECT_EQ(other.plan().nodes, 0) << "it has no such parameter";
 }
 
@@ -168,17 +168,17 @@ TEST(NodeModel, ShowsConnectionsAndFailures)
     NodeModel model(theme);
     const QAbstractItemModelTester tester(&model,
                                           QAbstractItemModelTester::FailureReportingMode::Fatal);
-    model.show(
+    model.setNodes(
         {nodeNamed("n1", State::Connected), nodeNamed("n2", State::Refused, "wrong certificate")});
-    EXPECT_EQ(model.connected(), 1);
+    EXPECT_EQ(model.connectedCount(), 1);
     EXPECT_EQ(model.index(0, NodeModel::State).data().toString(), "connected");
     EXPECT_EQ(model.index(1, NodeModel::State).data().toString(), "refused");
     EXPECT_TRUE(model.index(1, 0).data(Qt::ToolTipRole).toString().contains("wrong certificate"));
     QSignalSpy changed(&model, &NodeModel::dataChanged);
-    model.show({nodeNamed("n1", State::Ended), nodeNamed("n2", State::Connected)});
+    model.setNodes({nodeNamed("n1", State::Ended), nodeNamed("n2", State::Connected)});
     EXPECT_EQ(changed.size(), 1);
     EXPECT_EQ(model.index(0, NodeModel::State).data().toString(), "not running");
-    model.show({});
+    model.setNodes({});
     EXPECT_EQ(model.rowCount(), 0);
 }
 

@@ -37,9 +37,9 @@ protected:
         run.open(std::move(*opened));
         run.session().play({session::Pace::Kind::Unbounded, 1});
         ASSERT_TRUE(testing_support::waitUntil(
-            [this] { return !run.snapshot().running && run.events() > 20; }));
+            [this] { return !run.snapshot().running && run.eventCount() > 20; }));
         cursor.setEvent(EventId(10), (*run.trace())[EventId(10)].at);
-        View view{QStringLiteral("Timeline"), [] {
+        ExportableView view{QStringLiteral("Timeline"), [] {
                       render::Drawing drawing;
                       drawing.width = 40;
                       drawing.height = 30;
@@ -48,9 +48,9 @@ protected:
                   }};
         dialog = std::make_unique<ExportDialog>(
             theme, run,
-            std::vector{make.view(view),
-                        make.view({QStringLiteral("Lanes"), {}, render::SvgOptions{}}),
-                        make.events()},
+            std::vector{make.viewOffer(view),
+                        make.viewOffer({QStringLiteral("Lanes"), {}, render::SvgOptions{}}),
+                        make.eventsOffer()},
             std::pair(Instant{}, cursor.instant()), nullptr);
         dialog->setAttribute(Qt::WA_DeleteOnClose, false);
         dialog->show();
@@ -60,7 +60,7 @@ protected:
 
     void chooseOffer(const QString& title, const QString& format) const
     {
-        dialog->choose(title);
+        dialog->selectOffer(title);
         ASSERT_EQ(list().currentItem()->text(), title);
         choose(format);
     }
@@ -68,8 +68,8 @@ protected:
     template <class Widget>
     [[nodiscard]] const Widget& previewed() const
     {
-        const auto* preview = dialog->findChild<Preview*>();
-        EXPECT_TRUE(testing_support::waitUntil([&] { return preview->settled(); }));
+        const auto* preview = dialog->findChild<ExportPreview*>();
+        EXPECT_TRUE(testing_support::waitUntil([&] { return preview->isUpToDate(); }));
         EXPECT_TRUE(preview->findChild<Widget*>()->isVisible());
         return *preview->findChild<Widget*>();
     }
@@ -133,7 +133,7 @@ protected:
     common::theme::Theme theme;
     common::run::RunView run;
     common::theme::Cursor& cursor = run.cursor();
-    Offers make{theme, run};
+    ExportOfferFactory make{theme, run};
     std::unique_ptr<ExportDialog> dialog;
 };
 
@@ -141,7 +141,7 @@ TEST_F(ExportTest, WritesEveryEventOfTheRun)
 {
     chooseOffer("Events", "csv");
     const auto lines = written(QStringLiteral("run.csv")).count('\n');
-    EXPECT_EQ(static_cast<std::uint64_t>(lines), run.events() + 1);
+    EXPECT_EQ(static_cast<std::uint64_t>(lines), run.eventCount() + 1);
 }
 
 TEST_F(ExportTest, WritesOnlyWhatTheFilterAsksFor)
@@ -149,7 +149,7 @@ TEST_F(ExportTest, WritesOnlyWhatTheFilterAsksFor)
     chooseOffer("Events", "csv");
     filter(QStringLiteral("kind == send"));
     std::uint64_t sends = 0;
-    for (std::uint64_t number = 1; number <= run.events(); ++number) {
+    for (std::uint64_t number = 1; number <= run.eventCount(); ++number) {
         sends += (*run.trace())[EventId(number)].kind == trace::Kind::Send ? 1 : 0;
     }
     ASSERT_GT(sends, 0);
@@ -196,12 +196,12 @@ TEST_F(ExportTest, WritesAPictureOfAView)
     ASSERT_FALSE(image.isNull());
     EXPECT_EQ(image.width() * 30, image.height() * 40);
     EXPECT_EQ(image.pixelColor(image.width() / 2, image.height() / 2),
-              theme.colour(render::ColorRole::Bad));
+              theme.colorOf(render::ColorRole::Bad));
 }
 
 TEST_F(ExportTest, ATimelineHasTheChosenRangeWithItsNotes)
 {
-    run.trace()->annotations().put({EventId(run.events()), {}, "finally"});
+    run.trace()->annotations().put({EventId(run.eventCount()), {}, "finally"});
     chooseOffer("Lanes", "SVG");
     EXPECT_TRUE(written(QStringLiteral("whole.svg")).contains("finally"));
     choose(QStringLiteral("The timeline's visible range"));
@@ -212,7 +212,7 @@ TEST_F(ExportTest, ATimelineHasTheChosenRangeWithItsNotes)
 
 TEST_F(ExportTest, WritesAWebPageAndAPdfOfTheEpisodes)
 {
-    dialog->offer(make.pages(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
+    dialog->addOffers(make.webPageOffers(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
     chooseOffer("Web page", "HTML");
     const auto page = written(QStringLiteral("run.html"));
     EXPECT_TRUE(page.startsWith("<!DOCTYPE html>")) << complaint();
@@ -230,11 +230,11 @@ TEST_F(ExportTest, OffersAPlayablePageFirstWithWhatWasDoneByHand)
     QFile engine(folder.filePath(QStringLiteral("raft.wasm")));
     ASSERT_TRUE(engine.open(QIODevice::WriteOnly) && engine.write("an engine") > 0);
     engine.close();
-    const auto events = run.events();
+    const auto events = run.eventCount();
     ASSERT_TRUE(run.session().act("crash n2", EventId(events)));
-    ASSERT_TRUE(testing_support::waitUntil([&] { return run.events() > events; }));
+    ASSERT_TRUE(testing_support::waitUntil([&] { return run.eventCount() > events; }));
     qputenv("LIGHTCONE_WEB_ENGINES", folder.path().toUtf8());
-    dialog->offer(make.pages(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
+    dialog->addOffers(make.webPageOffers(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
     const auto page = written(QStringLiteral("run.html"));
     qunsetenv("LIGHTCONE_WEB_ENGINES");
     EXPECT_EQ(list().currentItem()->text(), "Playable page");
@@ -243,11 +243,11 @@ TEST_F(ExportTest, OffersAPlayablePageFirstWithWhatWasDoneByHand)
 
 TEST_F(ExportTest, DrawsTheNodesWithTheirBoardAtTheCursor)
 {
-    dialog->offer(make.pages(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
+    dialog->addOffers(make.webPageOffers(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
     chooseOffer("Nodes and board", "SVG");
     const auto early = written(QStringLiteral("early.svg"));
     EXPECT_TRUE(early.contains("Logs") && !early.contains("x=1"));
-    cursor.setEvent(EventId(run.events()), run.now());
+    cursor.setEvent(EventId(run.eventCount()), run.now());
     EXPECT_TRUE(written(QStringLiteral("late.svg")).contains("x=1"));
     chooseOffer("One slide", "PNG");
     EXPECT_EQ(QImage::fromData(written(QStringLiteral("slide.png"))).size(), QSize(2560, 1440));
@@ -255,7 +255,7 @@ TEST_F(ExportTest, DrawsTheNodesWithTheirBoardAtTheCursor)
 
 TEST_F(ExportTest, GroupsItsOffersAndTheKeysSkipTheHeadings)
 {
-    dialog->offer(make.pages(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
+    dialog->addOffers(make.webPageOffers(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
     QStringList rows;
     for (int row = 0; row < list().count(); ++row) {
         rows << list().item(row)->text();
@@ -263,7 +263,7 @@ TEST_F(ExportTest, GroupsItsOffersAndTheKeysSkipTheHeadings)
     EXPECT_EQ(rows.join(", ").toStdString(),
               "FOR A TICKET, Report, PICTURES, Timeline, Lanes, Nodes and board, One slide, FOR "
               "TEACHING, Playable page, Web page, Slides, FOR OTHER PROGRAMS, Events");
-    dialog->choose("Report");
+    dialog->selectOffer("Report");
     while (list().currentItem()->text() != "Events") {
         const auto* before = list().currentItem();
         EXPECT_FALSE(previewed<QLabel>().pixmap().isNull()) << before->text().toStdString();
@@ -277,7 +277,7 @@ TEST_F(ExportTest, GroupsItsOffersAndTheKeysSkipTheHeadings)
 TEST_F(ExportTest, ThePreviewFollowsTheChoice)
 {
     EXPECT_EQ(previewed<QLabel>().pixmap().toImage().pixelColor(20, 20),
-              theme.colour(render::ColorRole::Bad));
+              theme.colorOf(render::ColorRole::Bad));
     chooseOffer("Events", "csv");
     filter("(kind");
     EXPECT_TRUE(previewed<QLabel>().text().contains("column 6"));
@@ -289,17 +289,17 @@ TEST_F(ExportTest, ThePreviewFollowsTheChoice)
 TEST_F(ExportTest, ItClosesWithoutWaitingForAJob)
 {
     const auto phase = std::make_shared<std::atomic<int>>(0);
-    const Job endless = [phase](const Progress& progress) {
+    const ExportJob endless = [phase](const Progress& progress) {
         for (*phase = 1; *phase != 2 || !progress.cancelled();) {
             std::this_thread::yield();
         }
         *phase = 3;
-        return Product{};
+        return ExportOutput{};
     };
-    dialog->offer({{.title = "Endless",
-                    .formats = Offers::pictureFormats(),
+    dialog->addOffers({{.title = "Endless",
+                    .formats = ExportOfferFactory::pictureFormats(),
                     .isSuggested = true,
-                    .prepare = [&](const Choice&) { return Job(endless); }}});
+                    .prepare = [&](const ExportOptions&) { return ExportJob(endless); }}});
     ASSERT_TRUE(testing_support::waitUntil([&] { return *phase == 1; }));
     dialog.reset();
     *phase = 2;
@@ -308,10 +308,10 @@ TEST_F(ExportTest, ItClosesWithoutWaitingForAJob)
 
 TEST_F(ExportTest, TheScenarioOfAReportHasWhatWasDoneByHand)
 {
-    const auto events = run.events();
+    const auto events = run.eventCount();
     ASSERT_TRUE(run.session().act("crash n2", EventId(events)));
-    ASSERT_TRUE(testing_support::waitUntil([&] { return run.events() > events; }));
-    dialog->offer(make.pages(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
+    ASSERT_TRUE(testing_support::waitUntil([&] { return run.eventCount() > events; }));
+    dialog->addOffers(make.webPageOffers(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
     chooseOffer("Report", "HTML");
     EXPECT_THAT(QString(written("report.html")).section("<pre>", 1).toStdString(),
                 HasSubstr("crash n2"));

@@ -12,7 +12,7 @@
 namespace lightcone::pages::lesson {
 namespace {
 
-using Phase = Player::Phase;
+using Phase = LessonPlayer::Phase;
 
 class ReportedInPanel : public Reported
 {
@@ -22,7 +22,7 @@ protected:
         panel.resize(330, 760);
         panel.show();
         player.goTo(0);
-        player.tell();
+        player.startOrResume();
         panel.takeFocus();
         settle();
     }
@@ -47,12 +47,12 @@ protected:
 
     void toQuestion()
     {
-        player.goOn();
+        player.goForward();
         reach(1, 5);
         skip();
     }
 
-    Panel panel{theme, run, player};
+    LessonColumn panel{theme, run, player};
 };
 
 TEST_F(ReportedInPanel, KeysGoOnAndBack)
@@ -92,7 +92,7 @@ TEST_F(ReportedInPanel, VerdictShowsAnswerReasonAndEvent)
     EXPECT_TRUE(shows("Your answer: n2"));
     EXPECT_TRUE(shows("n1"));
     EXPECT_TRUE(shows("It has the votes."));
-    QSignalSpy expected(&panel, &Panel::eventRequested);
+    QSignalSpy expected(&panel, &LessonColumn::eventRequested);
     for (auto* label : panel.findChildren<QLabel*>()) {
         if (label->text().contains("href=\"event\"")) {
             emit label->linkActivated("event");
@@ -115,16 +115,16 @@ TEST_F(ReportedInPanel, EndShowsTheScoreAndWhatComesNext)
     player.answer("n2");
     decide(1, "n2");
     skip();
-    player.goOn();
+    player.goForward();
     reach(2, 3);
     skip();
-    player.goOn();
+    player.goForward();
     session->change([](auto& snapshot) { snapshot.finished = true; });
     ASSERT_TRUE(
         QTest::qWaitFor([&] { return player.phase() == Phase::Over; }, test::longestWait.count()));
     EXPECT_TRUE(shows("A majority elects."));
     EXPECT_TRUE(shows("Who leads next?")) << "to try again";
-    const QSignalSpy next(&panel, &Panel::nextLessonRequested);
+    const QSignalSpy next(&panel, &LessonColumn::nextLessonRequested);
     QTest::keyClick(&panel, Qt::Key_Return);
     EXPECT_EQ(next.count(), 1);
 }
@@ -139,7 +139,7 @@ TEST_F(ReportedInPanel, ScreenReadersHearTheText)
 
 TEST_F(Reported, StripFollowsTheCursorWhileThePersonPlays)
 {
-    Strip strip(theme, cursor, run, player);
+    NarrationBar strip(theme, cursor, run, player);
     cursor.setEvent(EventId(3), run.now());
     EXPECT_TRUE(strip.isHidden());
     cursor.setEvent(EventId(6), run.now());
@@ -148,21 +148,21 @@ TEST_F(Reported, StripFollowsTheCursorWhileThePersonPlays)
     EXPECT_TRUE(std::any_of(labels.begin(), labels.end(), [](const QLabel* label) {
         return label->text() == "Three nodes wait.";
     }));
-    player.tell();
+    player.startOrResume();
     EXPECT_TRUE(strip.isHidden());
 }
 
 TEST_F(Reported, StripAsksWhileThePersonPlays)
 {
-    Strip strip(theme, cursor, run, player);
+    NarrationBar strip(theme, cursor, run, player);
     cursor.setFollowsEnd(true);
     reach(1, 3);
     QList<QPushButton*> answers;
-    for (auto* each : strip.findChild<Choices*>()->findChildren<QPushButton*>()) {
+    for (auto* each : strip.findChild<AnswerButtons*>()->findChildren<QPushButton*>()) {
         answers << each;
     }
     ASSERT_EQ(answers.size(), 2);
-    const QSignalSpy answered(&strip, &Strip::answered);
+    const QSignalSpy answered(&strip, &NarrationBar::answered);
     answers[1]->click();
     EXPECT_EQ(last(), "answer n2");
     EXPECT_EQ(answered.count(), 1);
@@ -170,7 +170,7 @@ TEST_F(Reported, StripAsksWhileThePersonPlays)
 
 TEST(LessonChoices, LongAnswersAreStacked)
 {
-    Choices choices;
+    AnswerButtons choices;
     choices.show({"It is lost with the leader", "It survives in whoever wins"});
     const auto buttons = choices.findChildren<QPushButton*>();
     ASSERT_EQ(buttons.size(), 2);
@@ -186,19 +186,19 @@ TEST(LessonChoices, LongAnswersAreStacked)
 
 TEST(LessonHeading, TimeLeftIsRounded)
 {
-    EXPECT_EQ(Heading::timeText(std::chrono::seconds(20)), "under 1 min left");
-    EXPECT_EQ(Heading::timeText(std::chrono::seconds(140)), "about 2 min left");
+    EXPECT_EQ(LessonHeading::timeText(std::chrono::seconds(20)), "under 1 min left");
+    EXPECT_EQ(LessonHeading::timeText(std::chrono::seconds(140)), "about 2 min left");
 }
 
 TEST(AnswerKeys, AreLettersWhereAnswersBeginWithNumbers)
 {
-    Choices choices;
-    const QSignalSpy chosen(&choices, &Choices::chosen);
+    AnswerButtons choices;
+    const QSignalSpy chosen(&choices, &AnswerButtons::answerChosen);
     choices.show({"5: the last one counts", "70"});
     EXPECT_EQ(choices.findChildren<QPushButton*>().back()->text(), "B   70");
-    choices.press('1');
-    choices.press('C');
-    choices.press('B');
+    choices.pressKey('1');
+    choices.pressKey('C');
+    choices.pressKey('B');
     ASSERT_EQ(chosen.size(), 1);
     EXPECT_EQ(chosen.front().front().toInt(), 1);
 }

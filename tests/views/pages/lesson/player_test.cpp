@@ -6,7 +6,7 @@
 namespace lightcone::pages::lesson {
 namespace {
 
-using Phase = Player::Phase;
+using Phase = LessonPlayer::Phase;
 
 TEST(Story, HasAPlaceForEachTextQuestionAndVerdict)
 {
@@ -70,42 +70,42 @@ TEST_F(Reported, StandsAtEachTextUntilThePersonGoesOn)
 {
     EXPECT_FALSE(player.isNarrating());
     player.goTo(0);
-    player.tell();
+    player.startOrResume();
     EXPECT_EQ(player.phase(), Phase::Reading);
     EXPECT_EQ(player.currentLine()->text, "Three nodes wait.");
     EXPECT_EQ(cursor.event(), EventId(4));
     session->log.clear();
     settle();
     EXPECT_TRUE(session->log.empty());
-    player.goOn();
+    player.goForward();
     EXPECT_EQ(last(), "tell on");
     EXPECT_EQ(player.phase(), Phase::Moving);
 }
 
 TEST_F(Reported, EventsAppearOnlyWhenTheyAreTold)
 {
-    player.tell();
-    player.goOn();
+    player.startOrResume();
+    player.goForward();
     const auto end = reach(1, 40);
     EXPECT_EQ(player.phase(), Phase::Moving);
-    EXPECT_LT(run.events(), end.value);
-    EXPECT_TRUE(QTest::qWaitFor([&] { return run.events() > 20; }, test::longestWait.count()));
-    EXPECT_EQ(cursor.event(), EventId(run.events())) << "the cursor moves with the story";
-    player.goOn();
-    EXPECT_EQ(run.events(), end.value) << "going on while the picture moves jumps to the text";
+    EXPECT_LT(run.eventCount(), end.value);
+    EXPECT_TRUE(QTest::qWaitFor([&] { return run.eventCount() > 20; }, test::longestWait.count()));
+    EXPECT_EQ(cursor.event(), EventId(run.eventCount())) << "the cursor moves with the story";
+    player.goForward();
+    EXPECT_EQ(run.eventCount(), end.value) << "going on while the picture moves jumps to the text";
     EXPECT_EQ(player.phase(), Phase::Asking);
 }
 
 TEST_F(Reported, AnswerLeadsToTheEventThatDecides)
 {
-    player.tell();
-    player.goOn();
+    player.startOrResume();
+    player.goForward();
     reach(1, 5);
     skip();
     ASSERT_EQ(player.phase(), Phase::Asking);
     EXPECT_EQ(player.coveredFields(), std::vector<std::string>{"role"});
     session->log.clear();
-    player.goOn();
+    player.goForward();
     EXPECT_TRUE(session->log.empty()) << "a question waits for its answer";
     player.answer("n2");
     EXPECT_EQ(session->log, (std::vector<std::string>{"answer n2", "tell on"}));
@@ -120,17 +120,17 @@ TEST_F(Reported, AnswerLeadsToTheEventThatDecides)
 
 TEST_F(Reported, QuestionCanBeTriedAgainWithoutSeeingWhatCame)
 {
-    player.tell();
-    player.goOn();
+    player.startOrResume();
+    player.goForward();
     const auto asked = reach(1, 5);
     skip();
     player.answer("n2");
     decide(1, "n2");
     skip();
-    const auto end = run.events();
+    const auto end = run.eventCount();
     player.askAgain(1);
     EXPECT_EQ(player.phase(), Phase::Asking);
-    EXPECT_EQ(run.events(), asked.value);
+    EXPECT_EQ(run.eventCount(), asked.value);
     EXPECT_EQ(player.coveredFields(), std::vector<std::string>{"role"});
     session->log.clear();
     player.answer("n1");
@@ -139,13 +139,13 @@ TEST_F(Reported, QuestionCanBeTriedAgainWithoutSeeingWhatCame)
     EXPECT_EQ(player.currentStop()->kind, StopPoint::Kind::Verdict);
     EXPECT_EQ(player.latestAnswer(1), "n1");
     EXPECT_EQ(player.score().right, 0U) << "the first answer counts";
-    EXPECT_EQ(run.events(), end);
+    EXPECT_EQ(run.eventCount(), end);
 }
 
 TEST_F(Reported, BackShowsTheTextBefore)
 {
-    player.tell();
-    player.goOn();
+    player.startOrResume();
+    player.goForward();
     reach(1, 5);
     skip();
     player.goBack();
@@ -153,7 +153,7 @@ TEST_F(Reported, BackShowsTheTextBefore)
     EXPECT_EQ(cursor.event(), EventId(4));
     player.goBack();
     EXPECT_EQ(player.currentLine()->text, "Three nodes wait.") << "there is nothing before it";
-    player.goOn();
+    player.goForward();
     EXPECT_EQ(player.phase(), Phase::Moving);
     player.goBack();
     EXPECT_EQ(player.currentLine()->text, "Three nodes wait.") << "back from the way";
@@ -161,11 +161,11 @@ TEST_F(Reported, BackShowsTheTextBefore)
 
 TEST_F(Reported, EndsWhenNothingMoreIsTold)
 {
-    player.tell();
-    player.goOn();
+    player.startOrResume();
+    player.goForward();
     reach(2, 5);
     skip();
-    player.goOn();
+    player.goForward();
     session->change([](auto& snapshot) { snapshot.finished = true; });
     EXPECT_TRUE(
         QTest::qWaitFor([&] { return player.phase() == Phase::Over; }, test::longestWait.count()));
@@ -176,11 +176,11 @@ TEST_F(Reported, EndsWhenNothingMoreIsTold)
 TEST_F(Reported, ExploringReturnsToTheSamePlace)
 {
     player.goTo(0);
-    player.tell();
+    player.startOrResume();
     player.explore();
     EXPECT_FALSE(player.isNarrating());
     cursor.setEvent(EventId(12), run.now());
-    player.tell();
+    player.startOrResume();
     EXPECT_EQ(player.phase(), Phase::Reading);
     EXPECT_EQ(cursor.event(), EventId(4));
 }
@@ -188,11 +188,11 @@ TEST_F(Reported, ExploringReturnsToTheSamePlace)
 TEST_F(Reported, ReturningLeavesWhatThePersonTriedOnItsBranch)
 {
     player.goTo(0);
-    player.tell();
+    player.startOrResume();
     player.explore();
     run.act("crash n1");
     settle();
-    player.tell();
+    player.startOrResume();
     EXPECT_EQ(last(), "fork @18 lesson");
     settle();
     EXPECT_EQ(player.phase(), Phase::Reading);
@@ -202,7 +202,7 @@ TEST_F(Reported, ReturningLeavesWhatThePersonTriedOnItsBranch)
 TEST_F(Reported, AutomaticPaceGivesATextItsTime)
 {
     player.goTo(0);
-    player.tell();
+    player.startOrResume();
     EXPECT_EQ(player.readingProgress(), 0);
     player.setAutomatic(true);
     EXPECT_TRUE(QTest::qWaitFor([&] { return player.readingProgress() > 0; }, test::longestWait.count()));
@@ -214,8 +214,8 @@ TEST_F(Reported, AutomaticPaceGivesATextItsTime)
 TEST_F(Reported, ReducedMotionJumps)
 {
     theme.setReducedMotion(true);
-    player.tell();
-    player.goOn();
+    player.startOrResume();
+    player.goForward();
     reach(1, 40);
     EXPECT_EQ(player.phase(), Phase::Asking);
 }

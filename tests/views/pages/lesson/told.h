@@ -53,7 +53,7 @@ protected:
         // Like the window's transport.
         const auto follow = [this] {
             if (cursor.followsEnd()) {
-                cursor.setInstant(EventId(run.events()), run.now());
+                cursor.setInstant(EventId(run.eventCount()), run.now());
             }
         };
         QObject::connect(&run, &common::run::RunView::changed, &cursor, follow);
@@ -64,7 +64,7 @@ protected:
     void settle()
     {
         for (int i = 0; i < 6; ++i) {
-            run.soon();
+            run.pollSoon();
             QCoreApplication::processEvents();
         }
     }
@@ -111,8 +111,8 @@ protected:
     /// Goes to the next text and skips the transition.
     void skip()
     {
-        if (player.phase() == Player::Phase::Moving) {
-            player.goOn();
+        if (player.phase() == LessonPlayer::Phase::Moving) {
+            player.goForward();
         }
         settle();
     }
@@ -120,7 +120,7 @@ protected:
     common::theme::Theme theme;
     common::run::RunView run;
     common::theme::Cursor& cursor = run.cursor();
-    Player player{theme, cursor, run};
+    LessonPlayer player{theme, cursor, run};
     testing_support::FakeSession* session = nullptr;
 };
 

@@ -10,7 +10,7 @@
 namespace lightcone::pages::start {
 namespace {
 
-std::vector<Path> paths()
+std::vector<LessonPathInfo> paths()
 {
     return {
         {"Raft",
@@ -45,9 +45,9 @@ TEST(StartPage, ShowsTheLessonsOfAPathWithProgress)
     EXPECT_EQ(lessons.topLevelItem(1)->text(0), "▶");
     EXPECT_EQ(lessons.topLevelItem(1)->text(2), "Who leads next?");
     EXPECT_EQ(lessons.topLevelItem(1)->text(3), "3 min");
-    ASSERT_NE(shown.page.next(), nullptr);
-    EXPECT_EQ(shown.page.next()->title, "A crash");
-    const auto cards = shown.page.findChildren<PathCard*>();
+    ASSERT_NE(shown.page.nextLesson(), nullptr);
+    EXPECT_EQ(shown.page.nextLesson()->title, "A crash");
+    const auto cards = shown.page.findChildren<LessonPathCard*>();
     ASSERT_EQ(cards.size(), 2) << "a protocol without lessons has no card";
     QTest::mouseClick(cards[1], Qt::LeftButton);
     ASSERT_EQ(lessons.topLevelItemCount(), 1);
@@ -57,7 +57,7 @@ TEST(StartPage, ShowsTheLessonsOfAPathWithProgress)
 TEST(StartPage, TenPathsLeaveRoomForTheLessons)
 {
     Page shown;
-    shown.page.setPaths(std::vector<Path>(10, paths().front()));
+    shown.page.setPaths(std::vector<LessonPathInfo>(10, paths().front()));
     QCoreApplication::processEvents();
     const auto& lessons = shown.page.lessons();
     EXPECT_GE(lessons.viewport()->height(), 6 * lessons.sizeHintForRow(0));
@@ -96,12 +96,12 @@ TEST(StartPage, HasNothingToContinueAfterTheLastLesson)
         }
     }
     shown.page.setPaths(done);
-    EXPECT_EQ(shown.page.next(), nullptr);
+    EXPECT_EQ(shown.page.nextLesson(), nullptr);
     shown.page.setPaths({});
     EXPECT_EQ(shown.page.lessons().topLevelItemCount(), 0);
 }
 
-std::vector<Path> pathsWithTopics()
+std::vector<LessonPathInfo> pathsWithTopics()
 {
     return {
         {"Raft",
@@ -186,16 +186,16 @@ TEST(StartPage, TheIndexListsTheTopicsInTheLanguageOfTheWindow)
 
 TEST(NewRunDialog, RemembersTheSettingsOfEachProtocol)
 {
-    const std::vector<Protocol> protocols{{"raft", "Raft", {{"nodes", "", "5", ""}}, {}},
+    const std::vector<ProtocolInfo> protocols{{"raft", "Raft", {{"nodes", "", "5", ""}}, {}},
                                           {"paxos", "Paxos", {{"nodes", "", "5", ""}}, {}}};
     NewRunDialog dialog(protocols);
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
-    dialog.recall(
+    dialog.restoreSettings(
         {{"cluster paxos seed=3 nodes=7", "cluster raft seed=9 latency=\"exp 3ms\" nodes=3"}, 0});
     EXPECT_EQ(dialog.scenario(), "cluster paxos seed=3 nodes=7 preVote=true\n");
-    dialog.choose(QStringLiteral("raft"));
-    dialog.settings().item(0, 1)->setText(QStringLiteral("4"));
-    EXPECT_EQ(dialog.remembered().clusters,
+    dialog.selectProtocol(QStringLiteral("raft"));
+    dialog.settingsTable().item(0, 1)->setText(QStringLiteral("4"));
+    EXPECT_EQ(dialog.savedSettings().clusters,
               QStringList({"cluster raft seed=9 latency=\"exp 3ms\" nodes=4",
                            "cluster paxos seed=3 nodes=7"}));
     for (auto* button : dialog.findChildren<QPushButton*>()) {
@@ -210,22 +210,22 @@ TEST(NewRunDialog, WritesWhatTheCardProposesButDoesNotRememberIt)
 {
     NewRunDialog dialog({{"partitioning", "Partitioning", {{"retry", "", "60ms", ""}}, {}}});
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
-    dialog.recall({});
+    dialog.restoreSettings({});
     dialog.findChild<QComboBox*>("regions")->setCurrentText("Three continents");
     dialog.findChild<QLineEdit*>("clientPatience")->setText("2s");
-    EXPECT_EQ(dialog.settings().item(0, 1)->text(), "400ms");
+    EXPECT_EQ(dialog.settingsTable().item(0, 1)->text(), "400ms");
     const auto scenario = dialog.scenario();
     EXPECT_EQ(scenario.toStdString(),
               "cluster partitioning seed=1 clientPatience=2s tokens=6 retry=400ms "
               "clientTimeout=900ms cpuTime=10us nodeBandwidth=80MB/s clients=42\n"
               "regions threeContinents\nload loop=open rate=20/s arrivals=even keys=64 mix=\"put:1 "
               "get:1\"\n");
-    const auto remembered = dialog.remembered();
+    const auto remembered = dialog.savedSettings();
     EXPECT_EQ(
         remembered.clusters,
         QStringList("cluster partitioning seed=1 clientPatience=2s geography=threeContinents"));
     dialog.findChild<QComboBox*>("regions")->setCurrentIndex(0);
-    dialog.recall(remembered);
+    dialog.restoreSettings(remembered);
     EXPECT_EQ(dialog.scenario(), scenario);
 }
 
@@ -239,7 +239,7 @@ TEST(NewRunDialog, HasListsForChoicesAndRunsWhatIsBeingTyped)
     dialog.show();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&dialog));
     dialog.showAllSettings(true);
-    auto& table = dialog.settings();
+    auto& table = dialog.settingsTable();
     table.setCurrentCell(1, 1);
     ASSERT_NE(table.findChild<QComboBox*>(), nullptr);
     QTest::keyClick(table.findChild<QComboBox*>(), Qt::Key_Down);
@@ -263,18 +263,18 @@ TEST(NewRunDialog, WritesWhatDiffersFromTheDefaults)
     EXPECT_EQ(dialog.scenario(), "cluster raft seed=1\n");
     dialog.seed().setValue(7);
     dialog.latency().setText(QStringLiteral("exp 3ms"));
-    dialog.mistakes().setCurrentIndex(1);
-    dialog.settings().item(0, 1)->setText(QStringLiteral("4"));
+    dialog.bugComboBox().setCurrentIndex(1);
+    dialog.settingsTable().item(0, 1)->setText(QStringLiteral("4"));
     EXPECT_EQ(dialog.scenario(),
               "cluster raft seed=7 latency=\"exp 3ms\" mistake=forgetsVote nodes=4 preVote=false "
               "checkQuorum=false\n");
-    EXPECT_EQ(dialog.settings().item(1, 1)->text(), "false");
+    EXPECT_EQ(dialog.settingsTable().item(1, 1)->text(), "false");
     EXPECT_EQ(dialog.findChild<QLabel*>("needs")->text(),
               "Added to trigger this bug: preVote=false checkQuorum=false");
-    dialog.settings().item(1, 1)->setText(QStringLiteral("true"));
+    dialog.settingsTable().item(1, 1)->setText(QStringLiteral("true"));
     EXPECT_TRUE(dialog.scenario().endsWith("nodes=4 preVote=true checkQuorum=false\n"))
         << "what the person has typed wins";
-    dialog.choose(QStringLiteral("paxos"));
+    dialog.selectProtocol(QStringLiteral("paxos"));
     EXPECT_EQ(dialog.scenario(), "cluster paxos seed=7 latency=\"exp 3ms\" preVote=true\n");
 }
 

@@ -37,9 +37,9 @@ at +600ms restart (crashed)
 until replied within 10s
 )";
 
-Topic plot(Chart chart)
+ChartTopic plot(Chart chart)
 {
-    return {Topic::Kind::Plot, chart, {}};
+    return {ChartTopic::Kind::Plot, chart, {}};
 }
 
 class ChartsTest : public testing::Test
@@ -55,10 +55,10 @@ protected:
 
     void settle()
     {
-        ASSERT_TRUE(waitUntil([this] { return itsCharts.settled(); }));
+        ASSERT_TRUE(waitUntil([this] { return itsCharts.isUpToDate(); }));
     }
 
-    Panel& panel(const Topic& topic)
+    ChartFrame& panel(const ChartTopic& topic)
     {
         for (auto* each : itsCharts.panels()) {
             if (each->topic() == topic) {
@@ -71,14 +71,14 @@ protected:
     common::theme::Theme itsTheme;
     common::run::RunView itsRun;
     common::theme::Cursor& itsCursor = itsRun.cursor();
-    Charts itsCharts{itsTheme, itsCursor, itsRun};
+    ChartsView itsCharts{itsTheme, itsCursor, itsRun};
 };
 
 TEST_F(ChartsTest, ShowTheWholeRunAndItsFaults)
 {
     open();
-    const auto& survey = *itsCharts.survey();
-    EXPECT_EQ(survey.events, itsRun.events());
+    const auto& survey = *itsCharts.measurements();
+    EXPECT_EQ(survey.events, itsRun.eventCount());
     EXPECT_TRUE(survey.complete);
     EXPECT_LE(survey.window.from, Instant(std::chrono::milliseconds(1)));
     EXPECT_GE(survey.window.to, itsRun.now() - std::chrono::seconds(1));
@@ -89,7 +89,7 @@ TEST_F(ChartsTest, ShowTheWholeRunAndItsFaults)
     }
     EXPECT_THAT(marks, testing::Contains("crash leader"));
     EXPECT_THAT(marks, testing::Contains("restart (crashed)"));
-    const auto* latency = survey.figure(plot(Chart::Latency));
+    const auto* latency = survey.chartFor(plot(Chart::Latency));
     ASSERT_NE(latency, nullptr);
     EXPECT_EQ(latency->lines.front().values.size(), survey.cut.count);
     EXPECT_FALSE(panel(plot(Chart::Latency)).plot()->legend().isEmpty());
@@ -99,22 +99,22 @@ TEST_F(ChartsTest, ShowTheWholeRunAndItsFaults)
 TEST_F(ChartsTest, DefaultsAreShownUntilTheUserChooses)
 {
     open();
-    const auto usual = itsCharts.chosen();
+    const auto usual = itsCharts.selectedCharts();
     EXPECT_TRUE(usual.contains(QStringLiteral("latency")));
     EXPECT_TRUE(usual.contains(QStringLiteral("gauge/commitIndex/lag"))) << "a protocol's own";
-    itsCharts.choose({QStringLiteral("bytes"), QStringLiteral("gauge/term"),
+    itsCharts.selectCharts({QStringLiteral("bytes"), QStringLiteral("gauge/term"),
                       QStringLiteral("distribution"), QStringLiteral("of another protocol")});
-    EXPECT_EQ(itsCharts.chosen(),
+    EXPECT_EQ(itsCharts.selectedCharts(),
               (QStringList{QStringLiteral("bytes"), QStringLiteral("gauge/term"),
                            QStringLiteral("distribution")}));
-    itsCharts.choose({});
-    EXPECT_EQ(itsCharts.chosen(), usual);
+    itsCharts.selectCharts({});
+    EXPECT_EQ(itsCharts.selectedCharts(), usual);
 }
 
 TEST_F(ChartsTest, GaugesOfTheProtocolComeFirst)
 {
     open("cluster replication nodes=3 seed=4\nrun 300ms");
-    const auto usual = itsCharts.chosen();
+    const auto usual = itsCharts.selectedCharts();
     EXPECT_TRUE(usual.contains(QStringLiteral("gauge/lagEntries")));
     EXPECT_TRUE(usual.contains(QStringLiteral("gauge/lagTime")));
     EXPECT_FALSE(usual.contains(QStringLiteral("gauge/commit/lag")));
@@ -124,7 +124,7 @@ TEST_F(ChartsTest, LinesWithoutValuesAreHidden)
 {
     open("cluster replication acknowledge=async nodes=3 seed=4 latency=5ms\nrun 100ms\n"
          "load rate=200/s mix=put duration=1s\nrun 1s");
-    itsCharts.choose({QStringLiteral("gauge/lagEntries"), QStringLiteral("gauge/staleReads")});
+    itsCharts.selectCharts({QStringLiteral("gauge/lagEntries"), QStringLiteral("gauge/staleReads")});
     itsCharts.hide();
     itsCharts.show();
     settle();
@@ -138,7 +138,7 @@ TEST_F(ChartsTest, LinesWithoutValuesAreHidden)
 TEST_F(ChartsTest, SeveralAreChosenWhileTheMenuIsOpen)
 {
     open();
-    const auto before = itsCharts.chosen();
+    const auto before = itsCharts.selectedCharts();
     auto* menu = itsCharts.findChild<QMenu*>(QStringLiteral("choice"));
     ASSERT_NE(menu, nullptr);
     menu->popup({});
@@ -159,7 +159,7 @@ TEST_F(ChartsTest, SeveralAreChosenWhileTheMenuIsOpen)
             }
         }
     }
-    EXPECT_EQ(itsCharts.chosen(),
+    EXPECT_EQ(itsCharts.selectedCharts(),
               before + QStringList({QStringLiteral("bytes"), QStringLiteral("work")}));
     menu->close();
 }
@@ -179,7 +179,7 @@ TEST_F(ChartsTest, FitNarrowPanels)
     EXPECT_EQ(panel(plot(Chart::Latency)).width() + 2 * common::theme::Space::small,
               itsCharts.findChild<QScrollArea*>()->viewport()->width());
     more->menu()->actions().at(1)->trigger();
-    EXPECT_TRUE(panel(plot(Chart::Latency)).plot()->isLog());
+    EXPECT_TRUE(panel(plot(Chart::Latency)).plot()->isLogScale());
 }
 
 TEST_F(ChartsTest, AnEmptyFrameSaysWhatIsMissing)
@@ -187,14 +187,14 @@ TEST_F(ChartsTest, AnEmptyFrameSaysWhatIsMissing)
     open("cluster raft nodes=3 seed=4\nrun 300ms");
     auto& latency = panel(plot(Chart::Latency));
     EXPECT_EQ(latency.plot()->unit(), QStringLiteral("ms"));
-    EXPECT_EQ(latency.plot()->whyNothing(), QStringLiteral("No responses in this range."));
+    EXPECT_EQ(latency.plot()->emptyReason(), QStringLiteral("No responses in this range."));
     auto& throughput = panel(plot(Chart::Throughput));
-    EXPECT_TRUE(throughput.plot()->whyNothing().isEmpty()) << "none a second is a number";
-    throughput.setLog(true);
-    EXPECT_EQ(throughput.plot()->whyNothing(),
+    EXPECT_TRUE(throughput.plot()->emptyReason().isEmpty()) << "none a second is a number";
+    throughput.setLogScale(true);
+    EXPECT_EQ(throughput.plot()->emptyReason(),
               QStringLiteral("A logarithmic scale cannot show zero."));
     auto& messages = panel(plot(Chart::Messages));
-    EXPECT_TRUE(messages.plot()->whyNothing().isEmpty());
+    EXPECT_TRUE(messages.plot()->emptyReason().isEmpty());
     EXPECT_TRUE(panel(plot(Chart::Messages)).toolTip().isEmpty()) << "values are read there";
 }
 
@@ -211,7 +211,7 @@ TEST_F(ChartsTest, LogarithmicLineHasGapsAtZero)
         });
     };
     EXPECT_EQ(parts(), 1);
-    plotView.setLog(true);
+    plotView.setLogScale(true);
     EXPECT_GE(parts(), 2) << "nobody answers while there is no leader";
 }
 
@@ -227,17 +227,17 @@ TEST_F(ChartsTest, EveryTopicHasNumbersAndWords)
         EXPECT_FALSE(keys.contains(topic.key())) << topic.key().toStdString();
         keys << topic.key();
     }
-    itsCharts.choose(keys);
+    itsCharts.selectCharts(keys);
     itsCharts.hide();
     itsCharts.show();
     settle();
     for (const auto& topic : topics) {
-        const auto* figure = itsCharts.survey()->figure(topic);
+        const auto* figure = itsCharts.measurements()->chartFor(topic);
         ASSERT_NE(figure, nullptr) << topic.key().toStdString();
         EXPECT_TRUE(!figure->lines.empty() || !figure->latency.empty() || !figure->shares.empty())
             << topic.key().toStdString();
         for (const auto& line : figure->lines) {
-            EXPECT_FALSE(ChartFormatter::line(topic, line.name).isEmpty());
+            EXPECT_FALSE(ChartFormatter::lineName(topic, line.name).isEmpty());
         }
     }
     const auto grabbed = itsCharts.grab();
@@ -247,17 +247,17 @@ TEST_F(ChartsTest, EveryTopicHasNumbersAndWords)
 TEST_F(ChartsTest, GaugesMatchTheStates)
 {
     open();
-    Topic term{Topic::Kind::Gauge, Chart::Latency, {}};
+    ChartTopic term{ChartTopic::Kind::Gauge, Chart::Latency, {}};
     for (const auto& topic : topicsOf(itsRun.trace()->about().card.state)) {
         if (topic.key() == QStringLiteral("gauge/term")) {
             term = topic;
         }
     }
-    itsCharts.choose({term.key()});
+    itsCharts.selectCharts({term.key()});
     itsCharts.hide();
     itsCharts.show();
     settle();
-    const auto* figure = itsCharts.survey()->figure(term);
+    const auto* figure = itsCharts.measurements()->chartFor(term);
     ASSERT_EQ(figure->lines.size(), 3U);
     for (const auto& line : figure->lines) {
         EXPECT_GE(line.values.back(), 2) << "the leader crashed: there was another election";
@@ -286,7 +286,7 @@ TEST_F(ChartsTest, DraggingSelectsARangeAndAClickAMoment)
     QTest::mouseRelease(port, Qt::LeftButton, {}, at(0.5));
     const auto [first, last] = itsRun.selection().range().value();
     itsRun.selection().clear();
-    const auto whole = itsCharts.survey()->window;
+    const auto whole = itsCharts.measurements()->window;
     const auto part = static_cast<double>((last - first).count())
         / static_cast<double>((whole.to - whole.from).count());
     EXPECT_NEAR(part, 0.25, 0.03);
@@ -303,15 +303,15 @@ TEST_F(ChartsTest, FollowTheTimelinesRange)
     open();
     const Instant first(std::chrono::milliseconds(500));
     const Instant last(std::chrono::milliseconds(900));
-    itsCharts.setTimeline(first, last);
-    EXPECT_NE(itsCharts.survey()->window.from, first) << "the whole run until asked for";
-    itsCharts.choose({QStringLiteral("latency"), QStringLiteral("messages")});
+    itsCharts.setTimelineRange(first, last);
+    EXPECT_NE(itsCharts.measurements()->window.from, first) << "the whole run until asked for";
+    itsCharts.selectCharts({QStringLiteral("latency"), QStringLiteral("messages")});
     itsCharts.followTimeline(true);
     settle();
-    EXPECT_EQ(itsCharts.survey()->window, (analysis::metrics::TimeWindow{first, last}));
-    itsCharts.setTimeline(first, last + std::chrono::milliseconds(50));
+    EXPECT_EQ(itsCharts.measurements()->window, (analysis::metrics::TimeWindow{first, last}));
+    itsCharts.setTimelineRange(first, last + std::chrono::milliseconds(50));
     settle();
-    EXPECT_EQ(itsCharts.survey()->window.to, last + std::chrono::milliseconds(50));
+    EXPECT_EQ(itsCharts.measurements()->window.to, last + std::chrono::milliseconds(50));
 }
 
 TEST_F(ChartsTest, PointingReadsValues)
@@ -338,11 +338,11 @@ TEST_F(ChartsTest, KeysMoveReadAndToggle)
     QTest::keyClick(&plotView, Qt::Key_Right, Qt::ControlModifier);
     QTest::keyClick(&plotView, Qt::Key_Return);
     EXPECT_GT(itsCursor.instant(), before);
-    EXPECT_FALSE(plotView.isLog());
+    EXPECT_FALSE(plotView.isLogScale());
     QTest::keyClick(&itsCharts, Qt::Key_L);
-    EXPECT_TRUE(plotView.isLog());
+    EXPECT_TRUE(plotView.isLogScale());
     QTest::keyClick(&itsCharts, Qt::Key_L);
-    EXPECT_FALSE(plotView.isLog());
+    EXPECT_FALSE(plotView.isLogScale());
 }
 
 TEST_F(ChartsTest, AreWrittenAsPicturesAndAsNumbers)
@@ -365,7 +365,7 @@ TEST_F(ChartsTest, AreWrittenAsPicturesAndAsNumbers)
     const auto lines = csv.readAll().split('\n');
     EXPECT_EQ(lines.front().trimmed(),
               QByteArray("time [s],p50 [ns],p90 [ns],p99 [ns],p99.9 [ns],most [ns]"));
-    EXPECT_EQ(lines.size(), static_cast<qsizetype>(itsCharts.survey()->cut.count) + 2);
+    EXPECT_EQ(lines.size(), static_cast<qsizetype>(itsCharts.measurements()->cut.count) + 2);
     EXPECT_TRUE(itsCharts.write(folder.filePath(QStringLiteral("all.csv"))));
     EXPECT_TRUE(itsCharts.write(folder.filePath(QStringLiteral("all.svg"))));
     EXPECT_FALSE(itsCharts.write(QStringLiteral("/nowhere/at/all.csv")));
@@ -379,9 +379,9 @@ TEST_F(ChartsTest, TheModelIsSound)
         PlotModel model;
         const QAbstractItemModelTester tester(
             &model, QAbstractItemModelTester::FailureReportingMode::Fatal);
-        model.show(topic, itsCharts.survey(), {});
-        model.show(topic, itsCharts.survey(), itsCharts.survey());
-        if (itsCharts.survey()->figure(topic) != nullptr) {
+        model.setMeasurements(topic, itsCharts.measurements(), {});
+        model.setMeasurements(topic, itsCharts.measurements(), itsCharts.measurements());
+        if (itsCharts.measurements()->chartFor(topic) != nullptr) {
             EXPECT_GT(model.rowCount(), 0);
             EXPECT_FALSE(model.csv().isEmpty());
         }
@@ -397,12 +397,12 @@ TEST_F(ChartsTest, FollowAGrowingRun)
     itsCharts.resize(500, 400);
     itsCharts.show();
     itsRun.session().play({session::Pace::Kind::Scaled, 2});
-    ASSERT_TRUE(waitUntil([&] { return itsCharts.survey() && itsCharts.survey()->events > 200; }));
-    const auto seen = itsCharts.survey()->events;
-    ASSERT_TRUE(waitUntil([&] { return itsCharts.survey()->events > seen + 200; }));
+    ASSERT_TRUE(waitUntil([&] { return itsCharts.measurements() && itsCharts.measurements()->events > 200; }));
+    const auto seen = itsCharts.measurements()->events;
+    ASSERT_TRUE(waitUntil([&] { return itsCharts.measurements()->events > seen + 200; }));
     itsRun.session().pause();
     ASSERT_TRUE(waitUntil([&] {
-        return itsCharts.settled() && itsCharts.survey()->events == itsRun.events()
+        return itsCharts.isUpToDate() && itsCharts.measurements()->events == itsRun.eventCount()
             && !itsRun.snapshot().running;
     }));
 }
@@ -410,25 +410,25 @@ TEST_F(ChartsTest, FollowAGrowingRun)
 TEST_F(ChartsTest, AHiddenOneMeasuresNothing)
 {
     perform(itsRun, underLoad);
-    EXPECT_TRUE(itsCharts.settled());
-    EXPECT_FALSE(itsCharts.survey());
+    EXPECT_TRUE(itsCharts.isUpToDate());
+    EXPECT_FALSE(itsCharts.measurements());
     itsCharts.show();
     settle();
-    EXPECT_TRUE(itsCharts.survey());
+    EXPECT_TRUE(itsCharts.measurements());
     itsRun.open(nullptr);
-    EXPECT_FALSE(itsCharts.survey()) << "nothing is left of a run that is gone";
+    EXPECT_FALSE(itsCharts.measurements()) << "nothing is left of a run that is gone";
 }
 
 TEST_F(ChartsTest, LooksRightInBothThemes)
 {
     open();
-    for (const auto mode : {common::theme::Mode::Dark, common::theme::Mode::Light}) {
+    for (const auto mode : {common::theme::ThemeMode::Dark, common::theme::ThemeMode::Light}) {
         itsTheme.setMode(mode);
         const auto image = panel(plot(Chart::Latency)).plot()->grab().toImage();
         int ofTheme = 0;
         for (int x = 0; x < image.width(); ++x) {
             ofTheme +=
-                image.pixel(x, image.height() / 2) == itsTheme.colour(render::ColorRole::Panel).rgb() ? 1
+                image.pixel(x, image.height() / 2) == itsTheme.colorOf(render::ColorRole::Panel).rgb() ? 1
                                                                                                 : 0;
         }
         EXPECT_GT(ofTheme, image.width() / 2);
@@ -437,12 +437,12 @@ TEST_F(ChartsTest, LooksRightInBothThemes)
 
 TEST(TopicWordsTest, NumbersAreShort)
 {
-    EXPECT_EQ(ChartFormatter::value(Scale::Time, 12'345'678), QStringLiteral("12.3 ms"));
-    EXPECT_EQ(ChartFormatter::value(Scale::Time, 999), QStringLiteral("999 ns"));
-    EXPECT_EQ(ChartFormatter::value(Scale::PerSecond, 811.4), QStringLiteral("811 /s"));
-    EXPECT_EQ(ChartFormatter::value(Scale::Count, 3), QStringLiteral("3"));
-    EXPECT_EQ(ChartFormatter::value(Scale::BytesPerSecond, 15'300), QStringLiteral("15.3 kB/s"));
-    EXPECT_EQ(ChartFormatter::value(Scale::Count, std::nan("")), QStringLiteral("–"));
+    EXPECT_EQ(ChartFormatter::value(ValueUnit::Time, 12'345'678), QStringLiteral("12.3 ms"));
+    EXPECT_EQ(ChartFormatter::value(ValueUnit::Time, 999), QStringLiteral("999 ns"));
+    EXPECT_EQ(ChartFormatter::value(ValueUnit::PerSecond, 811.4), QStringLiteral("811 /s"));
+    EXPECT_EQ(ChartFormatter::value(ValueUnit::Count, 3), QStringLiteral("3"));
+    EXPECT_EQ(ChartFormatter::value(ValueUnit::BytesPerSecond, 15'300), QStringLiteral("15.3 kB/s"));
+    EXPECT_EQ(ChartFormatter::value(ValueUnit::Count, std::nan("")), QStringLiteral("–"));
 }
 
 TEST(Measurer, MeasuresInTwoRunsSideBySide)
@@ -452,22 +452,22 @@ TEST(Measurer, MeasuresInTwoRunsSideBySide)
     perform(one, underLoad);
     Measurer surveyor;
     MeasurementsPtr survey;
-    QObject::connect(&surveyor, &Measurer::surveyed, &surveyor,
+    QObject::connect(&surveyor, &Measurer::measurementsReady, &surveyor,
                      [&](const MeasurementsPtr& made) { survey = made; });
     MeasureRequest order;
     order.trace = one.trace();
-    order.events = one.events();
-    order.topics = {plot(Chart::Latency), {Topic::Kind::Share, Chart::Latency, {}}};
-    surveyor.order(order);
+    order.events = one.eventCount();
+    order.topics = {plot(Chart::Latency), {ChartTopic::Kind::Share, Chart::Latency, {}}};
+    surveyor.submit(order);
     ASSERT_TRUE(waitUntil([&] { return survey && survey->complete; }));
-    Panel panel(theme, order.topics[0]);
+    ChartFrame panel(theme, order.topics[0]);
     panel.resize(400, 200);
-    panel.show(survey, std::make_shared<const Measurements>(*survey));
+    panel.setMeasurements(survey, std::make_shared<const Measurements>(*survey));
     PlotModel model;
-    model.show(order.topics[0], survey, std::make_shared<const Measurements>(*survey));
+    model.setMeasurements(order.topics[0], survey, std::make_shared<const Measurements>(*survey));
     EXPECT_EQ(model.columnCount(), 11) << "the time, five lines of the left, five of the right";
-    Panel bars(theme, order.topics[1]);
-    bars.show(survey, std::make_shared<const Measurements>(*survey));
+    ChartFrame bars(theme, order.topics[1]);
+    bars.setMeasurements(survey, std::make_shared<const Measurements>(*survey));
     ASSERT_EQ(bars.bars()->texts().size(), 3);
     EXPECT_TRUE(bars.bars()->texts().front().contains(QStringLiteral(" → ")));
 }

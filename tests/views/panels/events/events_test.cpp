@@ -28,7 +28,7 @@ protected:
     {
         int rounds = 0; // the model hears of a change only some events later
         ASSERT_TRUE(test::comesTrue([&] {
-            run.soon();
+            run.pollSoon();
             QTest::qWait(1);
             return ++rounds >= 5 && !model.progress();
         }));
@@ -73,7 +73,7 @@ TEST_F(Listed, FilterFollowsAGrowingRun)
     settle(model);
     const int before = model.rowCount();
     session->grow(20000);
-    run.soon();
+    run.pollSoon();
     EXPECT_TRUE(
         QTest::qWaitFor([&] { return model.rowCount() > before; }, test::longestWait.count()));
     settle(model);
@@ -103,7 +103,7 @@ TEST_F(Listed, FilterOfEachCellFindsItsEvent)
 
 TEST_F(Listed, ABadFilterKeepsTheList)
 {
-    Events events(theme, cursor, run);
+    EventsView events(theme, cursor, run);
     events.filterBy("kind == send");
     settle(events.model());
     const int before = events.model().rowCount();
@@ -113,7 +113,7 @@ TEST_F(Listed, ABadFilterKeepsTheList)
 
 TEST_F(Listed, AFilterThatCannotBeJudgedSaysWhy)
 {
-    Events events(theme, cursor, run);
+    EventsView events(theme, cursor, run);
     const auto text = [&] {
         const auto labels = events.findChildren<QLabel*>();
         return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) {
@@ -132,11 +132,11 @@ TEST_F(Listed, AFilterThatCannotBeJudgedSaysWhy)
 
 TEST_F(Listed, FollowsTheCursorAndMovesIt)
 {
-    Events events(theme, cursor, run);
+    EventsView events(theme, cursor, run);
     events.resize(900, 300);
     auto* list = events.findChild<EventList*>();
     cursor.setEvent(EventId(9), (*run.trace())[EventId(9)].at);
-    EXPECT_EQ(list->current(), 8);
+    EXPECT_EQ(list->currentRow(), 8);
     QTest::keyClick(list, Qt::Key_Down);
     EXPECT_EQ(cursor.event(), EventId(10));
     QTest::keyClick(list, Qt::Key_Home);
@@ -146,7 +146,7 @@ TEST_F(Listed, FollowsTheCursorAndMovesIt)
 
 TEST_F(Listed, AClickChoosesTheRowUnderIt)
 {
-    Events events(theme, cursor, run);
+    EventsView events(theme, cursor, run);
     events.resize(900, 600);
     events.show();
     auto* list = events.findChild<EventList*>();

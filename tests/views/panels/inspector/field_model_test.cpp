@@ -43,11 +43,11 @@ using describe::toValue;
 
 struct Shown
 {
-    Shown() { model.show(toValue(before), toValue(before), describe::plainNames()); }
+    Shown() { model.setValues(toValue(before), toValue(before), describe::plainNames()); }
 
     void change(const Machine& now)
     {
-        model.show(toValue(now), toValue(before), describe::plainNames());
+        model.setValues(toValue(now), toValue(before), describe::plainNames());
     }
 
     [[nodiscard]] QString text(int row, int column, const QModelIndex& parent = {}) const
@@ -126,14 +126,14 @@ TEST(FieldModel, RevealsHiddenEntries)
     now.log.assign(1000, {2, "put y"});
     shown.change(now);
     const auto log = shown.model.index(Log, 0);
-    ASSERT_EQ(shown.model.rowCount(log), FieldModel::window + 1);
+    ASSERT_EQ(shown.model.rowCount(log), FieldModel::visibleElements + 1);
     const auto rest = shown.model.index(0, 0, log);
-    EXPECT_EQ(rest.data(FieldModel::HiddenRole).toULongLong(), 1000U - FieldModel::window);
-    EXPECT_EQ(shown.text(1, FieldModel::Name, log), QString::number(1001 - FieldModel::window));
+    EXPECT_EQ(rest.data(FieldModel::HiddenRole).toULongLong(), 1000U - FieldModel::visibleElements);
+    EXPECT_EQ(shown.text(1, FieldModel::Name, log), QString::number(1001 - FieldModel::visibleElements));
     shown.model.reveal(rest);
-    EXPECT_EQ(shown.model.rowCount(log), FieldModel::window + FieldModel::revealed + 1);
+    EXPECT_EQ(shown.model.rowCount(log), FieldModel::visibleElements + FieldModel::revealStep + 1);
     EXPECT_EQ(rest.data(FieldModel::HiddenRole).toULongLong(),
-              1000U - FieldModel::window - FieldModel::revealed);
+              1000U - FieldModel::visibleElements - FieldModel::revealStep);
 }
 
 TEST(FieldModel, FoldsALargeMapToItsEnd)
@@ -145,8 +145,8 @@ TEST(FieldModel, FoldsALargeMapToItsEnd)
     }
     shown.change(now);
     const auto store = shown.model.index(Store, 0);
-    ASSERT_EQ(shown.model.rowCount(store), FieldModel::window + 1);
-    EXPECT_EQ(shown.text(FieldModel::window, FieldModel::Name, store), "z98");
+    ASSERT_EQ(shown.model.rowCount(store), FieldModel::visibleElements + 1);
+    EXPECT_EQ(shown.text(FieldModel::visibleElements, FieldModel::Name, store), "z98");
 }
 
 TEST(FieldModel, ALongLineOfNumbersShowsItsNewestEnd)
@@ -154,7 +154,7 @@ TEST(FieldModel, ALongLineOfNumbersShowsItsNewestEnd)
     FieldModel model;
     std::vector<int> numbers(50);
     std::iota(numbers.begin(), numbers.end(), 1);
-    model.show(describe::toValue(std::vector<std::vector<int>>{numbers}), {},
+    model.setValues(describe::toValue(std::vector<std::vector<int>>{numbers}), {},
                describe::plainNames());
     EXPECT_EQ(model.index(0, FieldModel::Now).data().toString(), "[50] …, 48, 49, 50");
 }
@@ -175,7 +175,7 @@ TEST(FieldModel, NamesAMapsEntriesByTheirKeys)
 TEST(FieldModel, NothingIsAnEmptyTree)
 {
     Shown shown;
-    shown.model.show({}, {}, describe::plainNames());
+    shown.model.setValues({}, {}, describe::plainNames());
     EXPECT_EQ(shown.model.rowCount(), 0);
 }
 

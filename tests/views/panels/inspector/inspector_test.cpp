@@ -21,7 +21,7 @@ class Watched : public testing::Test
 protected:
     Watched()
     {
-        theme.setMode(common::theme::Mode::Dark);
+        theme.setMode(common::theme::ThemeMode::Dark);
         auto made = std::make_unique<FakeSession>();
         session = made.get();
         run.open(std::move(made));
@@ -37,7 +37,7 @@ protected:
     void settle()
     {
         for (int i = 0; i < 5; ++i) {
-            run.soon();
+            run.pollSoon();
             QCoreApplication::processEvents();
         }
     }
@@ -113,21 +113,21 @@ TEST_F(Watched, TheInspectorDropsAMessageAtTheCursor)
 
 TEST_F(Watched, FlightsListMessagesAndTimersSoonestFirst)
 {
-    FlightModel model(theme, run);
+    PendingEventModel model(theme, run);
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
     look(7, NodeId(1));
     ASSERT_EQ(model.rowCount(), 3);
-    EXPECT_EQ(model.messages(), 2);
+    EXPECT_EQ(model.messageCount(), 2);
     EXPECT_EQ(model.pickLine(0), "pick #6");
-    EXPECT_EQ(model.nowLine(2), "fire n2 election");
+    EXPECT_EQ(model.executeNowLine(2), "fire n2 election");
     EXPECT_TRUE(model.at(1).cut);
     look(10, NodeId(1));
-    EXPECT_EQ(model.messages(), 1);
+    EXPECT_EQ(model.messageCount(), 1);
 }
 
 TEST_F(Watched, FlightsKeepTheSelectionWhileOthersArrive)
 {
-    FlightModel model(theme, run);
+    PendingEventModel model(theme, run);
     look(7, NodeId(1));
     const QPersistentModelIndex timer = model.index(2, 0);
     look(8, NodeId(1));
@@ -137,23 +137,23 @@ TEST_F(Watched, FlightsKeepTheSelectionWhileOthersArrive)
 
 TEST_F(Watched, PickingAFlightMakesItHappenNext)
 {
-    Flights flights(theme, cursor, run);
+    PendingEventsView flights(theme, cursor, run);
     look(7, NodeId(1));
     auto* list = flights.findChild<QTreeView*>();
     list->setCurrentIndex(list->model()->index(1, 0));
-    flights.pick();
+    flights.pickSelected();
     EXPECT_EQ(session->log.back(), "act pick #7 @7");
 }
 
 TEST_F(Watched, ChecksLeadToTheBreakingEvent)
 {
-    Checks checks(theme, cursor, run);
+    ChecksView checks(theme, cursor, run);
     QAbstractItemModelTester tester(checks.findChild<QTreeView*>()->model(),
                                     QAbstractItemModelTester::FailureReportingMode::Fatal);
-    const QSignalSpy counted(&checks, &Checks::counted);
+    const QSignalSpy counted(&checks, &ChecksView::countsChanged);
     settle();
     EXPECT_EQ(checks.model().rowCount(), 4); // two invariants, linearizability, one expectation
-    EXPECT_EQ(checks.model().held(), 3);
+    EXPECT_EQ(checks.model().holdingCount(), 3);
     // Narration and guesses of users are not checks.
     session->change([](auto& snapshot) {
         using Lesson = session::LineResult;
@@ -170,17 +170,17 @@ TEST_F(Watched, ChecksLeadToTheBreakingEvent)
         snapshot.checks[0].verdict = analysis::checkers::Verdict::violated("n1 and n2 both lead");
     });
     settle();
-    EXPECT_EQ(checks.model().held(), 2);
+    EXPECT_EQ(checks.model().holdingCount(), 2);
     const auto broken = checks.model().index(0, 0);
     EXPECT_TRUE(broken.data(Qt::ToolTipRole).toString().contains("n1 and n2 both lead"));
     EXPECT_EQ(broken.data(CheckModel::EventRole).toULongLong(), 12U);
-    EXPECT_EQ(broken.data(Qt::ForegroundRole).value<QColor>(), theme.colour(render::ColorRole::Bad));
+    EXPECT_EQ(broken.data(Qt::ForegroundRole).value<QColor>(), theme.colorOf(render::ColorRole::Bad));
 }
 
 TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
 {
-    Checks checks(theme, cursor, run);
-    const QSignalSpy counted(&checks, &Checks::counted);
+    ChecksView checks(theme, cursor, run);
+    const QSignalSpy counted(&checks, &ChecksView::countsChanged);
     session->change([](auto& snapshot) {
         snapshot.checks[0].recorded = EventId(9);
         snapshot.checks[0].verdict = analysis::checkers::Verdict::notChecked("n2 was killed");
@@ -188,19 +188,19 @@ TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
     settle();
     EXPECT_FALSE(counted.isEmpty());
     const auto& model = checks.model();
-    EXPECT_EQ(model.held(), 2);
-    EXPECT_EQ(model.settled(), 2);
+    EXPECT_EQ(model.holdingCount(), 2);
+    EXPECT_EQ(model.decidedCount(), 2);
     EXPECT_EQ(model.uncheckedCount(), 1);
     const auto line = model.index(0, CheckModel::What);
     EXPECT_EQ(line.siblingAtColumn(CheckModel::Outcome).data().toString(),
               "not checked from event 9");
     EXPECT_TRUE(line.data(Qt::ToolTipRole).toString().startsWith("n2 was killed\n"));
-    EXPECT_EQ(line.data(Qt::ForegroundRole).value<QColor>(), theme.colour(render::ColorRole::Muted));
+    EXPECT_EQ(line.data(Qt::ForegroundRole).value<QColor>(), theme.colorOf(render::ColorRole::Muted));
     const auto pictureOf = [](const QVariant& icon) {
         return icon.value<QIcon>().pixmap(14, 14).toImage();
     };
     for (const auto state :
-         {CheckModel::State::Holds, CheckModel::State::Broken, CheckModel::State::Ahead}) {
+         {CheckModel::State::Holds, CheckModel::State::Violated, CheckModel::State::Pending}) {
         EXPECT_NE(pictureOf(line.data(Qt::DecorationRole)),
                   CheckModel::icon(theme, state).pixmap(14, 14).toImage());
     }
@@ -213,13 +213,13 @@ TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
     });
     settle();
     EXPECT_EQ(model.uncheckedCount(), 0);
-    EXPECT_EQ(model.settled(), 3);
+    EXPECT_EQ(model.decidedCount(), 3);
     EXPECT_EQ(line.data(CheckModel::EventRole).toULongLong(), 5U);
 }
 
 TEST_F(Watched, AStaleReadLeadsToItsReply)
 {
-    Checks checks(theme, cursor, run);
+    ChecksView checks(theme, cursor, run);
     testing_support::perform(run, testing_support::staleRead);
     const auto& model = checks.model();
     int row = 0;
@@ -243,7 +243,7 @@ TEST_F(Watched, InspectorFoldsWhatFewPeopleNeed)
     testing_support::perform(run, "cluster raft nodes=3 seed=1\nrun 150ms");
     Inspector inspector(theme, cursor, run);
     cursor.setNode(NodeId(1));
-    cursor.setInstant(EventId(run.events()), run.now());
+    cursor.setInstant(EventId(run.eventCount()), run.now());
     const auto* tree = inspector.findChild<FieldTree*>();
     ASSERT_TRUE(testing_support::waitUntil([&] { return tree->model()->rowCount() > 20; }));
     const auto visible = [&] {

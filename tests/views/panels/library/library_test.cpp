@@ -12,7 +12,7 @@
 namespace lightcone::panels::library {
 namespace {
 
-std::vector<ProtocolGroup> shelves()
+std::vector<LessonGroup> shelves()
 {
     return {{"Consensus",
              "Raft",
@@ -29,7 +29,7 @@ TEST(LibraryModel, IsInLearningOrder)
     auto reversed = shelves();
     std::reverse(reversed.begin(), reversed.end());
     reversed.push_back({"Elsewhere", "Beacon", "A lamp.", {}});
-    model.show(reversed, {});
+    model.setGroups(reversed, {});
     ASSERT_EQ(model.rowCount(), 3);
     EXPECT_EQ(model.index(0, 0).data().toString(), "Consensus");
     EXPECT_EQ(model.index(1, 0).data().toString(), "Storage");
@@ -40,7 +40,7 @@ TEST(LibraryModel, GathersProtocolsUnderTheirFamilies)
 {
     LibraryModel model;
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
-    model.show(shelves(), {"/home/a/mine.scenario"});
+    model.setGroups(shelves(), {"/home/a/mine.scenario"});
     ASSERT_EQ(model.rowCount(), 3);
     const auto consensus = model.index(0, 0);
     EXPECT_EQ(consensus.data().toString(), "Consensus");
@@ -70,7 +70,7 @@ struct Shown
     }
 
     common::theme::Theme theme;
-    Library library{theme};
+    LibraryView library{theme};
 };
 
 TEST(Library, SearchFindsWordsOfTitlesAndSummaries)
@@ -86,7 +86,7 @@ TEST(Library, ExpandsTheProtocolOfTheOpenRun)
 {
     Shown shown;
     EXPECT_FALSE(shown.seen().contains("A round"));
-    shown.library.mark("/s/round.scenario");
+    shown.library.markOpenFile("/s/round.scenario");
     EXPECT_TRUE(shown.seen().contains("A round"));
     const auto* tree = shown.library.findChild<QTreeView*>();
     EXPECT_EQ(tree->currentIndex().data().toString(), "A round");
@@ -95,7 +95,7 @@ TEST(Library, ExpandsTheProtocolOfTheOpenRun)
 TEST(Library, OpensScenariosButNotFamilies)
 {
     Shown shown;
-    const QSignalSpy chosen(&shown.library, &Library::chosen);
+    const QSignalSpy chosen(&shown.library, &LibraryView::fileChosen);
     auto* tree = shown.library.findChild<QTreeView*>();
     const auto consensus = tree->model()->index(0, 0);
     emit tree->clicked(consensus);
@@ -125,8 +125,8 @@ TEST(Library, ATitleThatIsTooLongForItsPanelIsWrapped)
 TEST(Library, ScrollsToTheOpenRun)
 {
     common::theme::Theme theme;
-    Library library(theme);
-    ProtocolGroup shelf{"Consensus", "Raft", "", {}};
+    LibraryView library(theme);
+    LessonGroup shelf{"Consensus", "Raft", "", {}};
     for (int i = 0; i < 30; ++i) {
         shelf.items.push_back(
             {QStringLiteral("A question that takes three lines of such a panel, number %1?").arg(i),
@@ -138,7 +138,7 @@ TEST(Library, ScrollsToTheOpenRun)
     library.QWidget::show();
     const auto* tree = library.findChild<QTreeView*>();
     for (const int place : {29, 3, 17}) {
-        library.mark(QStringLiteral("/s/%1.scenario").arg(place));
+        library.markOpenFile(QStringLiteral("/s/%1.scenario").arg(place));
         for (int i = 0; i < 5; ++i) {
             QCoreApplication::processEvents();
         }

@@ -29,11 +29,11 @@ TEST(Folding, DissolvingTheUsersGroupAllowsAutomaticGroupsAgain)
 TEST(Folding, DissolvedAutomaticGroupsDoNotComeBack)
 {
     RenderedTimeline rendered;
-    rendered.equal = {{NodeId(1), NodeId(2)}, {NodeId(3), NodeId(4)}};
+    rendered.foldedGroups = {{NodeId(1), NodeId(2)}, {NodeId(3), NodeId(4)}};
     Folding folding;
-    EXPECT_EQ(folding.shownGroups(&rendered), rendered.equal);
+    EXPECT_EQ(folding.shownGroups(&rendered), rendered.foldedGroups);
     EXPECT_TRUE(folding.ungroup(NodeId(1), &rendered));
-    EXPECT_EQ(folding.groups(), Folding::Groups{rendered.equal.back()});
+    EXPECT_EQ(folding.groups(), Folding::Groups{rendered.foldedGroups.back()});
     EXPECT_TRUE(folding.ungroup(NodeId(3), &rendered));
     EXPECT_FALSE(folding.allowsAutomaticGroups());
 }

@@ -35,12 +35,12 @@ RenderedTimelinePtr stepsFrom(int first, int spacing)
 /// Each frame must show consecutive events from left to right.
 void expectWholeFrames(const std::vector<int>& firsts, const std::vector<int>& spacings)
 {
-    Glide glide;
+    SlideAnimation glide;
     RenderedTimelinePtr before;
     double farthest = 0;
     for (std::size_t i = 0; i < firsts.size(); ++i) {
         const auto newest = stepsFrom(firsts[i], spacings[i % spacings.size()]);
-        glide.go(std::exchange(before, newest), *newest);
+        glide.start(std::exchange(before, newest), *newest);
         farthest = std::max(farthest, std::abs(glide.offset()));
         QImage frame(glideWidth, 1, QImage::Format_RGB32);
         QPainter painter(&frame);
@@ -79,8 +79,8 @@ TEST(Glide, DoesNotJoinPicturesWithOtherLanes)
 {
     auto newest = *stepsFrom(1003, 10);
     newest.lanes = {NodeId(1)};
-    Glide glide;
-    glide.go(stepsFrom(1000, 10), newest);
+    SlideAnimation glide;
+    glide.start(stepsFrom(1000, 10), newest);
     EXPECT_EQ(glide.offset(), 0);
 }
 

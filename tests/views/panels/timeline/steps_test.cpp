@@ -35,7 +35,7 @@ protected:
 
     void settle()
     {
-        ASSERT_TRUE(waitUntil([&] { return canvas.settled(); }));
+        ASSERT_TRUE(waitUntil([&] { return canvas.isUpToDate(); }));
     }
 
     void goTo(EventId event)
@@ -46,7 +46,7 @@ protected:
 
     [[nodiscard]] EventId refusal() const
     {
-        for (EventId id(1); id.value <= run.events(); id = EventId(id.value + 1)) {
+        for (EventId id(1); id.value <= run.eventCount(); id = EventId(id.value + 1)) {
             if ((*run.trace())[id].kind == trace::Kind::Send
                 && render::reasonOf(*run.trace(), id)) {
                 return id;
@@ -58,7 +58,7 @@ protected:
     /// The label that stands for an event, or with none the first label of that kind.
     [[nodiscard]] QPoint labelOf(HitTarget::Kind kind, EventId event = {}) const
     {
-        for (const auto& item : canvas.prepared()->drawing.items) {
+        for (const auto& item : canvas.renderedTimeline()->drawing.items) {
             const auto* text = std::get_if<render::TextItem>(&item.shape);
             if (text != nullptr && item.hitTarget.kind == kind
                 && (event ? item.hitTarget.event == event : item.hitTarget.count > 0)) {
@@ -84,15 +84,15 @@ protected:
 
 TEST_F(StepsInTheWindow, ButtonsChooseTheAxisAndLongStretchesAreShownInTime)
 {
-    EXPECT_TRUE(button("steps").isChecked() && canvas.prepared()->scale.steps);
+    EXPECT_TRUE(button("steps").isChecked() && canvas.renderedTimeline()->scale.steps);
     canvas.fit();
     settle();
-    EXPECT_TRUE(button("time").isChecked() && !canvas.prepared()->scale.steps);
+    EXPECT_TRUE(button("time").isChecked() && !canvas.renderedTimeline()->scale.steps);
     const auto at = (*run.trace())[refusal()].at;
-    canvas.show(at, at);
+    canvas.showInterval(at, at);
     EXPECT_TRUE(button("steps").isChecked());
     button("time").click();
-    canvas.show(at, at);
+    canvas.showInterval(at, at);
     EXPECT_FALSE(button("steps").isChecked()) << "the user's choice stays";
 }
 
@@ -103,7 +103,7 @@ TEST_F(StepsInTheWindow, AClickOnARefusalSelectsItsStepAndSaysWhy)
     goTo(send);
     const auto before = xOf(send);
     const auto label = labelOf(HitTarget::Kind::Message, send);
-    EXPECT_TRUE(canvas.describe(canvas.subjectAt(label)).contains("refused: " + why));
+    EXPECT_TRUE(canvas.tooltipOf(canvas.subjectAt(label)).contains("refused: " + why));
     QTest::mouseClick(&canvas, Qt::LeftButton, {}, label);
     settle();
     EXPECT_EQ(cursor.event(), (*run.trace())[send].cause);
@@ -116,7 +116,7 @@ TEST_F(StepsInTheWindow, AClickOnARefusalSelectsItsStepAndSaysWhy)
 TEST_F(StepsInTheWindow, TheButtonClocksStampsTheEventsAndBringsTheStepsBack)
 {
     const auto hasVector = [&] {
-        return std::ranges::any_of(allTexts(canvas.prepared()->drawing), [](const auto& text) {
+        return std::ranges::any_of(allTexts(canvas.renderedTimeline()->drawing), [](const auto& text) {
             return QString::fromStdString(text).contains(QRegularExpression("^\\d+,\\d+,\\d+"));
         });
     };
@@ -159,7 +159,7 @@ TEST_F(StepsInTheWindow, ALessonShowsWhatItsExportShows)
     const render::RecentStepsOptions recent{double(canvas.width()), double(canvas.height()), send,
                                        cursor.instant(), highlight};
     const auto exported = render::drawRecentSteps(index, recent, common::theme::FontMeasure(theme));
-    EXPECT_EQ(allTexts(canvas.prepared()->drawing), allTexts(exported));
+    EXPECT_EQ(allTexts(canvas.renderedTimeline()->drawing), allTexts(exported));
     EXPECT_FALSE(timeline.findChild<Minimap*>()->isVisible());
     const auto* filter = timeline.findChild<QLineEdit*>();
     EXPECT_FALSE(filter->isVisible());
@@ -185,10 +185,10 @@ TEST_F(StepsInTheWindow, GlidesToTheNextStepAndThenDrawsNothing)
     timeline.resize(600, 420);
     timeline.setLesson(true);
     goTo(EventId(refusal().value - 1));
-    const auto before = canvas.prepared();
+    const auto before = canvas.renderedTimeline();
     goTo(refusal());
-    Glide glide;
-    glide.go(before, *canvas.prepared());
+    SlideAnimation glide;
+    glide.start(before, *canvas.renderedTimeline());
     EXPECT_GT(glide.offset(), 0) << "the new label needs room";
     EXPECT_TRUE(waitUntil([&] { return glide.offset() == 0; }));
     QTest::qWait(50);
@@ -202,12 +202,12 @@ TEST_F(StepsInTheWindow, ARecordingOpensOnItsWholeRun)
 {
     const QTemporaryDir folder;
     const auto path = folder.filePath("run.lightcone").toStdString();
-    ASSERT_TRUE(trace::formats::saveLightcone(path, *run.trace(), EventId(run.events())));
+    ASSERT_TRUE(trace::formats::saveLightcone(path, *run.trace(), EventId(run.eventCount())));
     run.open(session::openFile(path).value());
-    ASSERT_TRUE(waitUntil([&] { return run.events() > 0 && canvas.settled(); }));
+    ASSERT_TRUE(waitUntil([&] { return run.eventCount() > 0 && canvas.isUpToDate(); }));
     ASSERT_TRUE(run.isRecorded());
     EXPECT_GE(xOf(EventId(1)), canvas.scale().gutter);
-    EXPECT_LE(xOf(EventId(run.events())), canvas.width());
+    EXPECT_LE(xOf(EventId(run.eventCount())), canvas.width());
 }
 
 } // namespace

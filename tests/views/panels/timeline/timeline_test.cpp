@@ -20,7 +20,7 @@ class Shown : public testing::Test
 protected:
     Shown()
     {
-        theme.setMode(common::theme::Mode::Dark);
+        theme.setMode(common::theme::ThemeMode::Dark);
         auto made = std::make_unique<FakeSession>();
         session = made.get();
         timeline = std::make_unique<Timeline>(theme, cursor, run);
@@ -36,18 +36,18 @@ protected:
     void settle()
     {
         ASSERT_TRUE(test::comesTrue([&] {
-            run.soon();
+            run.pollSoon();
             QCoreApplication::processEvents(QEventLoop::AllEvents, 5);
-            return canvas().settled();
+            return canvas().isUpToDate();
         }));
         QCoreApplication::processEvents();
-        ASSERT_TRUE(canvas().settled());
+        ASSERT_TRUE(canvas().isUpToDate());
     }
 
     /// A point at which an item of that kind can be clicked.
     QPoint find(render::HitTarget::Kind kind, EventId event = {})
     {
-        const auto& drawing = canvas().prepared()->drawing;
+        const auto& drawing = canvas().renderedTimeline()->drawing;
         for (int y = 20; y < canvas().height(); y += 2) {
             for (int x = 60; x < canvas().width(); x += 2) {
                 const auto subject = drawing.hitTest({double(x), double(y)}, 2);
@@ -68,10 +68,10 @@ protected:
 
 TEST_F(Shown, ThePictureHasALaneForEachNodeAndClient)
 {
-    const auto& lanes = canvas().prepared()->lanes;
+    const auto& lanes = canvas().renderedTimeline()->lanes;
     EXPECT_EQ(lanes.size(), run.trace()->about().members.size() + 1);
-    EXPECT_EQ(canvas().prepared()->events, run.events());
-    EXPECT_FALSE(canvas().prepared()->image.isNull());
+    EXPECT_EQ(canvas().renderedTimeline()->events, run.eventCount());
+    EXPECT_FALSE(canvas().renderedTimeline()->image.isNull());
 }
 
 TEST_F(Shown, ArrowKeysStepByEventAndWithControlByTheNodesEvents)
@@ -87,7 +87,7 @@ TEST_F(Shown, ArrowKeysStepByEventAndWithControlByTheNodesEvents)
         EXPECT_EQ((*run.trace())[cursor.event()].node, NodeId(2));
     }
     QTest::keyClick(&canvas(), Qt::Key_End);
-    EXPECT_EQ(cursor.event().value, run.events());
+    EXPECT_EQ(cursor.event().value, run.eventCount());
     EXPECT_TRUE(cursor.followsEnd());
     QTest::keyClick(&canvas(), Qt::Key_Home);
     EXPECT_EQ(cursor.event(), EventId(1));
@@ -101,16 +101,16 @@ TEST_F(Shown, AClickSelectsTheNearerEndOfAMessage)
     EventId send;
     EventId deliver;
     const auto& trace = *run.trace();
-    for (std::uint64_t i = 1; i <= run.events() && !deliver; ++i) {
+    for (std::uint64_t i = 1; i <= run.eventCount() && !deliver; ++i) {
         if (trace[EventId(i)].kind == trace::Kind::Deliver
             && trace[trace[EventId(i)].cause].kind == trace::Kind::Send) {
             deliver = EventId(i);
             send = trace[deliver].cause;
         }
     }
-    canvas().show(trace[send].at, trace[deliver].at);
+    canvas().showInterval(trace[send].at, trace[deliver].at);
     settle();
-    const auto& items = canvas().prepared()->drawing.items;
+    const auto& items = canvas().renderedTimeline()->drawing.items;
     std::optional<render::LineItem> arrow;
     for (const auto& item : items) {
         if (item.hitTarget.kind == render::HitTarget::Kind::Message && item.hitTarget.event == send
@@ -148,7 +148,7 @@ TEST_F(Shown, TheWheelZoomsAtThePointer)
 
 TEST_F(Shown, DraggingPansAndDraggingTheRulerScrubs)
 {
-    canvas().show(Instant(Duration(0)), run.now());
+    canvas().showInterval(Instant(Duration(0)), run.now());
     canvas().zoom(400, 0.25);
     settle();
     const auto first = canvas().scale().first;
@@ -160,24 +160,24 @@ TEST_F(Shown, DraggingPansAndDraggingTheRulerScrubs)
     canvas().fit();
     settle();
     QTest::mousePress(&canvas(), Qt::LeftButton, {}, {int(canvas().scale().x(run.now())) + 2, 8});
-    EXPECT_EQ(cursor.event().value, run.events());
+    EXPECT_EQ(cursor.event().value, run.eventCount());
     QTest::mouseMove(&canvas(), {int(canvas().scale().gutter) + 1, 8});
-    EXPECT_LT(cursor.event().value, run.events());
+    EXPECT_LT(cursor.event().value, run.eventCount());
     QTest::mouseRelease(&canvas(), Qt::LeftButton);
 }
 
 TEST_F(Shown, AFilterSaysHowManyMatchAndAnErrorWhatIsWrong)
 {
-    QSignalSpy filtered(timeline.get(), &Timeline::filtered);
+    QSignalSpy filtered(timeline.get(), &Timeline::filterChanged);
     timeline->filterBy("kind == send");
     settle();
     ASSERT_EQ(filtered.size(), 1);
     std::uint64_t sends = 0;
-    for (std::uint64_t i = 1; i <= run.events(); ++i) {
+    for (std::uint64_t i = 1; i <= run.eventCount(); ++i) {
         sends += (*run.trace())[EventId(i)].kind == trace::Kind::Send ? 1 : 0;
     }
-    ASSERT_TRUE(canvas().prepared()->found);
-    EXPECT_EQ(canvas().prepared()->found->size(), sends);
+    ASSERT_TRUE(canvas().renderedTimeline()->found);
+    EXPECT_EQ(canvas().renderedTimeline()->found->size(), sends);
     timeline->filterBy("kind == (send");
     EXPECT_EQ(filtered.size(), 1) << "what is not understood changes nothing";
     bool text = false;
@@ -193,7 +193,7 @@ TEST_F(Shown, AFilterSaysHowManyMatchAndAnErrorWhatIsWrong)
     }));
     timeline->filterBy({});
     settle();
-    EXPECT_FALSE(canvas().prepared()->found);
+    EXPECT_FALSE(canvas().renderedTimeline()->found);
 }
 
 TEST_F(Shown, ConeDimsUnrelatedEvents)
@@ -201,24 +201,24 @@ TEST_F(Shown, ConeDimsUnrelatedEvents)
     cursor.setEvent(EventId(2), (*run.trace())[EventId(2)].at);
     settle();
     const auto dimmed = [&] {
-        const auto& items = canvas().prepared()->drawing.items;
+        const auto& items = canvas().renderedTimeline()->drawing.items;
         return std::ranges::count_if(items, [](const auto& item) { return item.dimmed; });
     };
     EXPECT_EQ(dimmed(), 0);
     QTest::keyClick(&canvas(), Qt::Key_C);
-    EXPECT_TRUE(cursor.cone());
+    EXPECT_TRUE(cursor.showsCone());
     settle();
     EXPECT_GT(dimmed(), 0);
 }
 
 TEST_F(Shown, EverythingPointedAtIsDescribed)
 {
-    for (const auto& item : canvas().prepared()->drawing.items) {
+    for (const auto& item : canvas().renderedTimeline()->drawing.items) {
         using Kind = render::HitTarget::Kind;
         const auto kind = item.hitTarget.kind;
         if (kind == Kind::Message || kind == Kind::Event || kind == Kind::Fault
             || kind == Kind::Operation || kind == Kind::Bundle || kind == Kind::Lane) {
-            EXPECT_FALSE(canvas().describe(item.hitTarget).isEmpty());
+            EXPECT_FALSE(canvas().tooltipOf(item.hitTarget).isEmpty());
         }
     }
 }
@@ -228,18 +228,18 @@ TEST_F(Shown, ARunThatGrowsIsFollowedToItsEnd)
     cursor.setFollowsEnd(true);
     session->grow(2000);
     settle();
-    cursor.setInstant(EventId(run.events()), run.now());
+    cursor.setInstant(EventId(run.eventCount()), run.now());
     settle();
     const double x = canvas().scale().x(run.now());
     EXPECT_GE(x, canvas().scale().gutter);
     EXPECT_LE(x, canvas().scale().width);
-    EXPECT_EQ(canvas().prepared()->events, run.events());
+    EXPECT_EQ(canvas().renderedTimeline()->events, run.eventCount());
 }
 
 TEST_F(Shown, CursorStaysVisibleWhenResized)
 {
     cursor.setFollowsEnd(true);
-    cursor.setInstant(EventId(run.events()), run.now());
+    cursor.setInstant(EventId(run.eventCount()), run.now());
     canvas().fit();
     settle();
     ASSERT_LE(canvas().scale().x(cursor.instant()), canvas().width());
@@ -257,7 +257,7 @@ TEST_F(Shown, ClosingTheRunEmptiesThePicture)
 {
     run.open(nullptr);
     QCoreApplication::processEvents();
-    EXPECT_FALSE(canvas().prepared());
+    EXPECT_FALSE(canvas().renderedTimeline());
     QTest::keyClick(&canvas(), Qt::Key_Right);
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, {300, 200});
     canvas().grab();
@@ -265,11 +265,11 @@ TEST_F(Shown, ClosingTheRunEmptiesThePicture)
 
 TEST_F(Shown, BothThemesAtTwiceTheScaleArePainted)
 {
-    for (const auto mode : {common::theme::Mode::Dark, common::theme::Mode::Light}) {
+    for (const auto mode : {common::theme::ThemeMode::Dark, common::theme::ThemeMode::Light}) {
         theme.setMode(mode);
         settle();
         const auto image = timeline->grab().toImage();
-        const auto ground = theme.colour(render::ColorRole::Background);
+        const auto ground = theme.colorOf(render::ColorRole::Background);
         int other = 0;
         for (int y = 0; y < image.height(); y += 3) {
             for (int x = 0; x < image.width(); x += 3) {
@@ -287,16 +287,16 @@ TEST_F(Shown, ImpossibleOperationShowsItsCausalPast)
     const auto request = run.linearizability()->verdict.earlier;
     const auto reply = run.linearizability()->verdict.event;
     const auto& trace = *run.trace();
-    canvas().show(trace[request].at, trace[reply].at);
+    canvas().showInterval(trace[request].at, trace[reply].at);
     settle();
     const auto dimmed = [&] {
-        return std::ranges::count_if(canvas().prepared()->drawing.items,
+        return std::ranges::count_if(canvas().renderedTimeline()->drawing.items,
                                      [](const render::DrawingItem& item) { return item.dimmed; });
     };
     EXPECT_EQ(dimmed(), 0);
     const auto bar = find(render::HitTarget::Kind::Operation, request);
     ASSERT_GE(bar.x(), 0);
-    const auto words = canvas().describe({render::HitTarget::Kind::Operation, request, clientId(1)});
+    const auto words = canvas().tooltipOf({render::HitTarget::Kind::Operation, request, clientId(1)});
     EXPECT_TRUE(words.contains("no order of the operations explains this response: get x gave 1"))
         << words.toStdString();
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, bar);
@@ -306,7 +306,7 @@ TEST_F(Shown, ImpossibleOperationShowsItsCausalPast)
     EXPECT_GT(dimmed(), 0);
     // Events that the reply depends on are highlighted, others are dark: the write of 2 is not in
     // its past.
-    for (const auto& item : canvas().prepared()->drawing.items) {
+    for (const auto& item : canvas().renderedTimeline()->drawing.items) {
         if (item.hitTarget.kind == render::HitTarget::Kind::Operation
             && std::holds_alternative<render::RectItem>(item.shape)) {
             const auto client = trace[item.hitTarget.event].node;
@@ -320,7 +320,7 @@ TEST_F(Shown, OperationsSayWhenTheyMayHaveTakenEffect)
     testing_support::perform(run, testing_support::staleRead);
     const auto request = run.linearizability()->linearization->points.front().request;
     const render::HitTarget target{render::HitTarget::Kind::Operation, request};
-    EXPECT_TRUE(canvas().describe(target).contains("may have taken effect"));
+    EXPECT_TRUE(canvas().tooltipOf(target).contains("may have taken effect"));
 }
 
 class Overviewed : public Shown
@@ -331,7 +331,7 @@ protected:
         testing_support::perform(run,
                                  "cluster raft nodes=5 seed=1 clients=3\nrun 1s\nload "
                                  "rate=20/s\nrun 3s\ncrash n3\nrun 5s\nrestart n3\nrun 4s\n");
-        cursor.setInstant(EventId(run.events()), run.now());
+        cursor.setInstant(EventId(run.eventCount()), run.now());
         settle();
     }
 
@@ -343,7 +343,7 @@ protected:
 
     [[nodiscard]] bool hasArrows()
     {
-        return std::ranges::any_of(canvas().prepared()->drawing.items, [](const auto& item) {
+        return std::ranges::any_of(canvas().renderedTimeline()->drawing.items, [](const auto& item) {
             return item.hitTarget.kind == render::HitTarget::Kind::Message
                 || item.hitTarget.kind == render::HitTarget::Kind::Bundle;
         });
@@ -386,7 +386,7 @@ TEST_F(Overviewed, TheOverviewFollowsAGrowingRun)
     run.session().runFor(std::chrono::seconds(10));
     ASSERT_TRUE(QTest::qWaitFor(
         [&] {
-            run.soon();
+            run.pollSoon();
             return run.now() >= before + std::chrono::seconds(10);
         },
         test::longestWait.count()));
@@ -399,7 +399,7 @@ TEST_F(Overviewed, AClickSelectsAFaultAndADoubleClickShowsItsMessages)
 {
     press("overview");
     const auto bar = find(render::HitTarget::Kind::Fault) + QPoint(40, 8);
-    EXPECT_TRUE(canvas().describe(canvas().subjectAt(bar)).startsWith("n3 is down<br>4 s – 9 s"));
+    EXPECT_TRUE(canvas().tooltipOf(canvas().subjectAt(bar)).startsWith("n3 is down<br>4 s – 9 s"));
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, bar);
     EXPECT_EQ((*run.trace())[cursor.event()].kind, trace::Kind::Crash);
     settle();
@@ -424,15 +424,15 @@ TEST_F(Overviewed, OfALongEpisodeTheFirstMessagesAreShown)
 TEST_F(Shown, EqualNodesShareALaneUntilAllAreAskedFor)
 {
     testing_support::perform(run, "cluster raft nodes=25 seed=1\nrun 3s\n");
-    cursor.setInstant(EventId(run.events()), run.now());
+    cursor.setInstant(EventId(run.eventCount()), run.now());
     cursor.setNode(NodeId(19));
     settle();
-    EXPECT_LE(canvas().prepared()->lanes.size(), 7U);
-    EXPECT_EQ(std::ranges::count(canvas().prepared()->lanes, NodeId(19)), 1);
-    EXPECT_TRUE(canvas().isReduced());
+    EXPECT_LE(canvas().renderedTimeline()->lanes.size(), 7U);
+    EXPECT_EQ(std::ranges::count(canvas().renderedTimeline()->lanes, NodeId(19)), 1);
+    EXPECT_TRUE(canvas().hasHiddenParts());
     canvas().showEverything();
     settle();
-    EXPECT_EQ(canvas().prepared()->lanes.size(), 25U);
+    EXPECT_EQ(canvas().renderedTimeline()->lanes.size(), 25U);
 }
 
 /// A run of one node with that many notes.
@@ -456,7 +456,7 @@ TEST(TimelineRenderer, DetectsAnotherRun)
     common::theme::Theme theme;
     TimelineRenderer preparer;
     RenderedTimelinePtr last;
-    QObject::connect(&preparer, &TimelineRenderer::prepared, &theme,
+    QObject::connect(&preparer, &TimelineRenderer::pictureReady, &theme,
                      [&](const RenderedTimelinePtr& picture) { last = picture; });
     const auto picture = [&](const trace::TracePtr& trace, std::uint64_t serial) {
         RenderRequest order;
@@ -467,7 +467,7 @@ TEST(TimelineRenderer, DetectsAnotherRun)
         order.painter = std::make_shared<common::theme::Painter>(theme);
         order.measure = std::make_shared<common::theme::FontMeasure>(theme);
         order.serial = serial;
-        preparer.order(std::move(order));
+        preparer.submit(std::move(order));
         return QTest::qWaitFor([&] { return last && last->serial == serial; },
                                test::longestWait.count());
     };

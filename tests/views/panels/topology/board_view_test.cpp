@@ -20,7 +20,7 @@ protected:
         testing_support::perform(run,
                                  "cluster raft nodes=3 seed=2\nuntil any(role == leader)\n"
                                  "request put x 1\nrun 300ms");
-        look(EventId(run.events()));
+        look(EventId(run.eventCount()));
     }
 
     void look(EventId event)
@@ -51,7 +51,7 @@ TEST_F(ShownBoard, AClickOnACellGoesToTheEventThatWroteIt)
     const auto cell = cellOf(NodeId(2));
     ASSERT_TRUE(cell);
     QTest::mouseClick(view.findChild<BoardView*>(), Qt::LeftButton, {}, cell.value_or(QPoint()));
-    ASSERT_TRUE(waitUntil([&] { return run.cursor().event().value < run.events(); }));
+    ASSERT_TRUE(waitUntil([&] { return run.cursor().event().value < run.eventCount(); }));
     const auto wrote = run.cursor().event();
     EXPECT_EQ((*run.trace())[wrote].node, NodeId(2));
     look(wrote);
@@ -64,11 +64,11 @@ TEST_F(ShownBoard, MovesWhenACellChangesAndThenRests)
 {
     QTest::qWait(100); // changes that follow each other at once are not animated
     look(EventId(3));
-    EXPECT_TRUE(view.board().isMoving());
-    EXPECT_TRUE(waitUntil([&] { return !view.board().isMoving(); }));
+    EXPECT_TRUE(view.board().isAnimating());
+    EXPECT_TRUE(waitUntil([&] { return !view.board().isAnimating(); }));
     theme.setReducedMotion(true);
-    look(EventId(run.events()));
-    EXPECT_FALSE(view.board().isMoving());
+    look(EventId(run.eventCount()));
+    EXPECT_FALSE(view.board().isAnimating());
 }
 
 } // namespace

@@ -26,7 +26,7 @@ class ShownTopology : public testing::Test
 protected:
     ShownTopology()
     {
-        theme.setMode(common::theme::Mode::Dark);
+        theme.setMode(common::theme::ThemeMode::Dark);
         auto made = std::make_unique<FakeSession>();
         session = made.get();
         view = std::make_unique<Topology>(theme, cursor, run);
@@ -46,7 +46,7 @@ protected:
     void settle()
     {
         for (int i = 0; i < 5; ++i) {
-            run.soon();
+            run.pollSoon();
             QCoreApplication::processEvents();
         }
     }
@@ -94,7 +94,7 @@ protected:
 
 TEST_F(ShownTopology, FocusIsDrawnAsAFrame)
 {
-    const auto ground = theme.colour(render::ColorRole::Background);
+    const auto ground = theme.colorOf(render::ColorRole::Background);
     view->activateWindow();
     view->setFocus();
     settle();
@@ -192,7 +192,7 @@ TEST_F(ShownTopology, AClickOnTheWallHeals)
     const auto wall =
         std::ranges::find(items, HitTarget{HitTarget::Kind::Wall}, &render::DrawingItem::hitTarget);
     ASSERT_NE(wall, items.end());
-    EXPECT_FALSE(view->describe(wall->hitTarget).isEmpty());
+    EXPECT_FALSE(view->tooltipOf(wall->hitTarget).isEmpty());
     const auto at = std::get<render::PathItem>(wall->shape).points.at(1);
     QTest::mouseClick(view.get(), Qt::LeftButton, {}, QPointF(at.x, at.y).toPoint());
     EXPECT_THAT(session->log, Contains("act heal @7"));
@@ -245,7 +245,7 @@ TEST_F(ShownTopology, ALineThatCrossesNothingDoesNothing)
 
 TEST_F(ShownTopology, TheNodesMenuSaysWhyNot)
 {
-    look(run.events()); // before the end, every act begins a branch
+    look(run.eventCount()); // before the end, every act begins a branch
     session->refused["crash n2"] = "n2 is not to be touched";
     const std::unique_ptr<QMenu> menu(view->nodeMenu(NodeId(2)));
     auto* crash = action(*menu, "crash n2");
@@ -255,12 +255,12 @@ TEST_F(ShownTopology, TheNodesMenuSaysWhyNot)
     auto* isolate = action(*menu, "isolate n2");
     ASSERT_NE(isolate, nullptr);
     isolate->trigger();
-    EXPECT_THAT(session->log, Contains("act isolate n2 @" + std::to_string(run.events())));
+    EXPECT_THAT(session->log, Contains("act isolate n2 @" + std::to_string(run.eventCount())));
 }
 
 TEST_F(ShownTopology, ACrashedNodeIsOfferedARestart)
 {
-    look(run.events());
+    look(run.eventCount());
     ASSERT_EQ(run.state()->node(NodeId(3))->life, trace::Life::Crashed);
     const std::unique_ptr<QMenu> menu(view->nodeMenu(NodeId(3)));
     EXPECT_NE(action(*menu, "restart n3"), nullptr);
@@ -378,9 +378,9 @@ TEST_F(ShownTopology, ATextLightsWhatItIsAboutAndAQuestionCoversItsAnswer)
     view->setHighlight({});
     EXPECT_EQ(view->drawing().items.size(), items);
     EXPECT_FALSE(has("?"));
-    view->setCovered({"role"});
+    view->setHiddenFields({"role"});
     EXPECT_TRUE(has("?"));
-    view->setCovered({});
+    view->setHiddenFields({});
     EXPECT_FALSE(has("?"));
 }
 
@@ -424,7 +424,7 @@ TEST_F(ShownTopology, EverythingPointedAtIsDescribed)
 {
     for (const auto& item : view->drawing().items) {
         if (item.hitTarget.kind != HitTarget::Kind::None) {
-            EXPECT_FALSE(view->describe(item.hitTarget).isEmpty());
+            EXPECT_FALSE(view->tooltipOf(item.hitTarget).isEmpty());
         }
     }
 }

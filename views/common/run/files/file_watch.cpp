@@ -12,15 +12,15 @@ namespace lightcone::common::run {
 FileWatch::FileWatch(QObject* parent)
     : QObject(parent)
 {
-    m_soon.setSingleShot(true);
-    m_soon.setInterval(std::chrono::milliseconds(200));
-    connect(&m_soon, &QTimer::timeout, this, &FileWatch::read);
-    connect(&m_watcher, &QFileSystemWatcher::fileChanged, &m_soon, qOverload<>(&QTimer::start));
+    m_debounceTimer.setSingleShot(true);
+    m_debounceTimer.setInterval(std::chrono::milliseconds(200));
+    connect(&m_debounceTimer, &QTimer::timeout, this, &FileWatch::reloadFile);
+    connect(&m_watcher, &QFileSystemWatcher::fileChanged, &m_debounceTimer, qOverload<>(&QTimer::start));
     // Many editors replace the file, which ends the watch of the old one.
     connect(&m_watcher, &QFileSystemWatcher::directoryChanged, this, [this] {
         if (!m_watcher.files().contains(m_path) && QFileInfo::exists(m_path)) {
             m_watcher.addPath(m_path);
-            m_soon.start();
+            m_debounceTimer.start();
         }
     });
 }
@@ -28,7 +28,7 @@ FileWatch::FileWatch(QObject* parent)
 void FileWatch::watch(const QString& path)
 {
     m_path = path;
-    m_soon.stop();
+    m_debounceTimer.stop();
     if (const auto old = m_watcher.files() + m_watcher.directories(); !old.isEmpty()) {
         m_watcher.removePaths(old);
     }
@@ -42,18 +42,18 @@ void FileWatch::watch(const QString& path)
 void FileWatch::retry()
 {
     m_text.clear();
-    m_soon.start();
+    m_debounceTimer.start();
 }
 
-void FileWatch::read()
+void FileWatch::reloadFile()
 {
     if (QApplication::activeModalWidget() != nullptr) {
-        m_soon.start();
+        m_debounceTimer.start();
         return;
     }
     const auto text = session::scenarioTextOf(m_path.toStdString());
     if (text && std::exchange(m_text, *text) != *text) {
-        emit changed(QString::fromStdString(*text));
+        emit fileChanged(QString::fromStdString(*text));
     }
 }
 

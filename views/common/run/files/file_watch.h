@@ -24,15 +24,15 @@ public:
 
 signals:
     /// Not while a dialog is open.
-    void changed(const QString& text);
+    void fileChanged(const QString& text);
 
 private:
-    void read();
+    void reloadFile();
 
     QString m_path;
     std::string m_text;
     QFileSystemWatcher m_watcher;
-    QTimer m_soon; ///< editors write a file in several steps
+    QTimer m_debounceTimer; ///< editors write a file in several steps
 };
 
 } // namespace lightcone::common::run

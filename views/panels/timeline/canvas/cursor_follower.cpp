@@ -21,8 +21,8 @@ CursorFollower::CursorFollower(const common::theme::Cursor& cursor, const common
 
 void CursorFollower::follow(Interaction interaction)
 {
-    const bool scrubs = interaction.drag == Drag::Scrub;
-    if (interaction.drag == Drag::Pan || !m_run.isOpen() || (scrubs && !m_mode.showsSteps())) {
+    const bool scrubs = interaction.drag == DragMode::Scrub;
+    if (interaction.drag == DragMode::Pan || !m_run.isOpen() || (scrubs && !m_mode.showsSteps())) {
         return;
     }
     const bool moved = m_lastEvent != m_cursor.event();
@@ -67,12 +67,12 @@ void CursorFollower::followSteps(bool jumped, Interaction interaction)
         m_stepViewport.endAt(event, m_cursor.instant());
         return;
     }
-    if (event.value >= m_run.events() && !interaction.isSelecting) {
+    if (event.value >= m_run.eventCount() && !interaction.isSelecting) {
         m_stepViewport.followEnd();
         return;
     }
-    m_stepViewport.hold();
-    if (!jumped || interaction.drag == Drag::Scrub) {
+    m_stepViewport.stopFollowingEnd();
+    if (!jumped || interaction.drag == DragMode::Scrub) {
         return;
     }
     const double share = m_viewport.shareAt(m_navigator.cursorX());
@@ -84,7 +84,7 @@ void CursorFollower::followSteps(bool jumped, Interaction interaction)
     }
 }
 
-NodeId CursorFollower::takeSelectedNode(Drag drag)
+NodeId CursorFollower::takeSelectedNode(DragMode drag)
 {
     const auto node = m_cursor.node();
     if (std::exchange(m_lastNode, node) != node && node) {
@@ -92,7 +92,7 @@ NodeId CursorFollower::takeSelectedNode(Drag drag)
     }
     // While time passes, the cursor stands between events, and the lanes keep still.
     const auto event = m_cursor.event();
-    if (m_run.has(event) && event != m_lastEvent && !m_cursor.followsEnd() && drag != Drag::Scrub
+    if (m_run.hasEvent(event) && event != m_lastEvent && !m_cursor.followsEnd() && drag != DragMode::Scrub
         && (*m_run.trace())[event].at == m_cursor.instant()) {
         return (*m_run.trace())[event].node;
     }

@@ -12,7 +12,7 @@ public:
     /// What the user is doing in the diagram while the cursor moves.
     struct Interaction
     {
-        Drag drag = Drag::None;
+        DragMode drag = DragMode::None;
         bool isSelecting = false; ///< the diagram itself moves the cursor
     };
 
@@ -31,7 +31,7 @@ public:
 
     /// Returns the node that was just selected, or the node of the event that was just selected;
     /// otherwise none. Call it once for each change of the cursor, before follow().
-    [[nodiscard]] NodeId takeSelectedNode(Drag drag);
+    [[nodiscard]] NodeId takeSelectedNode(DragMode drag);
 
 private:
     void followTime(bool jumped);

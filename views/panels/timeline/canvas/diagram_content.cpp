@@ -44,7 +44,7 @@ void DiagramContent::setPreview(trace::TracePtr trace,
 render::Vocabulary DiagramContent::vocabulary() const
 {
     render::Vocabulary translated{};
-    common::run::EventFormatter::translate(translated,
+    common::run::EventFormatter::translateVocabulary(translated,
                                     m_run.trace() ? m_run.trace()->about().card.id : std::string());
     return translated.withStaging(m_run.staging());
 }
@@ -52,7 +52,7 @@ render::Vocabulary DiagramContent::vocabulary() const
 render::TimelineOptions DiagramContent::timelineOptions() const
 {
     render::TimelineOptions options;
-    options.selected = EventId(std::min(m_cursor.event().value, m_run.events()));
+    options.selected = EventId(std::min(m_cursor.event().value, m_run.eventCount()));
     options.selectedNode = m_cursor.node();
     options.clients = m_folding.clients();
     options.groups = m_folding.groups();
@@ -61,7 +61,7 @@ render::TimelineOptions DiagramContent::timelineOptions() const
     // For an impossible operation, its causal past shows what it could have known.
     options.pastOnly = !m_run.staging() && options.linearization
         && options.linearization->impossibleAt(options.selected) != nullptr;
-    options.lightCone = m_cursor.cone() || options.pastOnly;
+    options.lightCone = m_cursor.showsCone() || options.pastOnly;
     options.scroll = m_viewport.laneScroll();
     options.showCursor = false;
     options.highlight = *m_highlights;
@@ -106,11 +106,11 @@ RenderRequest DiagramContent::renderRequest() const
 {
     RenderRequest request;
     request.trace = m_run.trace();
-    request.last = EventId(m_run.events());
+    request.last = EventId(m_run.eventCount());
     request.scale = m_viewport.scale();
     request.options = timelineOptions();
     request.view = m_stepViewport.view();
-    if (request.view.last.value >= m_run.events() && !m_mode.isLesson()) {
+    if (request.view.last.value >= m_run.eventCount() && !m_mode.isLesson()) {
         request.view.now = m_run.now();
     }
     if (m_mode.showsOverview()) {
@@ -122,10 +122,10 @@ RenderRequest DiagramContent::renderRequest() const
             request.last = trace::newestEvent;
         }
     }
-    request.foldsEqual = m_folding.allowsAutomaticGroups() && !m_mode.isLesson();
+    request.groupsSimilarNodes = m_folding.allowsAutomaticGroups() && !m_mode.isLesson();
     request.hidden = m_folding.hiddenTypes();
-    request.question = m_filter;
-    request.questionVersion = m_filterVersion;
+    request.filter = m_filter;
+    request.filterVersion = m_filterVersion;
     return request;
 }
 

@@ -62,7 +62,7 @@ private:
     const PictureStore& m_pictures;
     std::optional<analysis::query::Query> m_filter;
     std::uint64_t m_filterVersion = 0;
-    common::run::OfTrace<render::Highlight> m_highlights{m_run};
+    common::run::TraceScoped<render::Highlight> m_highlights{m_run};
     render::ClockKind m_clocks = render::ClockKind::None;
     bool m_isAboveStrip = false;
     trace::TracePtr m_previewTrace;

@@ -20,7 +20,7 @@ namespace {
 QString evidenceInTip(const trace::Trace& trace, EventId id, EventId end = {})
 {
     QString text;
-    for (const auto& line : common::run::Evidence::linesOf(trace, id, end)) {
+    for (const auto& line : common::run::EventProvenance::tooltipLines(trace, id, end)) {
         text += QStringLiteral("<br><i>%1</i>").arg(line.toHtmlEscaped());
     }
     return text;
@@ -28,7 +28,7 @@ QString evidenceInTip(const trace::Trace& trace, EventId id, EventId end = {})
 
 QString eventInTip(const trace::Trace& trace, EventId id, const render::Vocabulary& vocabulary)
 {
-    return EventFormatter::sentenceIn(vocabulary.staging ? &vocabulary : nullptr, trace, id);
+    return EventFormatter::plainSentence(vocabulary.staging ? &vocabulary : nullptr, trace, id);
 }
 
 /// The name on the node's lane, unless that is only shortened.
@@ -54,7 +54,7 @@ QString DiagramDescriber::describePosition(EventId event) const
 {
     const auto& trace = *m_run.trace();
     return tr("event %1 at %2")
-        .arg(EventFormatter::count(event.value), common::run::timeIn(trace, trace[event].at));
+        .arg(EventFormatter::countText(event.value), common::run::runTimeText(trace, trace[event].at));
 }
 
 QString DiagramDescriber::describeEvent(EventId event) const
@@ -71,7 +71,7 @@ QString DiagramDescriber::describeReason(EventId event) const
     auto reason = render::reasonOf(trace, event);
     // A run without reasons has them for its messages alone.
     for (auto effect = EventId(event.value + 1); !reason && trace::isStep(trace[event])
-         && effect.value <= m_run.events() && trace[effect].cause == event;
+         && effect.value <= m_run.eventCount() && trace[effect].cause == event;
          effect = EventId(effect.value + 1)) {
         reason = render::reasonOf(trace, effect);
     }
@@ -121,20 +121,20 @@ QString DiagramDescriber::describeMessage(EventId send, EventId end) const
     if (!trace::capabilitiesOf(about).seesTimes) {
         return text + describeReason(send);
     }
-    text += QStringLiteral("<br>") + tr("sent %1").arg(EventFormatter::at(sent.at));
-    if (end && end.value <= m_run.events()) {
+    text += QStringLiteral("<br>") + tr("sent %1").arg(EventFormatter::instantText(sent.at));
+    if (end && end.value <= m_run.eventCount()) {
         const auto& ended = trace[end];
-        const auto took = EventFormatter::time(ended.at - sent.at);
-        text += trace::isDeliveryUnknown(ended) ? QStringLiteral(", ") + EventFormatter::reason(ended)
+        const auto took = EventFormatter::durationText(ended.at - sent.at);
+        text += trace::isDeliveryUnknown(ended) ? QStringLiteral(", ") + EventFormatter::dropReason(ended)
             : ended.kind == trace::Kind::Drop
             ? QStringLiteral(", ")
-                + tr("dropped %1 (%2)").arg(EventFormatter::at(ended.at), EventFormatter::reason(ended))
-            : QStringLiteral(", ") + tr("arrived %1 (%2 later)").arg(EventFormatter::at(ended.at), took);
+                + tr("dropped %1 (%2)").arg(EventFormatter::instantText(ended.at), EventFormatter::dropReason(ended))
+            : QStringLiteral(", ") + tr("arrived %1 (%2 later)").arg(EventFormatter::instantText(ended.at), took);
     } else {
         text += QStringLiteral(", ") + tr("in flight");
     }
     return text + describeReason(send)
-        + (end && end.value <= m_run.events() ? describeReason(end) : QString());
+        + (end && end.value <= m_run.eventCount() ? describeReason(end) : QString());
 }
 
 QString DiagramDescriber::describeOperation(EventId request) const
@@ -152,7 +152,7 @@ QString DiagramDescriber::describeOperation(EventId request) const
                 + EventFormatter::protocolText(trace.about(), linearizability->verdict.text).toHtmlEscaped();
         }
     } else if (const auto point = linearizability->linearization->pointOf(request)) {
-        text += QStringLiteral("<br>") + tr("may have taken effect %1").arg(EventFormatter::at(*point));
+        text += QStringLiteral("<br>") + tr("may have taken effect %1").arg(EventFormatter::instantText(*point));
     }
     return text;
 }
@@ -165,23 +165,23 @@ QString DiagramDescriber::nameOf(NodeId node) const
     return QString::fromStdString(nodeInTip(m_run, node)).toHtmlEscaped();
 }
 
-QString DiagramDescriber::describeBundle(const HitTarget& subject) const
+QString DiagramDescriber::describeBundle(const HitTarget& target) const
 {
     const auto& trace = *m_run.trace();
-    const auto count = static_cast<int>(subject.count);
-    const auto where = !subject.node ? QString()
-        : subject.peer && subject.peer != subject.node
-        ? QStringLiteral("%1 → %2").arg(nameOf(subject.node), nameOf(subject.peer))
-        : nameOf(subject.node);
+    const auto count = static_cast<int>(target.count);
+    const auto where = !target.node ? QString()
+        : target.peer && target.peer != target.node
+        ? QStringLiteral("%1 → %2").arg(nameOf(target.node), nameOf(target.peer))
+        : nameOf(target.node);
     auto text = where.isEmpty() ? tr("%Ln events", nullptr, count)
-        : subject.peer && subject.peer != subject.node
+        : target.peer && target.peer != target.node
         ? tr("%Ln messages %1", nullptr, count).arg(where)
         : tr("%Ln events on %1", nullptr, count).arg(where);
-    if (subject.event && subject.last) {
+    if (target.event && target.last) {
         text += QStringLiteral("<br>")
             + tr("%1 to %2; double-click to zoom in")
-                  .arg(common::run::timeIn(trace, trace[subject.event].at),
-                       common::run::timeIn(trace, trace[subject.last].at));
+                  .arg(common::run::runTimeText(trace, trace[target.event].at),
+                       common::run::runTimeText(trace, trace[target.last].at));
     }
     return text;
 }
@@ -203,49 +203,49 @@ QString DiagramDescriber::describeLane(NodeId lane) const
     return QStringLiteral("<b>%1</b>").arg(nameOf(lane));
 }
 
-QString DiagramDescriber::describeOverview(const HitTarget& subject) const
+QString DiagramDescriber::describeOverview(const HitTarget& target) const
 {
     const auto& tips = m_pictures.shown()->tips;
-    if (subject.kind == HitTarget::Kind::None || subject.count >= tips.size()) {
+    if (target.kind == HitTarget::Kind::None || target.count >= tips.size()) {
         return {};
     }
-    const auto tip = QString::fromStdString(tips[subject.count])
+    const auto tip = QString::fromStdString(tips[target.count])
                          .toHtmlEscaped()
                          .replace(QLatin1Char('\n'), QStringLiteral("<br>"));
-    return subject.kind == HitTarget::Kind::Lane
+    return target.kind == HitTarget::Kind::Lane
         ? QStringLiteral("<b>%1</b>").arg(tip)
         : QStringLiteral("%1<br><i>%2</i>").arg(tip, tr("Double-click to see its messages"));
 }
 
-QString DiagramDescriber::tooltip(const HitTarget& subject) const
+QString DiagramDescriber::tooltip(const HitTarget& target) const
 {
-    if (!m_run.isOpen() || subject.event.value > m_run.events()) {
+    if (!m_run.isOpen() || target.event.value > m_run.eventCount()) {
         return {};
     }
     if (m_pictures.shown() && m_pictures.shown()->isOverview) {
-        return describeOverview(subject);
+        return describeOverview(target);
     }
     const auto& trace = *m_run.trace();
-    switch (subject.kind) {
+    switch (target.kind) {
     case HitTarget::Kind::Message:
-        return describeMessage(subject.event, subject.last)
-            + evidenceInTip(trace, subject.event,
-                            subject.last.value <= m_run.events() ? subject.last : EventId{});
+        return describeMessage(target.event, target.last)
+            + evidenceInTip(trace, target.event,
+                            target.last.value <= m_run.eventCount() ? target.last : EventId{});
     case HitTarget::Kind::Operation:
-        return describeOperation(subject.event) + evidenceInTip(trace, subject.event);
+        return describeOperation(target.event) + evidenceInTip(trace, target.event);
     case HitTarget::Kind::Event:
     case HitTarget::Kind::Fault:
-        return describeEvent(subject.event) + describeReason(subject.event)
-            + evidenceInTip(trace, subject.event);
+        return describeEvent(target.event) + describeReason(target.event)
+            + evidenceInTip(trace, target.event);
     case HitTarget::Kind::Bundle:
-        return describeBundle(subject);
+        return describeBundle(target);
     case HitTarget::Kind::Fold:
-        return m_mode.showsSteps() && subject.count == 0
+        return m_mode.showsSteps() && target.count == 0
             ? tr("Idle time: no events")
             : tr("Only routine messages here. Click to expand");
     case HitTarget::Kind::Annotation:
-        for (const auto& each : trace.annotations().upTo(EventId(m_run.events()))) {
-            if (each.event == subject.event && each.to == subject.last) {
+        for (const auto& each : trace.annotations().upTo(EventId(m_run.eventCount()))) {
+            if (each.event == target.event && each.to == target.last) {
                 return QStringLiteral("<p>%1</p><i>%2</i>")
                     .arg(QString::fromStdString(each.text).toHtmlEscaped(),
                          tr("Double-click to change"));
@@ -253,7 +253,7 @@ QString DiagramDescriber::tooltip(const HitTarget& subject) const
         }
         return {};
     case HitTarget::Kind::Lane:
-        return describeLane(subject.node);
+        return describeLane(target.node);
     default:
         return {};
     }

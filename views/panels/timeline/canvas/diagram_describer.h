@@ -17,19 +17,19 @@ public:
                      const PictureStore& pictures, const DiagramContent& content);
 
     /// Returns the tooltip for an element as rich text; empty if the element has none.
-    [[nodiscard]] QString tooltip(const render::HitTarget& subject) const;
+    [[nodiscard]] QString tooltip(const render::HitTarget& target) const;
 
     /// Returns plain text for a screen reader. The current branch must have the event.
     [[nodiscard]] QString spokenText(EventId event) const;
 
 private:
-    [[nodiscard]] QString describeOverview(const render::HitTarget& subject) const;
+    [[nodiscard]] QString describeOverview(const render::HitTarget& target) const;
     [[nodiscard]] QString describeEvent(EventId event) const;
     [[nodiscard]] QString describePosition(EventId event) const;
     [[nodiscard]] QString describeReason(EventId event) const;
     [[nodiscard]] QString describeMessage(EventId send, EventId end) const;
     [[nodiscard]] QString describeOperation(EventId request) const;
-    [[nodiscard]] QString describeBundle(const render::HitTarget& subject) const;
+    [[nodiscard]] QString describeBundle(const render::HitTarget& target) const;
     [[nodiscard]] QString describeLane(NodeId lane) const;
     [[nodiscard]] QString nameOf(NodeId node) const;
 

@@ -3,7 +3,7 @@
 namespace lightcone::panels::timeline {
 
 /// What the left mouse button is doing in the diagram.
-enum class Drag {
+enum class DragMode {
     None,
     Pressed, ///< a click, unless the pointer moves
     Pan,

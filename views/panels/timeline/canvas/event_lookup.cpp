@@ -7,7 +7,7 @@ namespace lightcone::panels::timeline {
 EventId lastEventAtOrBefore(const common::run::RunView& run, Instant instant)
 {
     std::uint64_t low = 1;
-    auto high = run.events() + 1;
+    auto high = run.eventCount() + 1;
     while (low < high) {
         const auto middle = low + (high - low) / 2;
         if ((*run.trace())[EventId(middle)].at <= instant) {

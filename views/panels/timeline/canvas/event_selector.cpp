@@ -26,7 +26,7 @@ EventSelector::EventSelector(common::theme::Cursor& cursor, const common::run::R
 void EventSelector::moveCursor(EventId id, NodeSelection nodeSelection)
 {
     const QScopedValueRollback<bool> selecting(m_isSelecting, true);
-    if (!m_run.has(id)) {
+    if (!m_run.hasEvent(id)) {
         m_cursor.setEvent({}, Instant{});
         return;
     }
@@ -45,28 +45,28 @@ void EventSelector::moveCursorToX(double x)
     }
 }
 
-void EventSelector::select(const HitTarget& subject, QPointF at)
+void EventSelector::select(const HitTarget& target, QPointF at)
 {
-    selectRequest(subject, at.x());
-    switch (subject.kind) {
+    selectRequest(target, at.x());
+    switch (target.kind) {
     case HitTarget::Kind::Message: {
-        const auto step = stepWithReason(subject.event, subject.last);
+        const auto step = stepWithReason(target.event, target.last);
         moveCursor(step ? step : m_hitTester.eventAt(at), NodeSelection::FromEvent);
-        m_cursor.setMessage(subject.event);
+        m_cursor.setMessage(target.event);
         return;
     }
     case HitTarget::Kind::Event:
     case HitTarget::Kind::Annotation:
     case HitTarget::Kind::Fault:
     case HitTarget::Kind::Bundle:
-        moveCursor(subject.event, NodeSelection::FromEvent);
+        moveCursor(target.event, NodeSelection::FromEvent);
         return;
     case HitTarget::Kind::Operation:
-        moveCursor(eventOfOperation(subject.event), NodeSelection::FromEvent);
+        moveCursor(eventOfOperation(target.event), NodeSelection::FromEvent);
         return;
     case HitTarget::Kind::Lane:
-        if (subject.node != render::clientsLane) {
-            m_cursor.setNode(subject.node);
+        if (target.node != render::clientsLane) {
+            m_cursor.setNode(target.node);
         }
         moveCursorToX(at.x());
         return;
@@ -76,26 +76,26 @@ void EventSelector::select(const HitTarget& subject, QPointF at)
 }
 
 /// The strip of responses and a bundle of bars stand for many requests. Selects the worst of them.
-void EventSelector::selectRequest(const HitTarget& subject, double x)
+void EventSelector::selectRequest(const HitTarget& target, double x)
 {
     constexpr double reach = 4;
-    if (m_mode.isLesson() || !m_run.has(subject.event)) {
+    if (m_mode.isLesson() || !m_run.hasEvent(target.event)) {
         return;
     }
     const auto& scale = m_viewport.scale();
-    const bool isBundle = subject.kind == HitTarget::Kind::Bundle
-        && (*m_run.trace())[subject.event].kind == trace::Kind::Request;
-    if (isBundle || (subject.kind == HitTarget::Kind::Operation && m_mode.showsOverview())) {
+    const bool isBundle = target.kind == HitTarget::Kind::Bundle
+        && (*m_run.trace())[target.event].kind == trace::Kind::Request;
+    if (isBundle || (target.kind == HitTarget::Kind::Operation && m_mode.showsOverview())) {
         // A label can stand beside the requests that it counts.
-        const auto named = m_run.timeOf(subject.event);
+        const auto named = m_run.timeOf(target.event);
         const auto near = scale.at(x + 3 * reach) - scale.at(x);
         const bool isBeside = !isBundle && std::chrono::abs(named - scale.at(x)) > near;
-        m_run.selection().pick(
+        m_run.selection().selectRequest(
             {.from = isBeside ? std::min(named, scale.at(x)) : scale.at(x - reach),
              .to = isBeside ? std::max(named + near, scale.at(x)) : scale.at(x + reach),
              .prefersFailed = true});
-    } else if (subject.kind == HitTarget::Kind::Operation) {
-        m_run.selection().pick({subject.event});
+    } else if (target.kind == HitTarget::Kind::Operation) {
+        m_run.selection().selectRequest({target.event});
     }
 }
 
@@ -103,7 +103,7 @@ void EventSelector::selectRequest(const HitTarget& subject, double x)
 EventId EventSelector::stepWithReason(EventId send, EventId end) const
 {
     const auto& trace = *m_run.trace();
-    if (std::max(send, end).value > m_run.events()) {
+    if (std::max(send, end).value > m_run.eventCount()) {
         return {};
     }
     if (trace[send].kind == trace::Kind::Send
@@ -137,7 +137,7 @@ void EventSelector::stepEvents(int by, NodeId on)
         return;
     }
     const auto& trace = *m_run.trace();
-    const auto size = m_run.events();
+    const auto size = m_run.eventCount();
     auto number = std::min(m_cursor.event().value, size);
     while (true) {
         if (by > 0 ? number >= size : number <= 1) {
@@ -169,17 +169,17 @@ void EventSelector::stepLanes(int by, std::vector<NodeId> lanes)
 
 void EventSelector::goToStart()
 {
-    if (m_run.isOpen() && m_run.events() > 0) {
+    if (m_run.isOpen() && m_run.eventCount() > 0) {
         moveCursor(EventId(1), NodeSelection::Keep);
     }
 }
 
 void EventSelector::goToEnd()
 {
-    if (!m_run.isOpen() || m_run.events() == 0) {
+    if (!m_run.isOpen() || m_run.eventCount() == 0) {
         return;
     }
-    moveCursor(EventId(m_run.events()), NodeSelection::Keep);
+    moveCursor(EventId(m_run.eventCount()), NodeSelection::Keep);
     m_cursor.setFollowsEnd(true);
 }
 

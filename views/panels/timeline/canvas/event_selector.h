@@ -20,7 +20,7 @@ public:
     [[nodiscard]] bool isSelecting() const { return m_isSelecting; }
 
     /// Selects what was clicked at the point.
-    void select(const render::HitTarget& subject, QPointF at);
+    void select(const render::HitTarget& target, QPointF at);
 
     /// Moves the cursor to the last event at or left of x, within the plot.
     void scrub(double x);
@@ -39,7 +39,7 @@ private:
 
     void moveCursor(EventId id, NodeSelection nodeSelection);
     void moveCursorToX(double x);
-    void selectRequest(const render::HitTarget& subject, double x);
+    void selectRequest(const render::HitTarget& target, double x);
     [[nodiscard]] EventId stepWithReason(EventId send, EventId end) const;
     [[nodiscard]] EventId eventOfOperation(EventId request) const;
 

@@ -8,7 +8,7 @@ namespace lightcone::panels::timeline {
 
 Folding::Groups Folding::shownGroups(const RenderedTimeline* rendered) const
 {
-    return m_groups.empty() && rendered != nullptr && !rendered->isOverview ? rendered->equal
+    return m_groups.empty() && rendered != nullptr && !rendered->isOverview ? rendered->foldedGroups
                                                                             : m_groups;
 }
 

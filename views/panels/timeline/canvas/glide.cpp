@@ -44,16 +44,16 @@ double reachBeyond(const render::TimeScale& newest, bool left, const RenderedTim
 
 } // namespace
 
-Glide::Glide()
+SlideAnimation::SlideAnimation()
 {
     m_sincePicture.start();
-    m_rest.setSingleShot(true);
-    m_rest.setInterval(600);
-    connect(&m_ticks, &QTimer::timeout, this, &Glide::tick);
-    connect(&m_rest, &QTimer::timeout, this, &Glide::rested);
+    m_cooldownTimer.setSingleShot(true);
+    m_cooldownTimer.setInterval(600);
+    connect(&m_ticks, &QTimer::timeout, this, &SlideAnimation::tick);
+    connect(&m_cooldownTimer, &QTimer::timeout, this, &SlideAnimation::cooldownFinished);
 }
 
-void Glide::go(const RenderedTimelinePtr& from, const RenderedTimeline& to)
+void SlideAnimation::start(const RenderedTimelinePtr& from, const RenderedTimeline& to)
 {
     if (!to.glides || !from || !from->scale.steps || from->version != to.version
         || from->scale.width != to.scale.width || from->scale.gutter != to.scale.gutter
@@ -64,13 +64,13 @@ void Glide::go(const RenderedTimelinePtr& from, const RenderedTimeline& to)
     const double width = to.scale.plotWidth();
     const auto common = shiftBetween(from->scale, to.scale);
     const double shift = common.value_or(width);
-    m_rush = m_rush * std::exp(static_cast<double>(m_sincePicture.restart()) / -1000)
+    m_recentDistance = m_recentDistance * std::exp(static_cast<double>(m_sincePicture.restart()) / -1000)
         + std::min(width, std::abs(shift));
-    const bool rushes = m_rush > 1.5 * width && to.events > from->events;
+    const bool rushes = m_recentDistance > 1.5 * width && to.events > from->events;
     if (rushes || !common || std::abs(m_offset - shift) >= width) {
         stop();
         if (rushes) {
-            m_rest.start();
+            m_cooldownTimer.start();
         }
         return;
     }
@@ -85,7 +85,7 @@ void Glide::go(const RenderedTimelinePtr& from, const RenderedTimeline& to)
 }
 
 /// Chooses the picture for the open edge. The newest lags no further than that one can fill.
-void Glide::fillEdge(const RenderedTimelinePtr& from, const render::TimeScale& newest)
+void SlideAnimation::fillEdge(const RenderedTimelinePtr& from, const render::TimeScale& newest)
 {
     const bool left = m_offset > 0;
     const auto reachOf = [&](const auto& earlier) { return reachBeyond(newest, left, earlier); };
@@ -104,7 +104,7 @@ void Glide::fillEdge(const RenderedTimelinePtr& from, const render::TimeScale& n
     m_offset = std::clamp(m_offset, -reach, reach);
 }
 
-void Glide::stop()
+void SlideAnimation::stop()
 {
     m_offset = 0;
     m_behind.reset();
@@ -112,7 +112,7 @@ void Glide::stop()
     m_ticks.stop();
 }
 
-void Glide::tick()
+void SlideAnimation::tick()
 {
     m_offset *= std::exp(static_cast<double>(m_sinceTick.restart()) / -110);
     if (std::abs(m_offset) < 0.5) {
@@ -121,7 +121,7 @@ void Glide::tick()
     emit moved();
 }
 
-void Glide::paint(QPainter& painter, const RenderedTimeline& newest) const
+void SlideAnimation::paint(QPainter& painter, const RenderedTimeline& newest) const
 {
     painter.drawImage(QPointF(), newest.image);
     if (m_offset == 0) {

@@ -12,15 +12,15 @@ namespace lightcone::panels::timeline {
 
 /// Slides from one picture of steps to the next. Steps that rush by faster than an eye can follow
 /// are shown as still pictures instead, with a rest between them.
-class Glide final : public QObject
+class SlideAnimation final : public QObject
 {
     Q_OBJECT
 
 public:
-    Glide();
+    SlideAnimation();
 
     /// The new picture, which must have steps, begins where the previous one stands.
-    void go(const RenderedTimelinePtr& from, const RenderedTimeline& to);
+    void start(const RenderedTimelinePtr& from, const RenderedTimeline& to);
     void setFrameInterval(int milliseconds) { m_frameInterval = milliseconds; }
     void stop();
 
@@ -28,13 +28,13 @@ public:
     [[nodiscard]] double offset() const { return m_offset; }
 
     /// Whether the next picture should wait.
-    [[nodiscard]] bool rests() const { return m_rest.isActive(); }
+    [[nodiscard]] bool isCoolingDown() const { return m_cooldownTimer.isActive(); }
 
     void paint(QPainter& painter, const RenderedTimeline& newest) const;
 
 signals:
     void moved();
-    void rested();
+    void cooldownFinished();
 
 private:
     void fillEdge(const RenderedTimelinePtr& from, const render::TimeScale& newest);
@@ -44,12 +44,12 @@ private:
     RenderedTimelinePtr m_behind; ///< fills the edge that the newest picture leaves open
     RenderedTimelinePtr m_spare; ///< replaces m_behind as soon as it can fill the edge
     double m_behindOffset = 0; ///< from the newest picture
-    double m_rush = 0; ///< about how many pixels have passed in the last second
+    double m_recentDistance = 0; ///< about how many pixels have passed in the last second
     QElapsedTimer m_sincePicture;
     QElapsedTimer m_sinceTick;
     int m_frameInterval = 16;
     QTimer m_ticks;
-    QTimer m_rest;
+    QTimer m_cooldownTimer;
 };
 
 } // namespace lightcone::panels::timeline

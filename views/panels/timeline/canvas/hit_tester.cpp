@@ -7,7 +7,7 @@ namespace lightcone::panels::timeline {
 
 using render::HitTarget;
 
-HitTester::HitTester(const common::run::RunView& run, const Viewport& viewport, const Glide& glide,
+HitTester::HitTester(const common::run::RunView& run, const Viewport& viewport, const SlideAnimation& glide,
                      const ModeSelector& mode, const PictureStore& pictures)
     : m_run(run)
     , m_viewport(viewport)
@@ -32,7 +32,7 @@ EventId HitTester::eventAt(QPointF at) const
 {
     const auto subject = subjectAt(at);
     if (subject.kind == HitTarget::Kind::Lane
-        || std::max(subject.event, subject.last).value > m_run.events()) {
+        || std::max(subject.event, subject.last).value > m_run.eventCount()) {
         return {};
     }
     const auto distance = [&](EventId id) {

@@ -11,7 +11,7 @@ namespace lightcone::panels::timeline {
 class HitTester
 {
 public:
-    HitTester(const common::run::RunView& run, const Viewport& viewport, const Glide& glide,
+    HitTester(const common::run::RunView& run, const Viewport& viewport, const SlideAnimation& glide,
               const ModeSelector& mode, const PictureStore& pictures);
 
     /// Returns an empty subject while the picture does not match the viewport.
@@ -23,7 +23,7 @@ public:
 private:
     const common::run::RunView& m_run;
     const Viewport& m_viewport;
-    const Glide& m_glide;
+    const SlideAnimation& m_glide;
     const ModeSelector& m_mode;
     const PictureStore& m_pictures;
 };

@@ -51,31 +51,31 @@ void InputHandler::mousePress(const QMouseEvent& event)
     const bool onCursor =
         std::abs(at.x() - m_navigator.cursorX()) < 5 && at.y() < Viewport::rulerHeight;
     if (at.x() >= m_viewport.scale().gutter && (onRuler || onCursor)) {
-        m_drag = Drag::Scrub;
+        m_drag = DragMode::Scrub;
         m_selector.scrub(at.x());
     } else {
-        m_drag = Drag::Pressed;
+        m_drag = DragMode::Pressed;
     }
 }
 
 void InputHandler::mouseMove(const QMouseEvent& event)
 {
     const auto at = event.position();
-    if (m_drag == Drag::Pressed && (at - m_pressedAt).manhattanLength() > 5) {
-        m_drag = Drag::Pan;
+    if (m_drag == DragMode::Pressed && (at - m_pressedAt).manhattanLength() > 5) {
+        m_drag = DragMode::Pan;
         m_widget.setCursor(Qt::ClosedHandCursor);
     }
     switch (m_drag) {
-    case Drag::Scrub:
+    case DragMode::Scrub:
         m_selector.scrub(at.x());
         return;
-    case Drag::Pan:
+    case DragMode::Pan:
         m_viewport.scrollLanesBy(m_draggedTo.y() - at.y(), m_pictures.maxLaneScroll());
         m_navigator.pan(m_draggedTo.x() - at.x());
         m_draggedTo = at;
         return;
-    case Drag::None:
-    case Drag::Pressed:
+    case DragMode::None:
+    case DragMode::Pressed:
         hover(at);
         return;
     }
@@ -94,7 +94,7 @@ void InputHandler::mouseRelease(const QMouseEvent& event)
     if (event.button() != Qt::LeftButton) {
         return;
     }
-    if (std::exchange(m_drag, Drag::None) == Drag::Pressed) {
+    if (std::exchange(m_drag, DragMode::None) == DragMode::Pressed) {
         click(m_pressedAt);
     }
     m_widget.setCursor(Qt::ArrowCursor);
@@ -122,13 +122,13 @@ void InputHandler::click(QPointF at)
 }
 
 /// Opens folded time or a group of lanes. Returns whether the click was on either.
-bool InputHandler::unfold(const HitTarget& subject, QPointF at)
+bool InputHandler::unfold(const HitTarget& target, QPointF at)
 {
-    if (subject.kind == HitTarget::Kind::Fold) {
-        return m_navigator.unfoldTime(subject);
+    if (target.kind == HitTarget::Kind::Fold) {
+        return m_navigator.unfoldTime(target);
     }
     if (m_mode.showsOverview() || at.x() >= m_viewport.scale().gutter
-        || !m_folding.ungroup(subject.node, m_pictures.shown().get())) {
+        || !m_folding.ungroup(target.node, m_pictures.shown().get())) {
         return false;
     }
     m_navigator.refresh();
@@ -152,15 +152,15 @@ void InputHandler::mouseDoubleClick(const QMouseEvent& event)
         return;
     }
     zoomInOn(subject, event.position().x());
-    m_drag = Drag::None;
+    m_drag = DragMode::None;
 }
 
-void InputHandler::zoomInOn(const HitTarget& subject, double x)
+void InputHandler::zoomInOn(const HitTarget& target, double x)
 {
     if (m_mode.showsOverview()) {
         const auto& scale = m_viewport.scale();
-        const auto at = m_run.has(subject.event)
-            ? std::max(m_run.timeOf(subject.event), scale.first)
+        const auto at = m_run.hasEvent(target.event)
+            ? std::max(m_run.timeOf(target.event), scale.first)
             : scale.at(std::max(x, scale.gutter));
         m_navigator.showMessages(std::min(at, m_run.now()) - std::chrono::milliseconds(20),
                                  at + std::chrono::milliseconds(400));
@@ -170,11 +170,11 @@ void InputHandler::zoomInOn(const HitTarget& subject, double x)
         return;
     }
     const auto& trace = *m_run.trace();
-    const bool hasEnd = subject.event && m_run.has(subject.last);
-    if (hasEnd && trace[subject.last].at > trace[subject.event].at) {
-        const auto from = trace[subject.event].at;
-        const auto to = trace[subject.last].at;
-        m_navigator.show(from - (to - from) / 2, to + (to - from) / 2);
+    const bool hasEnd = target.event && m_run.hasEvent(target.last);
+    if (hasEnd && trace[target.last].at > trace[target.event].at) {
+        const auto from = trace[target.event].at;
+        const auto to = trace[target.last].at;
+        m_navigator.showInterval(from - (to - from) / 2, to + (to - from) / 2);
     } else {
         m_navigator.zoom(x, 0.25);
     }
@@ -235,7 +235,7 @@ bool InputHandler::selectionKey(const QKeyEvent& event)
         return true;
     case Qt::Key_C:
         if (!control) {
-            m_cursor.setCone(!m_cursor.cone());
+            m_cursor.setShowsCone(!m_cursor.showsCone());
         }
         return !control;
     default:

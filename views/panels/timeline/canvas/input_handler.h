@@ -41,8 +41,8 @@ public:
     /// Returns whether the gesture was handled.
     bool gesture(const QNativeGestureEvent& event);
 
-    [[nodiscard]] Drag drag() const { return m_drag; }
-    void cancelDrag() { m_drag = Drag::None; }
+    [[nodiscard]] DragMode drag() const { return m_drag; }
+    void cancelDrag() { m_drag = DragMode::None; }
 
     /// The next click on an event emits picked() and selects nothing. Esc cancels.
     void startPicking();
@@ -57,8 +57,8 @@ signals:
 private:
     void hover(QPointF at);
     void click(QPointF at);
-    bool unfold(const render::HitTarget& subject, QPointF at);
-    void zoomInOn(const render::HitTarget& subject, double x);
+    bool unfold(const render::HitTarget& target, QPointF at);
+    void zoomInOn(const render::HitTarget& target, double x);
     void toggleClients();
     bool selectionKey(const QKeyEvent& event);
     bool viewKey(int key);
@@ -74,7 +74,7 @@ private:
     const HitTester& m_hitTester;
     Navigator& m_navigator;
     EventSelector& m_selector;
-    Drag m_drag = Drag::None;
+    DragMode m_drag = DragMode::None;
     QPointF m_pressedAt;
     QPointF m_draggedTo;
     bool m_isPicking = false;

@@ -22,7 +22,7 @@ void ModeSelector::setSteps(bool steps)
     if (std::exchange(m_showsSteps, steps) == steps) {
         return;
     }
-    m_stepViewport.glide().stop();
+    m_stepViewport.slideAnimation().stop();
     m_viewport.clearFolds();
     if (steps && m_isLesson) {
         m_stepViewport.endAt(m_cursor.event(), m_cursor.instant());
@@ -52,8 +52,8 @@ void ModeSelector::chooseForNewRun(bool isAboveStrip)
 {
     const bool live = m_run.showsRealNodes();
     // The run of another setting or text is best compared in the same picture.
-    const bool isVariant = isAboveStrip && m_run.events() > 0
-        && m_run.snapshot().branches.size() > 1 && m_run.can().repeat;
+    const bool isVariant = isAboveStrip && m_run.eventCount() > 0
+        && m_run.snapshot().branches.size() > 1 && m_run.abilities().repeat;
     m_showsOverview = live ? opensOnOverview() : m_showsOverview && isVariant;
     m_showsSteps = m_isLesson || !hasTimes() || (m_prefersSteps && !live && !m_showsOverview);
 }
@@ -66,7 +66,7 @@ void ModeSelector::chooseForFirstView()
         return;
     }
     m_showsSteps =
-        m_showsSteps && (m_isLesson || !hasTimes() || m_run.events() <= maxEventsForSteps);
+        m_showsSteps && (m_isLesson || !hasTimes() || m_run.eventCount() <= maxEventsForSteps);
 }
 
 bool ModeSelector::hasTimes() const
@@ -92,8 +92,8 @@ bool ModeSelector::opensOnOverview() const
     const auto capabilities = trace::capabilitiesOf(m_run.trace()->about());
     // Over several seconds, even a few hundred events give only dense, upright arrows.
     const bool isLong = m_run.now() > Instant(std::chrono::seconds(5))
-        && m_run.events() > maxReadableEvents && !capabilities.readsLines;
-    const bool isSavedAtItsEnd = m_run.snapshot().opensAt == EventId(m_run.events());
+        && m_run.eventCount() > maxReadableEvents && !capabilities.readsLines;
+    const bool isSavedAtItsEnd = m_run.snapshot().opensAt == EventId(m_run.eventCount());
     return m_run.showsRealNodes() || !capabilities.seesRequests
         || ((m_run.isRecorded() || isSavedAtItsEnd)
             && (isLong || needsOverview(Instant{}, m_run.now())));

@@ -34,7 +34,7 @@ void Navigator::moveTo(render::TimeScale target)
         emit pictureNeeded();
         emit scaleMoved();
     }
-    emit shownChanged();
+    emit viewChanged();
 }
 
 /// Ends a command that shows the interval in the current mode.
@@ -152,10 +152,10 @@ void Navigator::resetView()
         m_viewport.scrollTo(m_cursor.instant(), 0.85);
     }
     emit pictureNeeded();
-    emit shownChanged();
+    emit viewChanged();
 }
 
-void Navigator::show(Instant first, Instant last)
+void Navigator::showInterval(Instant first, Instant last)
 {
     m_mode.setSteps(m_mode.suitsSteps(first, last));
     m_mode.setOverview(m_mode.needsOverview(first, last));
@@ -177,7 +177,7 @@ void Navigator::showRange(Instant from, Instant to)
     if (m_mode.isLesson() || from >= to
         || countEvents(m_run, from, to) <= ModeSelector::maxReadableEvents
         || !m_mode.hasOverview()) {
-        show(from, to);
+        showInterval(from, to);
         return;
     }
     m_mode.setOverview(true);
@@ -190,7 +190,7 @@ void Navigator::showOverview()
     m_hasFirstView = true;
     m_viewport.setKeepsWholeRun(true);
     emit pictureNeeded();
-    emit shownChanged();
+    emit viewChanged();
 }
 
 void Navigator::showMessages()
@@ -201,7 +201,7 @@ void Navigator::showMessages()
     m_mode.setOverview(false);
     const bool seesCursor = m_viewport.keepsWholeRun() || m_viewport.isInPlot(cursorX());
     const auto at = seesCursor ? m_cursor.instant() : scale().at(m_viewport.xAt(0.5));
-    const double share = seesCursor && m_cursor.event().value >= m_run.events() ? 0.85 : 0.5;
+    const double share = seesCursor && m_cursor.event().value >= m_run.eventCount() ? 0.85 : 0.5;
     m_viewport.zoomInOn(at, share, messageResolution());
     if (m_mode.prefersSteps() && !m_run.showsRealNodes()) {
         chooseSteps(true);
@@ -246,7 +246,7 @@ void Navigator::chooseSteps(bool steps)
         const double share = m_viewport.shareAt(cursorX());
         if (share < 0 || share > 1) {
             m_stepViewport.anchorAt(lastEventAtX(m_run, scale(), m_viewport.xAt(0.5)), 0.5);
-        } else if (m_cursor.event().value < m_run.events() && !m_mode.isLesson()) {
+        } else if (m_cursor.event().value < m_run.eventCount() && !m_mode.isLesson()) {
             m_stepViewport.anchorAt(m_cursor.event(), share);
         } else {
             m_stepViewport.followEnd();
@@ -296,7 +296,7 @@ void Navigator::beginBranch()
     m_viewport.clearFolds(); // the folded intervals may not be quiet on this branch
     m_viewport.clearStepAxis();
     m_stepViewport.reset();
-    m_stepViewport.glide().stop();
+    m_stepViewport.slideAnimation().stop();
     m_hasFirstView = m_hasFirstView && m_run.isOpen();
 }
 
@@ -322,7 +322,7 @@ void Navigator::chooseFirstView()
         m_viewport.clearStepAxis();
         const auto length = static_cast<double>(m_run.now().time_since_epoch().count());
         if (length > 0 && length < Viewport::defaultResolution * scale().plotWidth()
-            && m_run.events() > 30) {
+            && m_run.eventCount() > 30) {
             m_viewport.setScale(scale().fitted(Instant{}, m_run.now()));
         }
     }
@@ -340,10 +340,10 @@ void Navigator::adoptSteps(const RenderedTimelinePtr& previous, const RenderedTi
 {
     m_viewport.adoptStepAxis(rendered.scale);
     if (!rendered.scale.steps) {
-        m_stepViewport.glide().stop();
+        m_stepViewport.slideAnimation().stop();
         return;
     }
-    m_stepViewport.glide().go(previous, rendered);
+    m_stepViewport.slideAnimation().start(previous, rendered);
     if (!isLatest) {
         return;
     }

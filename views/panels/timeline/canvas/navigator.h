@@ -36,7 +36,7 @@ public:
     void resetView();
 
     /// Shows the interval in the mode that suits its number of events.
-    void show(Instant first, Instant last);
+    void showInterval(Instant first, Instant last);
     void showOnTimeAxis(Instant first, Instant last);
     void showRange(Instant from, Instant to);
     void showOverview();
@@ -66,7 +66,7 @@ public:
     void updateSize();
 
     /// Whether the run has events, but neither a command nor chooseFirstView() has chosen a view.
-    [[nodiscard]] bool needsFirstView() const { return !m_hasFirstView && m_run.events() > 0; }
+    [[nodiscard]] bool needsFirstView() const { return !m_hasFirstView && m_run.eventCount() > 0; }
     void chooseFirstView();
 
     /// Fits the time axis to the run, if the viewport keeps the whole run in view.
@@ -85,7 +85,7 @@ signals:
     /// The time axis has moved, so the previous picture should be painted at its new position.
     void scaleMoved();
     /// The displayed range or the mode has changed.
-    void shownChanged();
+    void viewChanged();
 
 private:
     [[nodiscard]] const render::TimeScale& scale() const { return m_viewport.scale(); }

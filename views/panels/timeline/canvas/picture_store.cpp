@@ -14,7 +14,7 @@ RenderedTimelinePtr pixelsOf(const RenderedTimeline& picture)
                                                                .minimapScale = picture.minimapScale,
                                                                .minimap = picture.minimap,
                                                                .lanes = picture.lanes,
-                                                               .equal = picture.equal,
+                                                               .foldedGroups = picture.foldedGroups,
                                                                .isOverview = picture.isOverview,
                                                                .types = picture.types,
                                                                .maxScroll = picture.maxScroll,
@@ -38,7 +38,7 @@ void PictureStore::stamp(RenderRequest& request)
 void PictureStore::receive(const RenderedTimelinePtr& rendered)
 {
     m_pixels = pixelsOf(*rendered);
-    if (rendered->version == m_version && !m_current.take(rendered->trace, rendered)) {
+    if (rendered->version == m_version && !m_current.setIfCurrent(rendered->trace, rendered)) {
         *m_current = nullptr; // a preview has other events, so only its pixels are shown
     }
 }

@@ -39,7 +39,7 @@ public:
     void clearPixels() { m_pixels.reset(); }
 
 private:
-    common::run::OfTrace<RenderedTimelinePtr> m_current;
+    common::run::TraceScoped<RenderedTimelinePtr> m_current;
     RenderedTimelinePtr m_pixels; ///< of the newest picture
     std::uint64_t m_version = 1;
     std::uint64_t m_serial = 0;

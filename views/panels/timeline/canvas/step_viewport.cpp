@@ -41,7 +41,7 @@ void StepViewport::followEnd()
     m_view->anchor = {};
 }
 
-void StepViewport::hold()
+void StepViewport::stopFollowingEnd()
 {
     const auto& axis = m_viewport.scale().steps;
     if (!m_view->anchor && axis) {
@@ -53,13 +53,13 @@ void StepViewport::hold()
 void StepViewport::recentreAnchor()
 {
     if (std::exchange(m_view->anchor, {})) {
-        hold();
+        stopFollowingEnd();
     }
 }
 
 void StepViewport::pan(double pixels)
 {
-    hold();
+    stopFollowingEnd();
     m_view->x -= pixels;
 }
 

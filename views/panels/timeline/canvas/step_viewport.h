@@ -19,8 +19,8 @@ public:
     [[nodiscard]] render::StepAxisView view() const;
 
     /// The animation from one picture of steps to the next.
-    [[nodiscard]] Glide& glide() { return m_glide; }
-    [[nodiscard]] const Glide& glide() const { return m_glide; }
+    [[nodiscard]] SlideAnimation& slideAnimation() { return m_slideAnimation; }
+    [[nodiscard]] const SlideAnimation& slideAnimation() const { return m_slideAnimation; }
 
     /// Forgets the anchor, the last event and the unfolded intervals. The zoom stays.
     void reset();
@@ -29,7 +29,7 @@ public:
     void followEnd();
 
     /// Stops following the end, so that the visible events stay where they are.
-    void hold();
+    void stopFollowingEnd();
 
     /// Replaces an existing anchor by an event in the middle of the newest picture.
     void recentreAnchor();
@@ -54,9 +54,9 @@ private:
 
     const common::run::RunView& m_run;
     const Viewport& m_viewport;
-    common::run::OfTrace<render::StepAxisView> m_view{m_run};
+    common::run::TraceScoped<render::StepAxisView> m_view{m_run};
     double m_zoom = 1; ///< multiplies the length of the arrows
-    Glide m_glide;
+    SlideAnimation m_slideAnimation;
 };
 
 } // namespace lightcone::panels::timeline

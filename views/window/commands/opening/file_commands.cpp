@@ -82,13 +82,13 @@ QString suggestedFile(const QString& path)
     return (isOwn ? file.absoluteDir() : QDir::home()).filePath(file.completeBaseName());
 }
 
-FileCommands::FileCommands(const WindowContext& shared, Actions& actions, QWidget& window)
+FileCommands::FileCommands(const WindowContext& shared, ActionRegistry& actions, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
     , m_actions(actions)
     , m_window(window)
 {
-    actions.begin(tr("File"));
+    actions.beginGroup(tr("File"));
     actions.add("open", tr("&Open…"), {QKeySequence::Open}, [this] { askOpen(); });
     actions.add("recover", tr("Recover unsaved work…"), {}, [this] { emit recoveryRequested(); });
     actions.add("reload", tr("Rerun from the star&t"), {Qt::CTRL | Qt::Key_R},
@@ -114,7 +114,7 @@ QString FileCommands::filesIn(const QMimeData& data)
         }
     }
     // Of several scenarios or recordings, only one can be open.
-    const bool areLogs = std::ranges::any_of(paths, LogCommands::isForeign);
+    const bool areLogs = std::ranges::any_of(paths, LogCommands::needsImport);
     return areLogs ? common::run::fileSetOf(paths) : paths.value(0);
 }
 
@@ -135,7 +135,7 @@ void FileCommands::open(const QString& requested)
         emit clusterRequested(path);
         return;
     }
-    if (LogCommands::isForeign(path)) {
+    if (LogCommands::needsImport(path)) {
         emit logsRequested(path);
         return;
     }
@@ -203,20 +203,20 @@ void FileCommands::reload()
     open(m_path);
     if (m_shared.run.trace() != before && m_shared.run.snapshot().opensAt) {
         m_shared.run.selection().clear();
-        m_shared.transport.toStart();
+        m_shared.playback.goToStart();
     }
 }
 
-void FileCommands::takeOver(const FileCommands& old)
+void FileCommands::restoreFrom(const FileCommands& old)
 {
     m_sessionFile = old.m_sessionFile;
     m_unsaved = old.m_unsaved;
     setPath(old.m_path);
 }
 
-bool FileCommands::replaceRun(const Source& source)
+bool FileCommands::replaceRun(const RunOpener& source)
 {
-    if (m_opening || m_saving || !mayLeave()) {
+    if (m_opening || m_saving || !confirmLeave()) {
         return false;
     }
     setOpening(true);
@@ -236,9 +236,9 @@ bool FileCommands::replaceRun(const Source& source)
         }
         return false;
     }
-    emit replacing();
+    emit aboutToReplaceRun();
     m_shared.run.open(std::move(*result));
-    m_unsaved.begin(m_shared.run);
+    m_unsaved.resetForRun(m_shared.run);
     m_sessionFile = {};
     setPath(source.path);
     return true;
@@ -246,7 +246,7 @@ bool FileCommands::replaceRun(const Source& source)
 
 void FileCommands::markRecovered(const SessionFile& file)
 {
-    m_unsaved.recovered();
+    m_unsaved.markRecovered();
     m_sessionFile = file;
 }
 
@@ -264,7 +264,7 @@ void FileCommands::setPath(const QString& path)
 
 QString FileCommands::titleOf(const QString& path) const
 {
-    for (const auto& shelf : m_shared.services.shelves(QLocale().name())) {
+    for (const auto& shelf : m_shared.services.lessonGroups(QLocale().name())) {
         for (const auto& item : shelf.items) {
             if (item.path == path) {
                 return item.title;
@@ -277,7 +277,7 @@ QString FileCommands::titleOf(const QString& path) const
 bool FileCommands::isLesson(const QString& path) const
 {
     const QFileInfo file(path);
-    const auto shelves = m_shared.services.shelves(QLocale().name());
+    const auto shelves = m_shared.services.lessonGroups(QLocale().name());
     return std::ranges::any_of(shelves, [&](const auto& shelf) {
         return std::ranges::any_of(shelf.items,
                                    [&](const auto& item) { return QFileInfo(item.path) == file; });
@@ -286,7 +286,7 @@ bool FileCommands::isLesson(const QString& path) const
 
 void FileCommands::addRecent(const QString& path)
 {
-    m_shared.settings.opened(path);
+    m_shared.settings.addRecent(path);
     emit recentChanged();
 }
 
@@ -295,9 +295,9 @@ void FileCommands::fillRecent(QMenu& menu)
     menu.clear();
     const auto recent = m_shared.settings.recent();
     for (const auto& path : recent) {
-        auto* action = menu.addAction(plainEntry(common::run::nameOfFileSet(path)), this,
+        auto* action = menu.addAction(escapeMnemonics(common::run::nameOfFileSet(path)), this,
                                       [this, path] { open(path); });
-        action->setToolTip(plainTip(path));
+        action->setToolTip(plainTooltip(path));
     }
     if (recent.isEmpty()) {
         menu.addAction(tr("No recent files"))->setEnabled(false);
@@ -314,16 +314,16 @@ void FileCommands::refresh()
 {
     const auto& run = m_shared.run;
     const bool open = run.isOpen() && run.trace();
-    m_actions["reload"]->setEnabled(open && (run.can().writeScenario || !m_path.isEmpty()));
-    m_actions["saveScenario"]->setEnabled(run.takesActs());
-    m_actions["saveScenarioAs"]->setEnabled(run.takesActs() && run.can().writeScenario);
+    m_actions["reload"]->setEnabled(open && (run.abilities().writeScenario || !m_path.isEmpty()));
+    m_actions["saveScenario"]->setEnabled(run.acceptsActs());
+    m_actions["saveScenarioAs"]->setEnabled(run.acceptsActs() && run.abilities().writeScenario);
     m_actions["saveRun"]->setEnabled(open);
 }
 
 /// No scenario can repeat real nodes, so each of their branches becomes a recording.
 void FileCommands::save()
 {
-    if (m_shared.run.can().writeScenario) {
+    if (m_shared.run.abilities().writeScenario) {
         saveSession(false);
     } else {
         saveBranches();
@@ -332,7 +332,7 @@ void FileCommands::save()
 
 bool FileCommands::saveBranches()
 {
-    return std::ranges::all_of(m_unsaved.branches(m_shared.run),
+    return std::ranges::all_of(m_unsaved.unsavedBranches(m_shared.run),
                                [this](const auto& each) { return saveBranch(each); });
 }
 
@@ -367,7 +367,7 @@ QString FileCommands::chooseSessionPath(bool askName)
         }
         suggested = file.dir().filePath(file.completeBaseName() + "-copy.scenario");
     }
-    return dialogs::exports::askWhere(&m_window, title, suggested, tr("Scenarios (*.scenario)"));
+    return dialogs::exports::askSavePath(&m_window, title, suggested, tr("Scenarios (*.scenario)"));
 }
 
 bool FileCommands::saveSession(bool askName)
@@ -391,15 +391,15 @@ bool FileCommands::saveSession(bool askName)
         QMessageBox::warning(&m_window, title, common::run::errorText(written.error()));
         return false;
     }
-    m_unsaved.savedScenario(*text);
+    m_unsaved.markScenarioSaved(*text);
     m_sessionFile = {path, checksumOf(*text)};
     const bool several = m_shared.run.snapshot().branches.size() > 1;
-    if (m_shared.run.can().repeat) {
-        announce(path,
+    if (m_shared.run.abilities().repeat) {
+        reportSaved(path,
                  several ? tr("Saved as %1, with all branches.")
                          : tr("Saved as %1. The scenario replays this run exactly."));
     } else {
-        announce(path,
+        reportSaved(path,
                  several
                      ? tr("Saved as %1. The scenario injects this branch's faults at the same "
                           "times. Other branches can only be saved as traces.")
@@ -417,19 +417,19 @@ bool FileCommands::saveBranch(const session::Branch& branch)
     const bool isCurrent = branch.id == run.snapshot().current;
     const auto name = suggestedFile(m_path)
         + (isCurrent ? QString() : QStringLiteral("-%1").arg(branch.id.value));
-    const auto path = dialogs::exports::askWhere(&m_window, title, name + ".lightcone",
+    const auto path = dialogs::exports::askSavePath(&m_window, title, name + ".lightcone",
                                                  tr("Traces (*.lightcone)"));
     if (path.isEmpty()) {
         return false;
     }
-    const auto done = record(branch, path);
+    const auto done = writeRecording(branch, path);
     if (!done) {
         QMessageBox::warning(&m_window, title, common::run::errorText(done.error()));
     }
     return done && *done;
 }
 
-Result<bool> FileCommands::record(const session::Branch& branch, const QString& path)
+Result<bool> FileCommands::writeRecording(const session::Branch& branch, const QString& path)
 {
     auto& run = m_shared.run;
     const bool isCurrent = branch.id == run.snapshot().current;
@@ -455,12 +455,12 @@ Result<bool> FileCommands::record(const session::Branch& branch, const QString& 
     if (!done) {
         return done.error();
     }
-    m_unsaved.savedRecording(run, branch, notes);
-    announce(path, tr("Saved as %1."));
+    m_unsaved.markRecordingSaved(run, branch, notes);
+    reportSaved(path, tr("Saved as %1."));
     return true;
 }
 
-void FileCommands::announce(const QString& path, const QString& sentence)
+void FileCommands::reportSaved(const QString& path, const QString& sentence)
 {
     emit saved();
     addRecent(path);
@@ -469,12 +469,12 @@ void FileCommands::announce(const QString& path, const QString& sentence)
 
 bool FileCommands::hasUnsavedWork() const
 {
-    return m_unsaved.any(m_shared.run, isLesson(m_path));
+    return m_unsaved.hasUnsavedWork(m_shared.run, isLesson(m_path));
 }
 
-bool FileCommands::mayLeave()
+bool FileCommands::confirmLeave()
 {
-    if (!InjectedFaults::mayLeave(m_shared.run, m_window)) {
+    if (!InjectedFaultsButton::confirmLeave(m_shared.run, m_window)) {
         return false;
     }
     if (!hasUnsavedWork()) {

@@ -41,7 +41,7 @@ class FileCommands final : public QObject
     Q_OBJECT
 
 public:
-    FileCommands(const WindowContext& shared, Actions& actions, QWidget& window);
+    FileCommands(const WindowContext& shared, ActionRegistry& actions, QWidget& window);
 
     /// wanted: a path, or several as common::run::fileSetOf() joins them.
     void open(const QString& requested);
@@ -65,7 +65,7 @@ public:
     [[nodiscard]] const SessionFile& sessionFile() const { return m_sessionFile; }
 
     /// Continues with the files and the unsaved work of another window.
-    void takeOver(const FileCommands& old);
+    void restoreFrom(const FileCommands& old);
 
     /// The title of a file in the library, or its name.
     [[nodiscard]] QString titleOf(const QString& path) const;
@@ -77,24 +77,24 @@ public:
     [[nodiscard]] bool isOpening() const { return m_opening; }
 
     /// Asks what to do with unsaved work; false if the user wants to keep the run open.
-    [[nodiscard]] bool mayLeave();
+    [[nodiscard]] bool confirmLeave();
 
     /// Whether leaving the run loses actions that the user wants to keep. Experiments in a lesson
     /// count only if the user has saved the run before, named a branch or written a note.
     [[nodiscard]] bool hasUnsavedWork() const;
 
     /// Marks this run as containing work that the user wants to keep.
-    void keep() { m_unsaved.keep(); }
+    void markWorthKeeping() { m_unsaved.markWorthKeeping(); }
 
     /// Says that the file holds all work of the run as it is now.
-    void markSaved() { m_unsaved.begin(m_shared.run); }
+    void markSaved() { m_unsaved.resetForRun(m_shared.run); }
 
     [[nodiscard]] const UnsavedWork& unsaved() const { return m_unsaved; }
 
     /// Marks the run that was just opened as unsaved work of that file, which may be empty.
     void markRecovered(const SessionFile& file);
 
-    struct Source
+    struct RunOpener
     {
         QString path; ///< empty if the run is not a file
         QString progress; ///< shown while the run is being opened
@@ -106,10 +106,10 @@ public:
 
     /// Replaces the open run; `open` is called on another thread. Returns false if the old run
     /// stays: the user kept it or cancelled, or the new one cannot be opened.
-    bool replaceRun(const Source& source);
+    bool replaceRun(const RunOpener& source);
 
     /// Writes a branch as a .lightcone file. Whether it was written: the user may cancel.
-    Result<bool> record(const session::Branch& branch, const QString& path);
+    Result<bool> writeRecording(const session::Branch& branch, const QString& path);
 
     void addRecent(const QString& path);
     void fillRecent(QMenu& menu);
@@ -122,7 +122,7 @@ signals:
     void pathChanged(const QString& path);
     void openingChanged();
     /// The open run is about to be replaced.
-    void replacing();
+    void aboutToReplaceRun();
     /// The window closes, after the user has saved or discarded the work.
     void closing();
     void recoveryRequested();
@@ -145,11 +145,11 @@ private:
     bool saveSession(bool askName);
     QString chooseSessionPath(bool askName);
     bool saveBranch(const session::Branch& branch);
-    void announce(const QString& path, const QString& sentence);
+    void reportSaved(const QString& path, const QString& sentence);
     void setOpening(bool opening);
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     QWidget& m_window;
     QString m_path;
     SessionFile m_sessionFile;

@@ -20,7 +20,7 @@
 
 namespace lightcone::window {
 
-LiveCommands::LiveCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+LiveCommands::LiveCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
                            QWidget& window)
     : QObject(&window)
     , m_shared(shared)
@@ -28,7 +28,7 @@ LiveCommands::LiveCommands(const WindowContext& shared, Actions& actions, FileCo
     , m_files(files)
     , m_window(window)
 {
-    actions.begin(tr("File"));
+    actions.beginGroup(tr("File"));
     actions.add("connect", tr("&Connect to nodes…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_N},
                 [this] { askConnect(); });
     actions.add("startCluster", tr("Start a real cluster &here…"),
@@ -36,23 +36,23 @@ LiveCommands::LiveCommands(const WindowContext& shared, Actions& actions, FileCo
     actions.add("health", tr("Cluster health…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Y},
                 [this] { showHealth(*m_shared.settings.lastCluster, {}); });
     actions.add("flightRecorder", tr("Flight recorder…"), {}, [this] { showRecorder(); });
-    actions.need(real::cluster::Module::name, {"connect", "startCluster"});
+    actions.requireModule(real::cluster::Module::name, {"connect", "startCluster"});
     connect(actions["reload"], &QAction::triggered, this, &LiveCommands::startSystemAgain);
     connect(&files, &FileCommands::clusterRequested, this, &LiveCommands::openCluster);
-    actions.begin(tr("Timeline"));
+    actions.beginGroup(tr("Timeline"));
     actions.add("continueAsSimulation", tr("Continue as &simulation"),
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_M}, [this] { continueAsSimulation(); });
-    auto* watch = new LongWatch(shared.run, shared.cursor, this);
-    connect(watch, &LongWatch::statusReported, this, &LiveCommands::statusReported);
-    connect(watch, &LongWatch::warned, this, &LiveCommands::warned);
+    auto* watch = new LiveRunMonitor(shared.run, shared.cursor, this);
+    connect(watch, &LiveRunMonitor::statusReported, this, &LiveCommands::statusReported);
+    connect(watch, &LiveRunMonitor::warningReported, this, &LiveCommands::warningReported);
 }
 
 void LiveCommands::refresh()
 {
     const auto& run = m_shared.run;
     m_actions["health"]->setEnabled(m_shared.settings.lastCluster.has_value());
-    m_actions["continueAsSimulation"]->setEnabled(run.showsRealNodes() && run.can().simulate
-                                                  && run.events() > 0);
+    m_actions["continueAsSimulation"]->setEnabled(run.showsRealNodes() && run.abilities().simulate
+                                                  && run.eventCount() > 0);
 }
 
 void LiveCommands::askConnect()
@@ -61,17 +61,17 @@ void LiveCommands::askConnect()
                                                        m_shared.settings.connection(), &m_window);
     connect(dialog, &dialogs::connect::ConnectDialog::connectRequested, this,
             [this, dialog](const real::cluster::ConnectPlan& plan) {
-                m_shared.settings.connected(dialog->remembered());
+                m_shared.settings.setConnection(dialog->connectionSettings());
                 connectTo(plan, plan.cluster.empty() ? q(plan.addresses.front()) : q(plan.cluster));
             });
     connect(dialog, &dialogs::connect::ConnectDialog::watchRequested, this,
             [this, dialog](const real::systems::WatchPlan& plan) {
-                const auto remembered = dialog->remembered();
-                m_shared.settings.connected(remembered);
+                const auto remembered = dialog->connectionSettings();
+                m_shared.settings.setConnection(remembered);
                 const auto& addresses = remembered.watches.at(remembered.system).addresses;
                 // After a failure the form stays, because it alone has the password.
                 if (const QPointer form = dialog;
-                    watch(plan, addresses.section(u',', 0, 0)) && form) {
+                    watchSystem(plan, addresses.section(u',', 0, 0)) && form) {
                     form->accept();
                 }
             });
@@ -95,9 +95,9 @@ void LiveCommands::openCluster(const QString& file)
     connectTo(*plan, q(plan->cluster.empty() ? plan->addresses.front() : plan->cluster));
 }
 
-bool LiveCommands::watch(real::systems::WatchPlan plan, const QString& title)
+bool LiveCommands::watchSystem(real::systems::WatchPlan plan, const QString& title)
 {
-    plan.watch.folder = m_shared.services.flights.toStdString();
+    plan.watch.folder = m_shared.services.recorderFolder.toStdString();
     const auto open = [&plan](const Progress& progress) {
         return modules::loaded<real::systems::Module>().watchSystem(plan, progress);
     };
@@ -113,7 +113,7 @@ bool LiveCommands::watch(real::systems::WatchPlan plan, const QString& title)
         box.exec();
         return true;
     };
-    if (!unlock(plan.key, plan.passphrase)
+    if (!askPassphrase(plan.key, plan.passphrase)
         || !m_files.replaceRun({{}, tr("Connecting to %1…").arg(title), problem, open, explain})) {
         return false;
     }
@@ -124,8 +124,8 @@ bool LiveCommands::watch(real::systems::WatchPlan plan, const QString& title)
 void LiveCommands::connectTo(real::cluster::ConnectPlan plan, const QString& title)
 {
     plan.software = "lightcone " + m_shared.services.version.toStdString();
-    plan.watch.folder = m_shared.services.flights.toStdString();
-    if (!unlock(plan.key, plan.passphrase)) {
+    plan.watch.folder = m_shared.services.recorderFolder.toStdString();
+    if (!askPassphrase(plan.key, plan.passphrase)) {
         return;
     }
     const auto remember = [this, &plan] {
@@ -157,7 +157,7 @@ void LiveCommands::connectTo(real::cluster::ConnectPlan plan, const QString& tit
 }
 
 /// Asks until the passphrase opens the key. Returns false if the user cancels.
-bool LiveCommands::unlock(const std::string& key, std::string& passphrase)
+bool LiveCommands::askPassphrase(const std::string& key, std::string& passphrase)
 {
     auto question = tr("The key %1 is encrypted. Enter its passphrase:").arg(q(key));
     bool accepted = true;
@@ -180,16 +180,16 @@ void LiveCommands::showHealth(const real::cluster::ConnectPlan& plan, const QStr
 void LiveCommands::showRecorder()
 {
     auto* dialog = new dialogs::connect::RecorderDialog(
-        m_shared.run, m_shared.services.flights.toStdString(), &m_window);
+        m_shared.run, m_shared.services.recorderFolder.toStdString(), &m_window);
     connect(dialog, &dialogs::connect::RecorderDialog::openRequested, &m_files, &FileCommands::open,
             Qt::QueuedConnection);
     dialog->show();
 }
 
-void LiveCommands::offerInterrupted()
+void LiveCommands::offerInterruptedRecording()
 {
     using session::FlightRecordingFile;
-    const auto entries = session::listFlightRecordings(m_shared.services.flights.toStdString());
+    const auto entries = session::listFlightRecordings(m_shared.services.recorderFolder.toStdString());
     const auto entry =
         std::ranges::find(entries, FlightRecordingFile::Kind::Interrupted, &FlightRecordingFile::kind);
     if (entry == entries.end()) {
@@ -213,15 +213,15 @@ void LiveCommands::offerInterrupted()
 void LiveCommands::askStartCluster()
 {
     const auto module = modules::load<real::systems::Module>();
-    auto* dialog = new dialogs::connect::StartDialog(
-        m_shared.theme, m_shared.services.offers, m_shared.settings.cluster(), &m_window,
+    auto* dialog = new dialogs::connect::StartClusterDialog(
+        m_shared.theme, m_shared.services.clusterProtocols, m_shared.settings.cluster(), &m_window,
         module ? (*module)->supportedSystems() : std::vector<real::systems::SupportedSystem>());
-    connect(dialog, &dialogs::connect::StartDialog::systemRequested, this,
+    connect(dialog, &dialogs::connect::StartClusterDialog::systemRequested, this,
             [this](const real::systems::SystemPlan& plan, const QString& line) {
-                m_shared.settings.started({.system = line});
+                m_shared.settings.setCluster({.system = line});
                 startSystem(plan);
             });
-    connect(dialog, &dialogs::connect::StartDialog::clusterRequested, this, &LiveCommands::startCluster);
+    connect(dialog, &dialogs::connect::StartClusterDialog::clusterRequested, this, &LiveCommands::startCluster);
     dialog->show();
 }
 
@@ -260,7 +260,7 @@ void LiveCommands::startCluster(const dialogs::connect::StartPlan& plan)
                                 "installer/run is still building, try again soon."));
         return;
     }
-    m_shared.settings.started(plan);
+    m_shared.settings.setCluster(plan);
     const auto onEnded = [self = QPointer(this)](const std::string& node, bool killed,
                                                  const std::string& why) {
         QMetaObject::invokeMethod(qApp, [=] {
@@ -268,7 +268,7 @@ void LiveCommands::startCluster(const dialogs::connect::StartPlan& plan)
                 : why.empty()          ? tr("no error message")
                                        : q(why);
             if (self) {
-                emit self->warned(tr("%1 exited: %2").arg(q(node), reason));
+                emit self->warningReported(tr("%1 exited: %2").arg(q(node), reason));
             }
         });
     };
@@ -293,7 +293,7 @@ void LiveCommands::continueAsSimulation()
     const auto at = m_shared.cursor.event();
     m_shared.cursor.setFollowsEnd(true);
     m_shared.run.session().fork(at, tr("what if from event %1").arg(at.value).toStdString());
-    m_shared.run.soon();
+    m_shared.run.pollSoon();
 }
 
 } // namespace lightcone::window

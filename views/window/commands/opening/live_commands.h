@@ -18,25 +18,25 @@ class LiveCommands final : public QObject
     Q_OBJECT
 
 public:
-    LiveCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+    LiveCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
                  QWidget& window);
 
     void refresh();
 
     /// Offers to open the recording of a window that crashed, once.
-    void offerInterrupted();
+    void offerInterruptedRecording();
 
 signals:
     void connected(const QString& title);
     void statusReported(const QString& message);
-    void warned(const QString& message);
+    void warningReported(const QString& message);
 
 private:
     void askConnect();
     void openCluster(const QString& file);
     void connectTo(real::cluster::ConnectPlan plan, const QString& title);
-    bool watch(real::systems::WatchPlan plan, const QString& title);
-    [[nodiscard]] bool unlock(const std::string& key, std::string& passphrase);
+    bool watchSystem(real::systems::WatchPlan plan, const QString& title);
+    [[nodiscard]] bool askPassphrase(const std::string& key, std::string& passphrase);
     void showHealth(const real::cluster::ConnectPlan& plan, const QString& notice);
     void askStartCluster();
     void showRecorder();
@@ -46,7 +46,7 @@ private:
     void continueAsSimulation();
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     FileCommands& m_files;
     QWidget& m_window;
 };

@@ -73,8 +73,8 @@ bool isListOfLogs(const QString& set)
 
 } // namespace
 
-LogCommands::LogCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
-                         panels::logs::Digester& digester, QWidget& window)
+LogCommands::LogCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
+                         panels::logs::LogDigester& digester, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
     , m_actions(actions)
@@ -82,12 +82,12 @@ LogCommands::LogCommands(const WindowContext& shared, Actions& actions, FileComm
     , m_digester(digester)
     , m_window(window)
 {
-    actions.begin(tr("File"));
+    actions.beginGroup(tr("File"));
     actions.add("openLogs", tr("Open &logs…"), {}, [this] { askLogs(); });
     actions.add("openFolder", tr("Open a folder of logs…"), {}, [this] { askFolder(); });
     actions.add("mapping", tr("Log mapping…"), {}, [this] { changeMapping(); });
     actions.add("chooseRun", tr("Choose another run in this log…"), {}, [this] { changeRun(); });
-    actions.need(real::logs::Module::name, {"openLogs", "openFolder"});
+    actions.requireModule(real::logs::Module::name, {"openLogs", "openFolder"});
     connect(&files, &FileCommands::logsRequested, this, &LogCommands::open);
     connect(&files, &FileCommands::logPasted, this, &LogCommands::openText);
     connect(&shared.run, &common::run::RunView::opened, this, [this] {
@@ -108,7 +108,7 @@ bool LogCommands::isScenario(const QString& text)
     return head.contains(begins) || head.contains(hasCluster);
 }
 
-bool LogCommands::isForeign(const QString& set)
+bool LogCommands::needsImport(const QString& set)
 {
     const QFileInfo file(set);
     if (common::run::pathsIn(set).size() > 1 || file.isDir() || isListOfLogs(set)) {
@@ -125,14 +125,14 @@ bool LogCommands::isForeign(const QString& set)
         && !isScenario(QString::fromUtf8(head));
 }
 
-void LogCommands::takeOver(const LogCommands& old)
+void LogCommands::restoreFrom(const LogCommands& old)
 {
     m_open = old.m_open;
     m_list = old.m_list;
     if (m_open) {
-        m_digester.expect(m_open->runs[m_open->shown].trace, m_open->inputs);
+        m_digester.setInputs(m_open->runs[m_open->shown].trace, m_open->inputs);
     }
-    m_digester.begin();
+    m_digester.startDigest();
 }
 
 void LogCommands::refresh()
@@ -144,8 +144,8 @@ void LogCommands::refresh()
                ? tr("Not available while following logs. Reopen them without following.")
                : tr("Open the original log, not a trace saved from it."))
         : tr("Open a log first.");
-    m_actions.allow("mapping", true, why);
-    m_actions.allow("chooseRun", true, runs() == 1 ? tr("These files contain only one run.") : why);
+    m_actions.setEnabled("mapping", true, why);
+    m_actions.setEnabled("chooseRun", true, runCount() == 1 ? tr("These files contain only one run.") : why);
 }
 
 void LogCommands::askLogs()
@@ -153,18 +153,18 @@ void LogCommands::askLogs()
     dialogs::general::LogsDialog dialog(m_open ? QString() : m_list, m_files.folder(), &m_window);
     for (const auto& path :
          m_open && !m_open->set.isEmpty() ? common::run::pathsIn(m_open->set) : QStringList()) {
-        dialog.add({QFileInfo(path).absoluteFilePath()});
+        dialog.addPaths({QFileInfo(path).absoluteFilePath()});
     }
     const auto choice = dialog.exec();
     if (choice == QDialog::Rejected) {
         return;
     }
-    m_list = dialog.list();
+    m_list = dialog.sourceList();
     if (const auto set = fileSetOfPlan(dialog.plan());
         choice == dialogs::general::LogsDialog::ReadOnce || isListOfLogs(set)) {
         m_files.open(set);
     } else {
-        follow(dialog.plan(), {});
+        followLogs(dialog.plan(), {});
     }
 }
 
@@ -177,15 +177,15 @@ void LogCommands::openList(const QString& file)
     if (!plan) {
         complainOfLogs(m_window, tr("Cannot open %1").arg(name),
                        common::run::errorText(plan.error()));
-    } else if (dialogs::general::LogsDialog::allows(name, *plan, &m_window)) {
-        follow(*plan, file);
+    } else if (dialogs::general::LogsDialog::confirmCommands(name, *plan, &m_window)) {
+        followLogs(*plan, file);
     }
 }
 
-void LogCommands::follow(const real::logs::FollowPlan& plan, const QString& file)
+void LogCommands::followLogs(const real::logs::FollowPlan& plan, const QString& file)
 {
     real::logs::FollowOptions options;
-    options.watch.folder = m_shared.services.flights.toStdString();
+    options.watch.folder = m_shared.services.recorderFolder.toStdString();
     const auto set = fileSetOfPlan(plan);
     if (const auto known = m_shared.settings.mappingOf(set);
         !known.isEmpty() && plan.mapping.empty()) {
@@ -202,7 +202,7 @@ void LogCommands::follow(const real::logs::FollowPlan& plan, const QString& file
         if (!file.isEmpty()) {
             m_files.addRecent(file);
         }
-        emit followed(name);
+        emit followingStarted(name);
     }
 }
 
@@ -212,12 +212,12 @@ void LogCommands::askFolder()
                                                    m_files.folder()));
 }
 
-QString LogCommands::nameOf(const Logs& logs) const
+QString LogCommands::nameOf(const LogImport& logs) const
 {
     return logs.set.isEmpty() ? tr("the pasted text") : common::run::nameOfFileSet(logs.set);
 }
 
-Result<void> LogCommands::readFiles(Logs& logs, const Progress& progress)
+Result<void> LogCommands::readFiles(LogImport& logs, const Progress& progress)
 {
     std::vector<std::string> paths;
     for (const auto& path : common::run::pathsIn(logs.set)) {
@@ -241,11 +241,11 @@ Result<void> LogCommands::readFiles(Logs& logs, const Progress& progress)
         return inputs.error();
     }
     logs.inputs = std::make_shared<const std::vector<real::logs::InputFile>>(std::move(*inputs));
-    return recognise(logs);
+    return detectFormat(logs);
 }
 
 /// What cannot be read is left to importRuns(), which says why.
-Result<void> LogCommands::recognise(Logs& logs)
+Result<void> LogCommands::detectFormat(LogImport& logs)
 {
     logs.byMapping = !logs.mapping.isEmpty();
     const auto found =
@@ -257,7 +257,7 @@ Result<void> LogCommands::recognise(Logs& logs)
     return {};
 }
 
-Result<void> LogCommands::importRuns(Logs& logs, const Progress& progress)
+Result<void> LogCommands::importRuns(LogImport& logs, const Progress& progress)
 {
     real::logs::ImportOptions options;
     if (logs.byMapping) {
@@ -282,43 +282,43 @@ void LogCommands::open(const QString& set)
         openList(set);
         return;
     }
-    begin({.set = set, .mapping = m_shared.settings.mappingOf(set)}, readFiles);
+    beginImport({.set = set, .mapping = m_shared.settings.mappingOf(set)}, readFiles);
 }
 
 void LogCommands::openText(const QString& text)
 {
     const auto name = tr("pasted text").toStdString();
-    begin({}, [&](Logs& logs, const Progress&) -> Result<void> {
+    beginImport({}, [&](LogImport& logs, const Progress&) -> Result<void> {
         auto input = importModule().makeInput(name, text.toStdString(), real::logs::limits::bytes);
         if (!input) {
             return input.error();
         }
         logs.inputs = std::make_shared<const std::vector<real::logs::InputFile>>(1, std::move(*input));
-        return recognise(logs);
+        return detectFormat(logs);
     });
 }
 
-Result<void> LogCommands::openUnasked(const QString& set)
+Result<void> LogCommands::openWithoutDialogs(const QString& set)
 {
-    if (const auto why = ModuleWatch::whyNot(real::logs::Module::name); !why.isEmpty()) {
+    if (const auto why = ModuleWatch::whyUnavailable(real::logs::Module::name); !why.isEmpty()) {
         return fail(why.toStdString());
     }
-    Logs logs{.set = set};
+    LogImport logs{.set = set};
     auto done = readFiles(logs, {});
     done = done ? importRuns(logs, {}) : done;
     if (done) {
-        show(std::move(logs));
+        openImportedRun(std::move(logs));
     }
     return done;
 }
 
-void LogCommands::begin(Logs logs, const std::function<Result<void>(Logs&, const Progress&)>& read)
+void LogCommands::beginImport(LogImport logs, const std::function<Result<void>(LogImport&, const Progress&)>& read)
 {
     if (m_busy) {
         return;
     }
     const QScopedValueRollback busy(m_busy, true);
-    if (const auto why = ModuleWatch::whyNot(real::logs::Module::name); !why.isEmpty()) {
+    if (const auto why = ModuleWatch::whyUnavailable(real::logs::Module::name); !why.isEmpty()) {
         complainOfLogs(m_window, tr("Cannot open %1").arg(nameOf(logs)), why);
         return;
     }
@@ -326,17 +326,17 @@ void LogCommands::begin(Logs logs, const std::function<Result<void>(Logs&, const
     const auto requested = m_open && !logs.set.isEmpty() && m_open->set == logs.set
         ? m_open->runs[m_open->shown].report.name
         : std::string();
-    if (work(logs, [&](const Progress& progress) { return read(logs, progress); }) == Outcome::Done
+    if (runTask(logs, [&](const Progress& progress) { return read(logs, progress); }) == TaskOutcome::Done
         && (!logs.unknown || askMapping(logs))) {
-        finish(std::move(logs), requested);
+        finishImport(std::move(logs), requested);
     }
 }
 
-void LogCommands::finish(Logs logs, const std::string& wantedRun)
+void LogCommands::finishImport(LogImport logs, const std::string& wantedRun)
 {
     const auto read = [&](const Progress& progress) { return importRuns(logs, progress); };
-    for (auto outcome = work(logs, read); outcome != Outcome::Done; outcome = work(logs, read)) {
-        if (outcome == Outcome::Aborted || !askMapping(logs)) {
+    for (auto outcome = runTask(logs, read); outcome != TaskOutcome::Done; outcome = runTask(logs, read)) {
+        if (outcome == TaskOutcome::Aborted || !askMapping(logs)) {
             return;
         }
     }
@@ -347,11 +347,11 @@ void LogCommands::finish(Logs logs, const std::string& wantedRun)
         logs.shown = static_cast<std::size_t>(same - logs.runs.begin());
     }
     if (logs.runs.size() == 1 || same != logs.runs.end() || askRun(logs)) {
-        show(std::move(logs));
+        openImportedRun(std::move(logs));
     }
 }
 
-LogCommands::Outcome LogCommands::work(const Logs& logs,
+LogCommands::TaskOutcome LogCommands::runTask(const LogImport& logs,
                                        const std::function<Result<void>(const Progress&)>& task)
 {
     const auto name = nameOf(logs);
@@ -359,7 +359,7 @@ LogCommands::Outcome LogCommands::work(const Logs& logs,
     dialogs::general::ProgressTask progress(&m_window, tr("Reading %1…").arg(name));
     progress.run([&](const Progress& each) { done = task(each); });
     if (done || progress.cancelled()) {
-        return progress.cancelled() ? Outcome::Aborted : Outcome::Done;
+        return progress.cancelled() ? TaskOutcome::Aborted : TaskOutcome::Done;
     }
     const bool isText =
         logs.inputs && std::ranges::any_of(*logs.inputs, [](const real::logs::InputFile& each) {
@@ -367,11 +367,11 @@ LogCommands::Outcome LogCommands::work(const Logs& logs,
         });
     return complainOfLogs(m_window, tr("Cannot open %1").arg(name),
                           common::run::errorText(done.error()), isText)
-        ? Outcome::WantsMapping
-        : Outcome::Aborted;
+        ? TaskOutcome::NeedsMapping
+        : TaskOutcome::Aborted;
 }
 
-bool LogCommands::askMapping(Logs& logs)
+bool LogCommands::askMapping(LogImport& logs)
 {
     const auto& module = importModule();
     const auto mapping = logs.mapping.isEmpty()
@@ -389,7 +389,7 @@ bool LogCommands::askMapping(Logs& logs)
 }
 
 /// The run that is offered first is the first with the worst verdict.
-bool LogCommands::askRun(Logs& logs)
+bool LogCommands::askRun(LogImport& logs)
 {
     QDialog dialog(&m_window);
     dialog.setObjectName(QStringLiteral("runs"));
@@ -409,12 +409,12 @@ bool LogCommands::askRun(Logs& logs)
         auto* row = new QTreeWidgetItem(
             list,
             {each.report.name.empty() ? tr("Run %1").arg(number) : q(each.report.name),
-             EventFormatter::count(each.report.lines), EventFormatter::count(each.trace->about().members.size()),
+             EventFormatter::countText(each.report.lines), EventFormatter::countText(each.trace->about().members.size()),
              verdict == analysis::checkers::VerdictStatus::Holds
                  ? tr("no findings")
-                 : panels::logs::Findings::nameOf(verdict)});
+                 : panels::logs::LogFindingsView::nameOf(verdict)});
         if (verdict == analysis::checkers::VerdictStatus::Violated) {
-            row->setForeground(3, m_shared.theme.colour(render::ColorRole::Bad));
+            row->setForeground(3, m_shared.theme.colorOf(render::ColorRole::Bad));
         }
         if (number == 1 || verdict > worst) {
             list->setCurrentItem(row);
@@ -436,21 +436,21 @@ bool LogCommands::askRun(Logs& logs)
     return true;
 }
 
-void LogCommands::show(Logs logs)
+void LogCommands::openImportedRun(LogImport logs)
 {
     const auto run = logs.runs[logs.shown];
     const auto name = nameOf(logs);
-    m_digester.expect(run.trace, logs.inputs);
+    m_digester.setInputs(run.trace, logs.inputs);
     const auto open = [&](const Progress&) -> Result<std::unique_ptr<session::Session>> {
         return session::recordedSession({run.trace, run.states});
     };
     if (!m_files.replaceRun(
             {logs.set, tr("Reading %1…").arg(name), tr("Cannot open %1").arg(name), open})) {
-        m_digester.expect({}, {});
+        m_digester.setInputs({}, {});
         return;
     }
     if (!logs.set.isEmpty()) {
-        m_shared.settings.opened(logs.set);
+        m_shared.settings.addRecent(logs.set);
         if (logs.byMapping) {
             m_shared.settings.setMappingOf(logs.set, logs.mapping);
         }
@@ -469,7 +469,7 @@ void LogCommands::changeMapping()
     auto logs = *m_open;
     const auto requested = logs.runs[logs.shown].report.name;
     if (askMapping(logs)) {
-        finish(std::move(logs), requested);
+        finishImport(std::move(logs), requested);
     }
 }
 
@@ -480,7 +480,7 @@ void LogCommands::changeRun()
     }
     const QScopedValueRollback busy(m_busy, true);
     if (auto logs = *m_open; askRun(logs)) {
-        show(std::move(logs));
+        openImportedRun(std::move(logs));
     }
 }
 

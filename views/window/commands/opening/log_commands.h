@@ -23,11 +23,11 @@ class LogCommands final : public QObject
     Q_OBJECT
 
 public:
-    LogCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
-                panels::logs::Digester& digester, QWidget& window);
+    LogCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
+                panels::logs::LogDigester& digester, QWidget& window);
 
     /// Whether a path, or a set of them, is neither a scenario nor a recorded run.
-    static bool isForeign(const QString& set);
+    static bool needsImport(const QString& set);
     static bool isScenario(const QString& text);
 
     /// A file among them that ends in .mapping says how the others are read. The logs that a
@@ -36,20 +36,20 @@ public:
     void openText(const QString& text);
 
     /// The same without any dialog: by the proposed mapping, and the first run.
-    Result<void> openUnasked(const QString& set);
+    Result<void> openWithoutDialogs(const QString& set);
 
-    void takeOver(const LogCommands& old);
+    void restoreFrom(const LogCommands& old);
     void refresh();
 
     /// These two are about the open run.
     [[nodiscard]] bool hasMapping() const { return m_open && !m_open->mapping.isEmpty(); }
-    [[nodiscard]] std::size_t runs() const { return m_open ? m_open->runs.size() : 0; }
+    [[nodiscard]] std::size_t runCount() const { return m_open ? m_open->runs.size() : 0; }
 
 signals:
-    void followed(const QString& title);
+    void followingStarted(const QString& title);
 
 private:
-    struct Logs
+    struct LogImport
     {
         QString set{}; ///< empty for pasted text
         panels::logs::InputsPtr inputs{};
@@ -60,30 +60,30 @@ private:
         std::size_t shown = 0;
     };
 
-    [[nodiscard]] static Result<void> readFiles(Logs& logs, const Progress& progress);
-    [[nodiscard]] static Result<void> recognise(Logs& logs);
-    [[nodiscard]] static Result<void> importRuns(Logs& logs, const Progress& progress);
-    void begin(Logs logs, const std::function<Result<void>(Logs&, const Progress&)>& read);
-    void finish(Logs logs, const std::string& wantedRun);
-    enum class Outcome : std::uint8_t { Done, Aborted, WantsMapping };
-    Outcome work(const Logs& logs, const std::function<Result<void>(const Progress&)>& task);
-    bool askMapping(Logs& logs);
-    bool askRun(Logs& logs);
-    void show(Logs logs);
+    [[nodiscard]] static Result<void> readFiles(LogImport& logs, const Progress& progress);
+    [[nodiscard]] static Result<void> detectFormat(LogImport& logs);
+    [[nodiscard]] static Result<void> importRuns(LogImport& logs, const Progress& progress);
+    void beginImport(LogImport logs, const std::function<Result<void>(LogImport&, const Progress&)>& read);
+    void finishImport(LogImport logs, const std::string& wantedRun);
+    enum class TaskOutcome : std::uint8_t { Done, Aborted, NeedsMapping };
+    TaskOutcome runTask(const LogImport& logs, const std::function<Result<void>(const Progress&)>& task);
+    bool askMapping(LogImport& logs);
+    bool askRun(LogImport& logs);
+    void openImportedRun(LogImport logs);
     void askLogs();
     void openList(const QString& file);
-    void follow(const real::logs::FollowPlan& plan, const QString& file);
+    void followLogs(const real::logs::FollowPlan& plan, const QString& file);
     void askFolder();
     void changeMapping();
     void changeRun();
-    [[nodiscard]] QString nameOf(const Logs& logs) const;
+    [[nodiscard]] QString nameOf(const LogImport& logs) const;
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     FileCommands& m_files;
-    panels::logs::Digester& m_digester;
+    panels::logs::LogDigester& m_digester;
     QWidget& m_window;
-    std::optional<Logs> m_open;
+    std::optional<LogImport> m_open;
     QString m_list; ///< what was last typed into the LogsDialog
     bool m_busy = false;
 };

@@ -21,8 +21,8 @@ const real::programs::Challenge* challengeNamed(const QString& id)
     return found != all.end() ? &*found : nullptr;
 }
 
-ProgramCommands::ProgramCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
-                                 Notice& notice, QWidget& window)
+ProgramCommands::ProgramCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
+                                 NoticeBar& notice, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
     , m_actions(actions)
@@ -30,19 +30,19 @@ ProgramCommands::ProgramCommands(const WindowContext& shared, Actions& actions, 
     , m_notice(notice)
     , m_window(window)
 {
-    actions.begin(tr("File"));
+    actions.beginGroup(tr("File"));
     actions.add("ownNodes", tr("Run &my own nodes…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_P},
-                [this] { ask(nullptr); });
-    actions.need(real::programs::Module::name, {"ownNodes"});
+                [this] { askProgram(nullptr); });
+    actions.requireModule(real::programs::Module::name, {"ownNodes"});
     actions.add("firstNode", tr("Your &first node"), {}, [this] { showFirstNode(); });
-    actions.begin(tr("Run"));
+    actions.beginGroup(tr("Run"));
     actions.add("judge", tr("&Heal and check now"), {Qt::CTRL | Qt::SHIFT | Qt::Key_J}, [this] {
-        m_shared.transport.toEnd();
+        m_shared.playback.goToEnd();
         m_shared.run.act("stop");
-        m_shared.transport.play();
+        m_shared.playback.play();
     });
     connect(actions["reload"], &QAction::triggered, this, &ProgramCommands::startAgain);
-    connect(&files, &FileCommands::replacing, this, [this] {
+    connect(&files, &FileCommands::aboutToReplaceRun, this, [this] {
         m_shared.settings.programWatch.reset();
         m_shared.settings.shrunk.reset();
         m_shared.settings.repeated.reset();
@@ -53,8 +53,8 @@ ProgramCommands::ProgramCommands(const WindowContext& shared, Actions& actions, 
         if (showsPrograms()) {
             m_over = false;
             m_notice.hide();
-            m_shared.cursor.show({}, Instant(std::chrono::seconds(3)));
-            m_shared.transport.play();
+            m_shared.cursor.requestRange({}, Instant(std::chrono::seconds(3)));
+            m_shared.playback.play();
         }
     });
     refresh();
@@ -62,7 +62,7 @@ ProgramCommands::ProgramCommands(const WindowContext& shared, Actions& actions, 
 
 bool ProgramCommands::showsPrograms() const
 {
-    return m_shared.run.can().checkAtEnd;
+    return m_shared.run.abilities().checkAtEnd;
 }
 
 void ProgramCommands::refresh()
@@ -77,11 +77,11 @@ void ProgramCommands::refresh()
 void ProgramCommands::askChallenge(const QString& id)
 {
     if (const auto* challenge = challengeNamed(id)) {
-        ask(challenge);
+        askProgram(challenge);
     }
 }
 
-void ProgramCommands::ask(const real::programs::Challenge* challenge)
+void ProgramCommands::askProgram(const real::programs::Challenge* challenge)
 {
     const auto& settings = m_shared.settings;
     auto* dialog = new dialogs::general::ProgramDialog(
@@ -95,11 +95,11 @@ void ProgramCommands::ask(const real::programs::Challenge* challenge)
     });
     connect(dialog, &QDialog::finished, this, [this, dialog, challenge](int result) {
         const auto& plan = dialog->plan();
-        if (result == QDialog::Accepted && plan && start(*plan, dialog->watches())) {
+        if (result == QDialog::Accepted && plan && start(*plan, dialog->restartsOnChange())) {
             if (challenge != nullptr) {
-                m_shared.settings.setProgramFor(q(challenge->id), dialog->line());
+                m_shared.settings.setProgramFor(q(challenge->id), dialog->clusterLine());
             } else {
-                m_shared.settings.setProgram(dialog->line());
+                m_shared.settings.setProgram(dialog->clusterLine());
             }
         }
         dialog->deleteLater();
@@ -107,21 +107,21 @@ void ProgramCommands::ask(const real::programs::Challenge* challenge)
     dialog->show();
 }
 
-bool ProgramCommands::showsOwnChoice() const
+bool ProgramCommands::wasStartedFromDialog() const
 {
     return m_shared.settings.lastPrograms && showsPrograms() && m_files.path().isEmpty();
 }
 
-bool ProgramCommands::mayStartUnasked() const
+bool ProgramCommands::canRestartSilently() const
 {
-    return showsOwnChoice() && !m_files.isOpening() && !m_files.hasUnsavedWork();
+    return wasStartedFromDialog() && !m_files.isOpening() && !m_files.hasUnsavedWork();
 }
 
 /// A run from a file is opened again instead, which asks again.
 void ProgramCommands::startAgain()
 {
     const auto& settings = m_shared.settings;
-    if (const auto plan = settings.lastPrograms; plan && showsOwnChoice()) {
+    if (const auto plan = settings.lastPrograms; plan && wasStartedFromDialog()) {
         start(*plan, settings.programWatch.has_value(), settings.shrunk,
               settings.shrunk.has_value());
     }
@@ -133,7 +133,7 @@ bool ProgramCommands::startShrunk(const real::programs::ShrinkResult& shrunk)
     const auto plan =
         read ? modules::loaded<real::programs::Module>().planPrograms(*read) : read.error();
     if (!plan) {
-        m_notice.warn(common::run::errorMessage(plan.error()));
+        m_notice.showWarning(common::run::errorMessage(plan.error()));
     }
     return plan && start(*plan, m_shared.settings.programWatch.has_value(), shrunk);
 }

@@ -19,8 +19,8 @@ class ProgramCommands final : public QObject
     Q_OBJECT
 
 public:
-    ProgramCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
-                    Notice& notice, QWidget& window);
+    ProgramCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
+                    NoticeBar& notice, QWidget& window);
 
     /// Asks for the program of a challenge, and starts it.
     void askChallenge(const QString& id);
@@ -31,10 +31,10 @@ public:
     void startAgain();
 
     /// Whether the open run was started from the dialog, and not from a file.
-    [[nodiscard]] bool showsOwnChoice() const;
+    [[nodiscard]] bool wasStartedFromDialog() const;
 
     /// Whether a new run would take nothing from the person.
-    [[nodiscard]] bool mayStartUnasked() const;
+    [[nodiscard]] bool canRestartSilently() const;
 
 signals:
     void started();
@@ -43,7 +43,7 @@ signals:
     void verdictReady();
 
 private:
-    void ask(const real::programs::Challenge* challenge);
+    void askProgram(const real::programs::Challenge* challenge);
     bool start(const real::programs::ProgramPlan& plan, bool watches,
                std::optional<real::programs::ShrinkResult> shrunk = {}, bool repeats = false);
     void showFirstNode();
@@ -51,9 +51,9 @@ private:
     [[nodiscard]] bool showsPrograms() const;
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     FileCommands& m_files;
-    Notice& m_notice;
+    NoticeBar& m_notice;
     QWidget& m_window;
     bool m_over = true; ///< at the last refresh
 };

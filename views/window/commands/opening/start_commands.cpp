@@ -22,17 +22,17 @@ namespace {
 constexpr QLatin1String challengeMark("challenge:");
 
 /// Without lessons while the module is not there.
-pages::start::Path pathOfChallenges(const Settings& settings)
+pages::start::LessonPathInfo pathOfChallenges(const Settings& settings)
 {
     const auto summary = QCoreApplication::translate("lightcone::window::StartCommands",
                                                      "Challenges for your own nodes");
-    pages::start::Path path{QStringLiteral("Gossip Glomers"), summary, {}, {}, true};
+    pages::start::LessonPathInfo path{QStringLiteral("Gossip Glomers"), summary, {}, {}, true};
     const auto module = modules::load<real::programs::Module>();
     if (!module) {
         return path;
     }
     const auto message = [](const std::string& text) {
-        return common::run::Glossary::text("program", text);
+        return common::run::ProtocolTranslations::text("program", text);
     };
     for (const auto& each : (*module)->challenges()) {
         const auto id = q(each.id);
@@ -51,7 +51,7 @@ pages::start::Path pathOfChallenges(const Settings& settings)
 
 } // namespace
 
-StartCommands::StartCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+StartCommands::StartCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
                              QMainWindow& window)
     : QObject(&window)
     , m_shared(shared)
@@ -59,7 +59,7 @@ StartCommands::StartCommands(const WindowContext& shared, Actions& actions, File
     , m_files(files)
     , m_window(window)
 {
-    actions.begin(tr("File"));
+    actions.beginGroup(tr("File"));
     actions.add("startPage", tr("Start pa&ge"), {Qt::ALT | Qt::Key_Home}, [this] { show(); });
     actions.add("newRun", tr("&New run…"), {QKeySequence::New}, [this] { askNewRun(); });
     m_page = new pages::start::StartPage(
@@ -80,7 +80,7 @@ StartCommands::StartCommands(const WindowContext& shared, Actions& actions, File
     connect(m_page, &pages::start::StartPage::pathFollowed, this,
             [this](const QString& id) { m_shared.settings.followedPath = id; });
     connect(m_page, &pages::start::StartPage::leaveRequested, this, &StartCommands::leave);
-    connect(&files, &FileCommands::replacing, this, &StartCommands::hide);
+    connect(&files, &FileCommands::aboutToReplaceRun, this, &StartCommands::hide);
     connect(&files, &FileCommands::recentChanged, this, [this] {
         if (m_shown) {
             refresh();
@@ -91,10 +91,10 @@ StartCommands::StartCommands(const WindowContext& shared, Actions& actions, File
 void StartCommands::refresh()
 {
     auto paths = m_paths.read(m_shared);
-    paths.push_back(ExperimentCommands::shipped(m_shared.services));
+    paths.push_back(ExperimentCommands::shippedExperiments(m_shared.services));
     paths.push_back(pathOfChallenges(m_shared.settings));
     m_page->setPaths(std::move(paths));
-    m_page->setMissing(ModuleWatch::missingText());
+    m_page->setMissingText(ModuleWatch::missingText());
     m_page->setRecent(m_shared.settings.recent());
 }
 
@@ -102,7 +102,7 @@ void StartCommands::show()
 {
     refresh();
     m_shown = true;
-    m_shared.transport.pause();
+    m_shared.playback.pause();
     updatePageGeometry();
     m_page->show();
     m_page->raise();
@@ -126,10 +126,10 @@ void StartCommands::leave()
         return;
     }
     // No run is open yet.
-    const auto* lesson = m_page->next();
+    const auto* lesson = m_page->nextLesson();
     m_files.open(lesson != nullptr && !lesson->file.startsWith(challengeMark)
                      ? lesson->file
-                     : m_shared.services.first);
+                     : m_shared.services.defaultFile);
 }
 
 void StartCommands::open(const QString& file)
@@ -157,7 +157,7 @@ bool StartCommands::eventFilter(QObject* watched, QEvent* event)
     return QObject::eventFilter(watched, event);
 }
 
-bool StartCommands::run(const QString& scenario)
+bool StartCommands::startScenario(const QString& scenario)
 {
     const auto open = [this, text = scenario.toStdString()](const Progress&) {
         return m_shared.services.openText(text);
@@ -165,28 +165,28 @@ bool StartCommands::run(const QString& scenario)
     if (!m_files.replaceRun({{}, tr("Starting the run…"), tr("The run cannot start"), open})) {
         return false;
     }
-    m_shared.transport.play();
+    m_shared.playback.play();
     return true;
 }
 
 void StartCommands::askNewRun()
 {
     auto* dialog = new pages::start::NewRunDialog(m_shared.services.protocols, &m_window);
-    dialog->recall(m_shared.settings.newRun());
+    dialog->restoreSettings(m_shared.settings.newRun());
     if (m_shared.run.isOpen() && m_shared.run.trace()) {
-        dialog->choose(q(m_shared.run.trace()->about().card.id));
+        dialog->selectProtocol(q(m_shared.run.trace()->about().card.id));
     }
     connect(dialog, &pages::start::NewRunDialog::runRequested, this,
             [this, dialog](const QString& scenario) {
-                if (run(scenario)) {
+                if (startScenario(scenario)) {
                     // What a fault costs shows over seconds, in which single messages cannot be
                     // followed.
                     if (dialog->hasTraffic()) {
-                        m_shared.transport.proposePace(common::run::Transport::realPace);
-                        m_shared.transport.play();
+                        m_shared.playback.proposePace(common::run::PlaybackController::realPace);
+                        m_shared.playback.play();
                         m_window.findChild<panels::timeline::Timeline*>()->showOverview();
                     }
-                    m_shared.settings.setNewRun(dialog->remembered());
+                    m_shared.settings.setNewRun(dialog->savedSettings());
                     dialog->accept();
                 }
             });

@@ -19,7 +19,7 @@ class StartCommands final : public QObject
 
 public:
     /// Needs the commands of FileCommands and LiveCommands.
-    StartCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+    StartCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
                   QMainWindow& window);
 
     void show();
@@ -34,7 +34,7 @@ public:
     void refresh();
 
     /// Starts a run from the text of a scenario. Returns false if the old run stays.
-    bool run(const QString& scenario);
+    bool startScenario(const QString& scenario);
 
 signals:
     void challengeRequested(const QString& id);
@@ -47,7 +47,7 @@ private:
     void askNewRun();
 
     WindowContext m_shared;
-    Actions& m_actions;
+    ActionRegistry& m_actions;
     FileCommands& m_files;
     QMainWindow& m_window;
     pages::start::StartPage* m_page = nullptr;

@@ -8,16 +8,16 @@ set(LIGHTCONE_PATHS_warm
     trace faults sim analysis render scenario/interpreter session/runner explain search real
     real/cluster/admin real/cluster/mirror real/cluster/recorder real/cluster/source)
 set(LIGHTCONE_PATHS_cold
-    render/boards render/topology render/strand scenario session explain/episodes/wording lessons web
+    render/boards render/topology render/sequence_diagram scenario session explain/episodes/formatter lessons web
     real/support/process)
 # The only sources with a level of their own. Their inner loops index a trace and lay out the timeline,
 # and are over a tenth slower unless they are optimised in full.
 list(APPEND LIGHTCONE_PATHS_hot
      trace/index.cpp render/timeline/timeline_index.cpp render/timeline/timeline_lanes.cpp
-     render/timeline/timeline_marks.cpp)
+     render/timeline/timeline_landmarks.cpp)
 if(LIGHTCONE_FUZZ) # that build runs all tests under the sanitizers, and the long ones are slow here
-    list(APPEND LIGHTCONE_PATHS_warm render/boards render/topology render/strand scenario session
-                                     explain/episodes/wording lessons)
+    list(APPEND LIGHTCONE_PATHS_warm render/boards render/topology render/sequence_diagram scenario session
+                                     explain/episodes/formatter lessons)
 endif()
 
 set(LIGHTCONE_ENGINE_HEADERS
@@ -29,10 +29,10 @@ set(LIGHTCONE_ENGINE_HEADERS "${LIGHTCONE_ENGINE_HEADERS}" PARENT_SCOPE)
 lightcone_add_pch(hot HEADERS ${LIGHTCONE_ENGINE_HEADERS} LIBRARIES ${LIGHTCONE_BASICS}
                   OWN_HEADERS engine/node/hosted.h engine/node/step.h engine/kv/store.h)
 lightcone_add_pch(warm HEADERS ${LIGHTCONE_ENGINE_HEADERS} LIBRARIES ${LIGHTCONE_BASICS}
-                  OWN_HEADERS engine/trace/index.h engine/scenario/interpreter/script.h
+                  OWN_HEADERS engine/trace/index.h engine/scenario/interpreter/interpreter.h
                               engine/analysis/checkers/checks.h)
 lightcone_add_pch(cold HEADERS ${LIGHTCONE_ENGINE_HEADERS} LIBRARIES ${LIGHTCONE_BASICS}
-                  OWN_HEADERS engine/session/session.h engine/scenario/interpreter/script.h)
+                  OWN_HEADERS engine/session/session.h engine/scenario/interpreter/interpreter.h)
 
 # What a protocol stands on. A module fits if it was built with the same of these headers.
 set(installed core describe language kv node)

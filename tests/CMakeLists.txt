@@ -5,7 +5,7 @@ include(tests)
 
 lightcone_add_pch(tests HEADERS ${LIGHTCONE_ENGINE_HEADERS} <boost/json.hpp> <gmock/gmock.h>
                                 <gtest/gtest.h>
-                  OWN_HEADERS engine/node/hosted.h engine/trace/trace.h engine/sim/world.h
+                  OWN_HEADERS engine/node/hosted.h engine/trace/trace.h engine/sim/simulation.h
                               engine/session/session.h engine/session/runner/recording.h
                   LIBRARIES ${LIGHTCONE_BASICS} GTest::gmock GTest::gtest)
 if(LIGHTCONE_WINDOW)

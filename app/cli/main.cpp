@@ -4,7 +4,7 @@
 #include "app/common/printable_output.h"
 #include "app/common/version.h"
 #include "engine/modules/modules.h"
-#include "engine/scenario/parser/picture_flaws.h"
+#include "engine/scenario/parser/picture_diagnostics.h"
 
 #include <algorithm>
 #include <array>

@@ -2,8 +2,8 @@
 
 #include "engine/analysis/query/query.h"
 #include "engine/analysis/requests/requests.h"
-#include "engine/explain/episodes/finder.h"
-#include "engine/explain/episodes/request/request_story.h"
+#include "engine/explain/episodes/episode_finder.h"
+#include "engine/explain/episodes/request/request_explanation.h"
 #include "engine/session/library/resources.h"
 #include "engine/trace/parsed_number.h"
 

@@ -2,9 +2,9 @@
 
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
-#include "engine/lessons/story.h"
+#include "engine/lessons/outline.h"
 #include "engine/scenario/pacing/focus.h"
-#include "engine/scenario/parser/narration.h"
+#include "engine/scenario/parser/scenario_translation.h"
 #include "engine/session/runner/recording.h"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/lessons/output.h"
-#include "engine/lessons/story.h"
+#include "engine/lessons/outline.h"
 #include "engine/render/topology/replay.h"
 #include "engine/scenario/pacing/pacing.h"
 

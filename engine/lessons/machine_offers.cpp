@@ -2,8 +2,8 @@
 
 #include "engine/lessons/machine.h"
 #include "engine/lessons/offer_checks.h"
-#include "engine/lessons/tasks/task_judge.h"
-#include "engine/render/drawing/words.h"
+#include "engine/lessons/tasks/task_checker.h"
+#include "engine/render/drawing/vocabulary.h"
 
 #include <algorithm>
 #include <utility>

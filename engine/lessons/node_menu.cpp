@@ -1,6 +1,6 @@
 #include "engine/lessons/node_menu.h"
 
-#include "engine/lessons/trial_wording.h"
+#include "engine/lessons/attempt_formatter.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/render/topology/offers.h"
 #include "engine/render/topology/split.h"

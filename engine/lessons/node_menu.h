@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/faults/actions/menus.h"
-#include "engine/render/drawing/words.h"
+#include "engine/render/drawing/vocabulary.h"
 #include "engine/trace/trace.h"
 
 namespace lightcone::lessons {

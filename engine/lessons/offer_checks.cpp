@@ -2,7 +2,7 @@
 
 #include "engine/lessons/controls.h"
 #include "engine/lessons/tasks/student_branch.h"
-#include "engine/lessons/tasks/task_judge.h"
+#include "engine/lessons/tasks/task_checker.h"
 #include "engine/session/runner/recording.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "engine/core/ascii.h"
 #include "engine/language/pairs.h"
-#include "engine/scenario/parser/narration.h"
+#include "engine/scenario/parser/scenario_translation.h"
 #include "engine/scenario/parser/scenario.h"
 
 #include <algorithm>

@@ -6,7 +6,7 @@
 #include "engine/core/progress.h"
 #include "engine/core/time.h"
 #include "engine/node/card.h"
-#include "engine/scenario/interpreter/remark.h"
+#include "engine/scenario/interpreter/run_warning.h"
 #include "engine/scenario/pacing/focus.h"
 #include "engine/session/abilities.h"
 #include "engine/session/status.h"

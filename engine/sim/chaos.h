@@ -3,7 +3,7 @@
 #include "engine/core/dice.h"
 #include "engine/core/time.h"
 #include "engine/sim/actions.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 
 #include <boost/describe.hpp>
 

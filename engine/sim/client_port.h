@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 
 #include <cstdint>
 #include <optional>

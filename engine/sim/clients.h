@@ -4,7 +4,7 @@
 #include "engine/core/time.h"
 #include "engine/node/client.h"
 #include "engine/node/protocol.h"
-#include "engine/sim/agenda.h"
+#include "engine/sim/event_queue.h"
 #include "engine/sim/closed_loop.h"
 #include "engine/sim/packet.h"
 #include "engine/sim/settings.h"

@@ -2,7 +2,7 @@
 
 #include "engine/core/check.h"
 #include "engine/node/rescue.h"
-#include "engine/sim/backups.h"
+#include "engine/sim/disk_backups.h"
 #include "engine/sim/recovery_port.h"
 #include "engine/trace/rejoining.h"
 

@@ -5,7 +5,7 @@
 #include "engine/node/node.h"
 #include "engine/sim/packet.h"
 #include "engine/sim/recovery_state.h"
-#include "engine/sim/shared.h"
+#include "engine/sim/copy_on_write.h"
 
 #include <cstdint>
 #include <optional>

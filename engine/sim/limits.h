@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/faults/network/conditions.h"
-#include "engine/sim/agenda.h"
+#include "engine/sim/event_queue.h"
 
 #include <algorithm>
 #include <deque>

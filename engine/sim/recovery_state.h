@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/core/ids.h"
-#include "engine/sim/comeback.h"
-#include "engine/sim/shared.h"
+#include "engine/sim/rejoining_member.h"
+#include "engine/sim/copy_on_write.h"
 
 #include <cstdint>
 #include <vector>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/core/ids.h"
-#include "engine/trace/clock_walk.h"
+#include "engine/trace/vector_clocks.h"
 #include "engine/trace/trace.h"
 
 #include <cstdint>

@@ -2,7 +2,7 @@
 
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
-#include "engine/trace/growing.h"
+#include "engine/trace/append_only_array.h"
 #include "engine/trace/trace.h"
 
 #include <array>

@@ -2,7 +2,7 @@
 
 #include "engine/core/bytes.h"
 #include "engine/node/marks.h"
-#include "engine/trace/growing.h"
+#include "engine/trace/append_only_array.h"
 #include "engine/trace/rule_marks.h"
 
 #include <array>

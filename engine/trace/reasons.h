@@ -3,7 +3,7 @@
 #include "engine/core/bytes.h"
 #include "engine/core/ids.h"
 #include "engine/node/effects.h"
-#include "engine/trace/growing.h"
+#include "engine/trace/append_only_array.h"
 
 #include <cstdint>
 #include <map>

@@ -3,7 +3,7 @@
 #include "engine/describe/printable.h"
 #include "engine/describe/utf8.h"
 #include "engine/trace/capabilities.h"
-#include "engine/trace/card_scope.h"
+#include "engine/trace/card_evaluator.h"
 #include "engine/trace/event_text.h"
 
 #include <algorithm>

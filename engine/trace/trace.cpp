@@ -3,7 +3,7 @@
 #include "engine/core/check.h"
 #include "engine/trace/losses.h"
 #include "engine/trace/marks.h"
-#include "engine/trace/vault.h"
+#include "engine/trace/mapped_arena.h"
 
 #include <algorithm>
 #include <charconv>

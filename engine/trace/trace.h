@@ -5,7 +5,7 @@
 #include "engine/describe/text.h"
 #include "engine/node/card.h"
 #include "engine/trace/annotations.h"
-#include "engine/trace/drawn_clients.h"
+#include "engine/trace/client_numbering.h"
 #include "engine/trace/event.h"
 #include "engine/trace/lanes.h"
 #include "engine/trace/reasons.h"

@@ -1,11 +1,11 @@
 #include "engine/web/film.h"
 
-#include "engine/lessons/story.h"
+#include "engine/lessons/outline.h"
 #include "engine/render/drawing/gauges.h"
 #include "engine/render/drawing/svg.h"
 #include "engine/render/stage.h"
 #include "engine/trace/duration_text.h"
-#include "engine/web/reel.h"
+#include "engine/web/frame_store.h"
 #include "engine/web/scenes/scene.h"
 
 #include <boost/json.hpp>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/web/story.h"
+#include "engine/web/storyboard.h"
 
 #include <string>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/web/scenes/wording.h"
+#include "engine/web/scenes/page_translations.h"
 
 #include <filesystem>
 #include <string>

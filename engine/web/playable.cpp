@@ -3,7 +3,7 @@
 #include "engine/modules/modules.h"
 #include "engine/scenario/parser/real_systems.h"
 #include "engine/session/library/resources.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "engine/web/html.h"
 
 #include <boost/algorithm/string/replace.hpp>

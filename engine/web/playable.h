@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/web/page.h"
-#include "engine/web/scenes/wording.h"
+#include "engine/web/scenes/page_translations.h"
 
 #include <optional>
 #include <string>

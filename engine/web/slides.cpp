@@ -3,7 +3,7 @@
 #include "engine/explain/episodes/figure/figure.h"
 #include "engine/explain/episodes/focus.h"
 #include "engine/explain/episodes/overview.h"
-#include "engine/explain/episodes/wording.h"
+#include "engine/explain/episodes/episode_text.h"
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/gauges.h"
 #include "engine/render/timeline/overview.h"

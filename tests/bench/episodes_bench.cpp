@@ -1,6 +1,6 @@
-#include "engine/analysis/metrics/meter.h"
+#include "engine/analysis/metrics/metrics_collector.h"
 #include "engine/analysis/query/moment.h"
-#include "engine/explain/episodes/finder.h"
+#include "engine/explain/episodes/episode_finder.h"
 #include "engine/session/runner/recording.h"
 
 #include <benchmark/benchmark.h>

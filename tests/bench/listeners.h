@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/real/cluster/admin/explorer.h"
+#include "engine/real/cluster/admin/control_client.h"
 #include "tests/app/node/real_cluster.h"
 
 #include <boost/asio/executor_work_guard.hpp>

@@ -1,6 +1,6 @@
-#include "engine/analysis/metrics/meter.h"
+#include "engine/analysis/metrics/metrics_collector.h"
 #include "engine/analysis/metrics/plot.h"
-#include "engine/analysis/metrics/standing.h"
+#include "engine/analysis/metrics/state_metrics.h"
 #include "engine/scenario/parser/scenario.h"
 #include "engine/session/runner/recording.h"
 #include "tests/support/ring.h"

@@ -3,7 +3,7 @@
 // echo.
 
 #include "engine/real/programs/source/programs.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/window/main_window.h"
 
 #include <QApplication>

@@ -2,7 +2,7 @@
 #include "engine/describe/text.h"
 #include "engine/node/catalog.h"
 #include "engine/session/native/open.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 #include "engine/trace/trace.h"
 #include "tests/support/ring.h"
 

@@ -1,7 +1,7 @@
 #include "engine/core/bytes.h"
 #include "engine/core/check.h"
 #include "engine/describe/text.h"
-#include "engine/render/algorithm/account.h"
+#include "engine/render/algorithm/explanation.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/formats/xxh64.h"

@@ -1,6 +1,6 @@
 #include "engine/node/catalog.h"
-#include "engine/render/algorithm/told.h"
-#include "engine/trace/card_scope.h"
+#include "engine/render/algorithm/rule_template.h"
+#include "engine/trace/card_evaluator.h"
 #include "engine/trace/marks.h"
 #include "tests/resources/words.h"
 

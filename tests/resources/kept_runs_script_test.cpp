@@ -1,6 +1,6 @@
 #include "engine/analysis/query/cluster.h"
 #include "engine/describe/text.h"
-#include "engine/trace/formats/text/wording.h"
+#include "engine/trace/formats/text/event_text_formatter.h"
 #include "engine/trace/hash.h"
 #include "tests/resources/lessons.h"
 #include "tests/support/golden.h"

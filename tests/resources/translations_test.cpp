@@ -1,4 +1,4 @@
-#include "engine/scenario/parser/narration.h"
+#include "engine/scenario/parser/scenario_translation.h"
 #include "engine/scenario/parser/stage_director.h"
 #include "tests/resources/lessons.h"
 

@@ -5,7 +5,7 @@
 #include "engine/node/catalog.h"
 #include "engine/node/hosted.h"
 #include "engine/node/parameters.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 
 #include <gtest/gtest.h>
 

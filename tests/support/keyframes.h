@@ -4,7 +4,7 @@
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/sim/actions.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 #include "engine/trace/sink.h"
 #include "engine/trace/state.h"
 

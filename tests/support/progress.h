@@ -2,7 +2,7 @@
 
 #include "engine/node/hosted.h"
 #include "engine/sim/chaos.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 
 #include <cstdint>
 #include <functional>

@@ -4,7 +4,7 @@
 #include "engine/node/protocol.h"
 #include "engine/sim/chaos.h"
 #include "engine/sim/lines.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 
 #include <gtest/gtest.h>
 

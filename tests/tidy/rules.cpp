@@ -137,7 +137,7 @@ std::vector<Finding> checkDeterminism(const Source& source)
     // The pacer belongs to the allocator, and threads share a trace's model. Neither changes a
     // result.
     if (source.path.starts_with("engine/core/free_pacer.")
-        || source.path == "engine/analysis/requests/model.cpp") {
+        || source.path == "engine/analysis/requests/request_model.cpp") {
         return findings;
     }
     if (isInOneOf(source, {"engine/protocols", "engine/sim", "engine/kv", "engine/faults"})) {
@@ -186,7 +186,7 @@ std::vector<Finding> checkOwnSentences(const Source& source)
     constexpr std::array readers{
         // of a language
         "app/cli/logs/log_expectation.", "engine/describe/text.",
-        "engine/faults/network/link_model.", "engine/lessons/trial_wording.",
+        "engine/faults/network/link_model.", "engine/lessons/attempt_formatter.",
         "engine/session/library/library.", "engine/lessons/tasks/task_condition.",
         // of the texts of other programs
         "app/desktop/application.", "engine/real/cluster/host/metrics_port.",

@@ -2,7 +2,7 @@
 
 #include "engine/scenario/parser/real_systems.h"
 #include "views/common/theme/text.h"
-#include "views/window/lesson/narration.h"
+#include "views/window/lesson/scenario_translation.h"
 
 #include <QCoreApplication>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/session/library/library.h"
-#include "views/panels/library/library.h"
+#include "views/panels/library/library_view.h"
 
 namespace lightcone::window {
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "views/pages/compare/compare_choice.h"
-#include "views/pages/lesson/player.h"
-#include "views/window/commands/actions.h"
+#include "views/pages/compare/compare_dialog.h"
+#include "views/pages/lesson/lesson_player.h"
+#include "views/window/commands/action_registry.h"
 #include "views/window/commands/opening/start_commands.h"
 #include "views/window/menus/command_palette.h"
 #include "views/window/stage/stage.h"

@@ -3,9 +3,9 @@
 #include "engine/core/error.h"
 #include "engine/real/cluster/module.h"
 #include "engine/session/session.h"
-#include "views/dialogs/connect/start_dialog.h"
+#include "views/dialogs/connect/start_cluster_dialog.h"
 #include "views/pages/start/new_run_dialog.h"
-#include "views/panels/library/library.h"
+#include "views/panels/library/library_view.h"
 
 #include <QString>
 

@@ -4,7 +4,7 @@
 #include "engine/real/programs/module.h"
 #include "views/common/theme/theme.h"
 #include "views/dialogs/connect/connect_dialog.h"
-#include "views/dialogs/connect/start_dialog.h"
+#include "views/dialogs/connect/start_cluster_dialog.h"
 #include "views/pages/start/new_run_dialog.h"
 
 #include <QByteArray>

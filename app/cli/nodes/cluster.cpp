@@ -3,7 +3,7 @@
 #include "engine/describe/words.h"
 #include "engine/node/catalog.h"
 #include "engine/real/cluster/admin/cluster_file.h"
-#include "engine/real/cluster/admin/explorer.h"
+#include "engine/real/cluster/admin/control_client.h"
 #include "engine/real/cluster/transport/tls.h"
 #include "engine/scenario/parser/binding.h"
 

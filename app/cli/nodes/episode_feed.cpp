@@ -1,7 +1,7 @@
 #include "app/cli/nodes/episode_feed.h"
 
 #include "app/cli/traces/episode_output.h"
-#include "engine/explain/episodes/wording.h"
+#include "engine/explain/episodes/episode_text.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/time_of_day.h"
 

@@ -1,4 +1,4 @@
-#include "app/cli/nodes/operator_link.h"
+#include "app/cli/nodes/operator_connection.h"
 #include "engine/real/cluster/admin/healing.h"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 #include "app/cli/grammar/standard_streams.h"
-#include "app/cli/nodes/operator_link.h"
+#include "app/cli/nodes/operator_connection.h"
 #include "engine/describe/described.h"
 #include "engine/node/catalog.h"
 #include "engine/node/parameters.h"

@@ -1,4 +1,4 @@
-#include "app/cli/nodes/operator_link.h"
+#include "app/cli/nodes/operator_connection.h"
 #include "engine/core/output_file.h"
 #include "engine/describe/described.h"
 #include "engine/language/plural.h"

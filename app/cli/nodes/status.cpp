@@ -1,5 +1,5 @@
 #include "app/cli/json_text.h"
-#include "app/cli/nodes/operator_link.h"
+#include "app/cli/nodes/operator_connection.h"
 #include "app/cli/numbers.h"
 #include "app/common/printable_output.h"
 #include "engine/real/cluster/clocks.h"

@@ -8,7 +8,7 @@
 #include "app/cli/numbers.h"
 #include "app/common/passwords.h"
 #include "engine/core/output_file.h"
-#include "engine/explain/episodes/story_reader.h"
+#include "engine/explain/episodes/episode_log_reader.h"
 #include "engine/real/cluster/admin/cluster_file.h"
 #include "engine/real/cluster/source/connect.h"
 

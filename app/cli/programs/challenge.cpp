@@ -3,9 +3,9 @@
 #include "app/cli/json_text.h"
 #include "app/cli/programs/host.h"
 #include "app/cli/run_options.h"
-#include "engine/real/programs/challenges/program_watch.h"
+#include "engine/real/programs/challenges/program_change_detector.h"
 #include "engine/real/programs/challenges/result.h"
-#include "engine/real/programs/search/recipe.h"
+#include "engine/real/programs/search/run_schedule.h"
 
 #include <array>
 #include <fmt/format.h>

@@ -2,7 +2,7 @@
 #include "app/cli/json_text.h"
 #include "app/cli/open_run.h"
 #include "app/cli/run_options.h"
-#include "engine/real/programs/follow/story.h"
+#include "engine/real/programs/follow/value_tree.h"
 
 #include <array>
 #include <fmt/format.h>

@@ -1,7 +1,7 @@
 #include "app/cli/grammar/standard_streams.h"
 #include "app/cli/programs/host.h"
 #include "app/cli/programs/maelstrom_options.h"
-#include "engine/real/programs/search/recipe.h"
+#include "engine/real/programs/search/run_schedule.h"
 
 #include <algorithm>
 #include <array>

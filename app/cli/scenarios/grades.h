@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/arguments.h"
-#include "engine/scenario/parser/narration.h"
+#include "engine/scenario/parser/scenario_translation.h"
 #include "engine/scenario/parser/plan.h"
 
 namespace lightcone::cli {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/scenario/interpreter/line_report.h"
-#include "engine/scenario/interpreter/remark.h"
+#include "engine/scenario/interpreter/run_warning.h"
 #include "engine/trace/trace.h"
 
 #include <boost/json/array.hpp>

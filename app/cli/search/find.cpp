@@ -7,7 +7,7 @@
 #include "app/cli/search/find_programs.h"
 #include "engine/core/output_file.h"
 #include "engine/language/plural.h"
-#include "engine/search/find/reenact.h"
+#include "engine/search/find/reproduce.h"
 #include "engine/search/find/search.h"
 #include "engine/search/find/shrink.h"
 #include "engine/session/native/open.h"

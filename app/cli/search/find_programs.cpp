@@ -5,7 +5,7 @@
 #include "engine/core/output_file.h"
 #include "engine/language/plural.h"
 #include "engine/real/programs/host.h"
-#include "engine/real/programs/search/recipe.h"
+#include "engine/real/programs/search/run_schedule.h"
 #include "engine/real/support/hosting/saving.h"
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "app/cli/traces/cause_json.h"
 
-#include "engine/explain/episodes/wording.h"
+#include "engine/explain/episodes/episode_text.h"
 
 namespace lightcone::cli {
 

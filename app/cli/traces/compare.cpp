@@ -12,7 +12,7 @@
 #include "engine/explain/compare/run_comparison.h"
 #include "engine/language/plural.h"
 #include "engine/trace/duration_text.h"
-#include "engine/trace/formats/text/wording.h"
+#include "engine/trace/formats/text/event_text_formatter.h"
 
 #include <cmath>
 #include <fmt/format.h>

@@ -4,7 +4,7 @@
 #include "engine/describe/described.h"
 #include "engine/describe/json.h"
 #include "engine/describe/printable.h"
-#include "engine/explain/episodes/wording.h"
+#include "engine/explain/episodes/episode_text.h"
 #include "engine/real/cluster/host/status.h"
 
 #include <fmt/format.h>

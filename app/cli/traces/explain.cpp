@@ -11,9 +11,9 @@
 #include "app/common/wrong_input.h"
 #include "engine/analysis/requests/requests.h"
 #include "engine/describe/printable.h"
-#include "engine/explain/episodes/finder.h"
-#include "engine/explain/episodes/request/request_story.h"
-#include "engine/explain/episodes/wording.h"
+#include "engine/explain/episodes/episode_finder.h"
+#include "engine/explain/episodes/request/request_explanation.h"
+#include "engine/explain/episodes/episode_text.h"
 #include "engine/session/runner/runner.h"
 
 #include <fmt/format.h>

@@ -2,7 +2,7 @@
 
 #include "app/cli/traces/cause_json.h"
 #include "engine/describe/printable.h"
-#include "engine/explain/incidents/wording.h"
+#include "engine/explain/incidents/incident_text.h"
 
 #include <fmt/format.h>
 

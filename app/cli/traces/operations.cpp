@@ -7,14 +7,14 @@
 #include "app/cli/run_options.h"
 #include "app/cli/traces/cause_json.h"
 #include "engine/analysis/metrics/request_table.h"
-#include "engine/analysis/requests/stated_path.h"
+#include "engine/analysis/requests/imported_path.h"
 #include "engine/describe/csv.h"
 #include "engine/describe/described.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/printable.h"
-#include "engine/explain/episodes/wording.h"
+#include "engine/explain/episodes/episode_text.h"
 #include "engine/trace/duration_text.h"
-#include "engine/trace/formats/text/wording.h"
+#include "engine/trace/formats/text/event_text_formatter.h"
 
 #include <algorithm>
 #include <fmt/format.h>

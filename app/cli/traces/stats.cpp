@@ -5,7 +5,7 @@
 #include "app/cli/numbers.h"
 #include "app/cli/open_run.h"
 #include "app/cli/run_options.h"
-#include "engine/analysis/metrics/meter.h"
+#include "engine/analysis/metrics/metrics_collector.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/shape_of.h"
 #include "engine/language/plural.h"

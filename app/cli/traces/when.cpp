@@ -6,7 +6,7 @@
 #include "app/cli/run_options.h"
 #include "engine/analysis/query/moment.h"
 #include "engine/trace/formats/text/event_line.h"
-#include "engine/trace/formats/text/wording.h"
+#include "engine/trace/formats/text/event_text_formatter.h"
 
 #include <iostream>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/analysis/checkers/invariants/evidence.h"
+#include "engine/analysis/checkers/invariants/invariant_coverage.h"
 #include "engine/analysis/checkers/verdict.h"
 #include "engine/node/card.h"
 #include "engine/trace/trace.h"

@@ -1,6 +1,6 @@
 #include "engine/analysis/metrics/divergence.h"
 
-#include "engine/analysis/requests/model.h"
+#include "engine/analysis/requests/request_model.h"
 
 #include <algorithm>
 #include <map>

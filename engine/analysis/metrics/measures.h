@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/analysis/metrics/meter.h"
+#include "engine/analysis/metrics/metrics_collector.h"
 
 namespace lightcone::analysis::metrics {
 

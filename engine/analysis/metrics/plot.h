@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/analysis/metrics/meter.h"
+#include "engine/analysis/metrics/metrics_collector.h"
 #include "engine/core/histogram.h"
 
 #include <cstddef>

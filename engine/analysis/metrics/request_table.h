@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/analysis/metrics/spent.h"
-#include "engine/analysis/requests/analysis.h"
+#include "engine/analysis/metrics/latency_breakdown.h"
+#include "engine/analysis/requests/request_analysis.h"
 #include "engine/trace/request_index.h"
 
 #include <functional>

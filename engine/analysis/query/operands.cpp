@@ -1,7 +1,7 @@
 #include "engine/analysis/query/operands.h"
 
 #include "engine/analysis/query/datum.h"
-#include "engine/analysis/query/sort.h"
+#include "engine/analysis/query/static_type.h"
 
 namespace lightcone::analysis::query {
 

@@ -2,7 +2,7 @@
 
 #include "engine/analysis/query/evaluate.h"
 #include "engine/analysis/query/operands.h"
-#include "engine/analysis/query/sort.h"
+#include "engine/analysis/query/static_type.h"
 #include "engine/core/check.h"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 #include "engine/analysis/query/parser.h"
-#include "engine/analysis/query/sort.h"
+#include "engine/analysis/query/static_type.h"
 #include "engine/analysis/query/vocabulary.h"
 #include "engine/trace/parsed_number.h"
 

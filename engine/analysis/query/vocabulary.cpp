@@ -1,6 +1,6 @@
 #include "engine/analysis/query/vocabulary.h"
 
-#include "engine/analysis/query/sort.h"
+#include "engine/analysis/query/static_type.h"
 #include "engine/describe/described.h"
 #include "engine/node/effects.h"
 #include "engine/trace/late_record.h"

@@ -5,7 +5,7 @@
 #include "engine/faults/actions/stored_act.h"
 #include "engine/faults/network/network.h"
 #include "engine/trace/card_rows.h"
-#include "engine/trace/card_scope.h"
+#include "engine/trace/card_evaluator.h"
 #include "engine/trace/coverage.h"
 #include "engine/trace/rejoining.h"
 #include "engine/trace/symptom_log.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/analysis/requests/mishaps.h"
+#include "engine/analysis/requests/disruptions.h"
 #include "engine/trace/marks.h"
 
 #include <boost/container/small_vector.hpp>

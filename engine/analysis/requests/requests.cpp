@@ -2,7 +2,7 @@
 
 #include "engine/faults/actions/stored_act.h"
 #include "engine/trace/card_rows.h"
-#include "engine/trace/card_scope.h"
+#include "engine/trace/card_evaluator.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/measured.h"

@@ -1,7 +1,7 @@
 #include "engine/analysis/requests/stale_reads.h"
 
 #include "engine/analysis/history/trace_history.h"
-#include "engine/trace/card_scope.h"
+#include "engine/trace/card_evaluator.h"
 
 namespace lightcone::analysis::requests {
 namespace {

@@ -1,6 +1,6 @@
 /// Why too few peers answered: the fewest faults that kept enough of them from it.
 
-#include "engine/analysis/requests/walk.h"
+#include "engine/analysis/requests/path_builder.h"
 
 namespace lightcone::analysis::requests {
 

@@ -1,6 +1,6 @@
 #include "engine/explain/compare/aligned_runs.h"
 
-#include "engine/session/replay/resumed.h"
+#include "engine/session/replay/resumable_run.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/hash.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/analysis/metrics/standing.h"
-#include "engine/session/replay/run_so_far.h"
+#include "engine/analysis/metrics/state_metrics.h"
+#include "engine/session/replay/run_prefix.h"
 
 #include <array>
 #include <string>

@@ -1,6 +1,6 @@
 #include "engine/explain/compare/run_comparison.h"
 
-#include "engine/explain/episodes/finder.h"
+#include "engine/explain/episodes/episode_finder.h"
 #include "engine/trace/hash.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "engine/explain/episodes/composition.h"
 
-#include "engine/explain/episodes/card_rows.h"
+#include "engine/explain/episodes/card_episode_tracker.h"
 #include "engine/explain/episodes/symptoms.h"
 #include "engine/faults/actions/stored_act.h"
 

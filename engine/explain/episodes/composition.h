@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/explain/episodes/cluster.h"
+#include "engine/explain/episodes/cluster_tracker.h"
 
 namespace lightcone::explain::episodes {
 

@@ -1,6 +1,6 @@
 #include "engine/explain/episodes/episode.h"
 
-#include "engine/explain/episodes/card_rows.h"
+#include "engine/explain/episodes/card_episode_tracker.h"
 #include "engine/render/drawing/meaning.h"
 
 #include <array>

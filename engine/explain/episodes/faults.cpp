@@ -2,7 +2,7 @@
 
 #include "engine/faults/actions/stored_act.h"
 #include "engine/render/drawing/sentence.h"
-#include "engine/trace/card_scope.h"
+#include "engine/trace/card_evaluator.h"
 #include "engine/trace/coverage.h"
 #include "engine/trace/duration_text.h"
 #include "engine/trace/event_text.h"

@@ -1,6 +1,6 @@
 #include "engine/explain/episodes/focus.h"
 
-#include "engine/explain/episodes/request/request_story.h"
+#include "engine/explain/episodes/request/request_explanation.h"
 
 #include <algorithm>
 

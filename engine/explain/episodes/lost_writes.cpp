@@ -1,6 +1,6 @@
 #include "engine/explain/episodes/lost_writes.h"
 
-#include "engine/explain/episodes/findings.h"
+#include "engine/explain/episodes/episode_collector.h"
 #include "engine/render/drawing/meaning.h"
 
 namespace lightcone::explain::episodes {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/explain/episodes/wording.h"
+#include "engine/explain/episodes/episode_text.h"
 #include "engine/render/timeline/overview.h"
 
 namespace lightcone::explain::episodes {

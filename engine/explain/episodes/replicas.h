@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/explain/episodes/cluster.h"
-#include "engine/explain/episodes/findings.h"
+#include "engine/explain/episodes/cluster_tracker.h"
+#include "engine/explain/episodes/episode_collector.h"
 #include "engine/trace/state_source.h"
 
 #include <deque>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/explain/incidents/incident.h"
-#include "engine/session/replay/resumed.h"
+#include "engine/session/replay/resumable_run.h"
 #include "engine/session/replay/what_if.h"
 
 namespace lightcone::explain::incidents {

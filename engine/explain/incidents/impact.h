@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/analysis/metrics/tally.h"
+#include "engine/analysis/metrics/outcome_counts.h"
 
 #include <array>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/explain/episodes/finder.h"
+#include "engine/explain/episodes/episode_finder.h"
 #include "engine/explain/incidents/impact.h"
 
 #include <variant>

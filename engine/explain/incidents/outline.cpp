@@ -1,6 +1,6 @@
-#include "engine/explain/episodes/findings.h"
-#include "engine/explain/incidents/lines.h"
-#include "engine/explain/incidents/stretches.h"
+#include "engine/explain/episodes/episode_collector.h"
+#include "engine/explain/incidents/incident_events.h"
+#include "engine/explain/incidents/intervals.h"
 #include "engine/node/catalog.h"
 
 #include <algorithm>

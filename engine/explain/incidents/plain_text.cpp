@@ -1,6 +1,6 @@
 /// Incidents for terminals and scripts.
 
-#include "engine/explain/incidents/wording.h"
+#include "engine/explain/incidents/incident_text.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,7 +1,7 @@
 #include "engine/explain/incidents/range_summary.h"
 
-#include "engine/analysis/requests/model.h"
-#include "engine/explain/episodes/wording/narrator.h"
+#include "engine/analysis/requests/request_model.h"
+#include "engine/explain/episodes/formatter/episode_formatter.h"
 
 #include <algorithm>
 #include <map>

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "engine/analysis/requests/analysis.h"
+#include "engine/analysis/requests/request_analysis.h"
 #include "engine/core/progress.h"
 #include "engine/explain/episodes/episode.h"
 #include "engine/explain/incidents/impact.h"
-#include "engine/render/drawing/words.h"
+#include "engine/render/drawing/vocabulary.h"
 
 namespace lightcone::explain::incidents {
 

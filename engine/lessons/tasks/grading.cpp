@@ -4,7 +4,7 @@
 #include "engine/lessons/tasks/student_branch.h"
 #include "engine/scenario/interpreter/statement.h"
 #include "engine/session/runner/recording.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 
 #include <algorithm>
 #include <fmt/format.h>

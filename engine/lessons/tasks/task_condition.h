@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/analysis/query/query.h"
-#include "engine/scenario/parser/offers.h"
+#include "engine/scenario/parser/exercises.h"
 
 #include <cstdint>
 #include <optional>

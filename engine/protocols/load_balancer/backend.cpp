@@ -1,6 +1,6 @@
 #include "engine/protocols/load_balancer/backend.h"
 
-#include "engine/protocols/load_balancer/operators.h"
+#include "engine/protocols/load_balancer/operator_handler.h"
 #include "engine/protocols/load_balancer/service.h"
 
 #include <algorithm>

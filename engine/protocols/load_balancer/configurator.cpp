@@ -1,7 +1,7 @@
 #include "engine/protocols/load_balancer/configurator.h"
 
 #include "engine/protocols/load_balancer/health.h"
-#include "engine/protocols/load_balancer/operators.h"
+#include "engine/protocols/load_balancer/operator_handler.h"
 #include "engine/protocols/load_balancer/picker.h"
 
 #include <algorithm>

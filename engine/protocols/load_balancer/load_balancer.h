@@ -4,7 +4,7 @@
 #include "engine/protocols/load_balancer/choice.h"
 #include "engine/protocols/load_balancer/durable.h"
 #include "engine/protocols/load_balancer/marks.h"
-#include "engine/protocols/load_balancer/plan.h"
+#include "engine/protocols/load_balancer/topology.h"
 
 #include <boost/describe/class.hpp>
 

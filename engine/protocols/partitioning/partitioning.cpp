@@ -2,7 +2,7 @@
 
 #include "engine/protocols/partitioning/map_service.h"
 #include "engine/protocols/partitioning/migration.h"
-#include "engine/protocols/partitioning/operators.h"
+#include "engine/protocols/partitioning/operator_handler.h"
 #include "engine/protocols/partitioning/router.h"
 #include "engine/protocols/partitioning/storage_node.h"
 

@@ -5,7 +5,7 @@
 #include "engine/kv/pace.h"
 #include "engine/node/hosted.h"
 #include "engine/protocols/paxos/durable.h"
-#include "engine/protocols/paxos/plan.h"
+#include "engine/protocols/paxos/topology.h"
 
 #include <boost/describe/class.hpp>
 

@@ -2,7 +2,7 @@
 
 #include "engine/kv/repeats.h"
 #include "engine/node/hosted.h"
-#include "engine/protocols/two_phase_commit/locks.h"
+#include "engine/protocols/two_phase_commit/lock_table.h"
 #include "engine/protocols/two_phase_commit/marks.h"
 #include "engine/protocols/two_phase_commit/placement.h"
 #include "engine/protocols/two_phase_commit/state.h"

@@ -2,7 +2,7 @@
 
 #include "engine/core/dice.h"
 #include "engine/core/ids.h"
-#include "engine/trace/drawn_clients.h"
+#include "engine/trace/client_numbering.h"
 
 #include <cstdint>
 #include <limits>

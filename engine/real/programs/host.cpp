@@ -1,6 +1,6 @@
 #include "engine/real/programs/host.h"
 
-#include "engine/real/support/process/script_flaws.h"
+#include "engine/real/support/process/script_diagnostics.h"
 
 #include <algorithm>
 #include <cstring>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/real/programs/world/world.h"
+#include "engine/real/programs/world/program_run.h"
 
 #include <chrono>
 #include <deque>

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "engine/real/programs/challenges/challenges.h"
-#include "engine/real/programs/challenges/program_watch.h"
+#include "engine/real/programs/challenges/program_change_detector.h"
 #include "engine/real/programs/challenges/result.h"
-#include "engine/real/programs/follow/story.h"
+#include "engine/real/programs/follow/value_tree.h"
 #include "engine/real/programs/search/search.h"
 #include "engine/real/programs/source/programs.h"
 

@@ -2,7 +2,7 @@
 
 #include "engine/analysis/checkers/transactions/anomaly.h"
 #include "engine/real/programs/run.h"
-#include "engine/real/programs/world/orders.h"
+#include "engine/real/programs/world/scenario_commands.h"
 #include "engine/scenario/parser/suggestion.h"
 #include "engine/trace/origins.h"
 #include "engine/trace/parsed_number.h"

@@ -2,7 +2,7 @@
 
 #include "engine/analysis/checkers/transactions/anomaly.h"
 #include "engine/analysis/checkers/workloads/exact_json.h"
-#include "engine/analysis/checkers/workloads/judge.h"
+#include "engine/analysis/checkers/workloads/workload_checker.h"
 #include "engine/real/programs/maelstrom/shapes.h"
 #include "engine/real/support/hosting/acts.h"
 #include "engine/real/support/hosting/journal.h"

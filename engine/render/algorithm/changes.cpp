@@ -1,5 +1,5 @@
 #include "engine/describe/diff.h"
-#include "engine/render/algorithm/account.h"
+#include "engine/render/algorithm/explanation.h"
 #include "engine/render/drawing/meaning.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "engine/render/algorithm/step_rules.h"
 
-#include "engine/trace/card_scope.h"
+#include "engine/trace/card_evaluator.h"
 #include "engine/trace/marks.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "engine/render/algorithm/algorithm_view.h"
 #include "engine/render/algorithm/step_rules.h"
-#include "engine/render/boards/sheet.h"
+#include "engine/render/boards/board_context.h"
 #include "engine/trace/marks.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "engine/render/boards/ballots_history.h"
 
-#include "engine/analysis/requests/mishaps.h"
+#include "engine/analysis/requests/disruptions.h"
 #include "engine/render/boards/log_row.h"
 
 #include <algorithm>

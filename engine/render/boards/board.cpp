@@ -1,7 +1,7 @@
 #include "engine/render/boards/board.h"
 
 #include "engine/render/algorithm/algorithm_view.h"
-#include "engine/render/boards/sheet.h"
+#include "engine/render/boards/board_context.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/logged.h"
 

@@ -1,5 +1,5 @@
 #include "engine/describe/text.h"
-#include "engine/render/boards/sheet.h"
+#include "engine/render/boards/board_context.h"
 #include "engine/trace/capabilities.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "engine/render/boards/key_map.h"
 #include "engine/render/boards/per_node.h"
 #include "engine/render/drawing/meaning.h"
-#include "engine/render/topology/topology_light.h"
+#include "engine/render/topology/topology_highlight.h"
 #include "engine/trace/duration_text.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "engine/describe/text.h"
 #include "engine/describe/utf8.h"
 #include "engine/render/boards/log_row.h"
-#include "engine/render/topology/topology_light.h"
+#include "engine/render/topology/topology_highlight.h"
 #include "engine/trace/capabilities.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/render/boards/sheet.h"
+#include "engine/render/boards/board_context.h"
 
 #include <optional>
 #include <string>

@@ -1,4 +1,4 @@
-#include "engine/analysis/requests/model.h"
+#include "engine/analysis/requests/request_model.h"
 #include "engine/describe/text.h"
 #include "engine/render/boards/per_node.h"
 #include "engine/render/boards/queue_lane.h"

@@ -1,5 +1,5 @@
 #include "engine/language/plural.h"
-#include "engine/render/boards/replicas_copies.h"
+#include "engine/render/boards/replica_contents.h"
 #include "engine/trace/duration_text.h"
 
 #include <algorithm>

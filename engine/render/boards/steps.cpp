@@ -1,4 +1,4 @@
-#include "engine/render/boards/steps_facts.h"
+#include "engine/render/boards/steps_data.h"
 #include "engine/render/drawing/absence.h"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 #include "engine/describe/text.h"
-#include "engine/render/boards/transaction_facts.h"
+#include "engine/render/boards/transaction_summary.h"
 #include "engine/trace/duration_text.h"
 
 #include <algorithm>

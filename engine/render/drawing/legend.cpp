@@ -1,7 +1,7 @@
 #include "engine/render/drawing/legend.h"
 
 #include "engine/render/drawing/staging.h"
-#include "engine/render/drawing/words.h"
+#include "engine/render/drawing/vocabulary.h"
 #include "engine/render/timeline/guesses.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/guessed_causes.h"

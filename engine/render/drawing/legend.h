@@ -2,7 +2,7 @@
 
 #include "engine/render/drawing/drawing.h"
 #include "engine/render/drawing/fitting.h"
-#include "engine/render/drawing/words.h"
+#include "engine/render/drawing/vocabulary.h"
 #include "engine/trace/trace.h"
 
 #include <string>

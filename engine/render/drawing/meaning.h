@@ -2,8 +2,8 @@
 
 #include "engine/describe/value.h"
 #include "engine/render/drawing/drawing.h"
-#include "engine/render/drawing/words.h"
-#include "engine/trace/card_scope.h"
+#include "engine/render/drawing/vocabulary.h"
+#include "engine/trace/card_evaluator.h"
 #include "engine/trace/state.h"
 #include "engine/trace/trace.h"
 

@@ -1,7 +1,7 @@
 #include "engine/render/drawing/svg.h"
 
 #include "engine/describe/printable.h"
-#include "engine/render/drawing/marks.h"
+#include "engine/render/drawing/icons.h"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #include "engine/render/drawing/utilisation.h"
 
-#include "engine/analysis/requests/model.h"
+#include "engine/analysis/requests/request_model.h"
 #include "engine/render/drawing/sentence.h"
 
 namespace lightcone::render {

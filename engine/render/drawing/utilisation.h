@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/render/drawing/words.h"
+#include "engine/render/drawing/vocabulary.h"
 #include "engine/trace/queues.h"
 
 #include <set>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/render/drawing/drawing.h"
-#include "engine/render/drawing/words.h"
+#include "engine/render/drawing/vocabulary.h"
 #include "engine/trace/trace.h"
 
 #include <algorithm>

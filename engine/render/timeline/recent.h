@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/render/drawing/lit.h"
+#include "engine/render/drawing/highlight.h"
 #include "engine/render/timeline/timeline.h"
 
 namespace lightcone::render {

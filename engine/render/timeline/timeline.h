@@ -3,9 +3,9 @@
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/render/drawing/drawing.h"
-#include "engine/render/drawing/lit.h"
-#include "engine/render/drawing/words.h"
-#include "engine/render/timeline/cone.h"
+#include "engine/render/drawing/highlight.h"
+#include "engine/render/drawing/vocabulary.h"
+#include "engine/render/timeline/causal_cone.h"
 #include "engine/render/timeline/linearization.h"
 #include "engine/render/timeline/timeline_index.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/analysis/requests/model.h"
+#include "engine/analysis/requests/request_model.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/trace/index.h"

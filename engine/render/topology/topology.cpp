@@ -1,7 +1,7 @@
 #include "engine/render/topology/topology.h"
 
 #include "engine/render/topology/topology_fold.h"
-#include "engine/render/topology/topology_wires.h"
+#include "engine/render/topology/topology_canvas.h"
 
 #include <algorithm>
 #include <string>

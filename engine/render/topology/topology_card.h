@@ -4,7 +4,7 @@
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/gauges.h"
 #include "engine/render/topology/topology.h"
-#include "engine/render/topology/topology_light.h"
+#include "engine/render/topology/topology_highlight.h"
 
 #include <string>
 #include <string_view>

@@ -1,7 +1,7 @@
 #include "engine/render/topology/topology_labels.h"
 #include "engine/render/topology/topology_load.h"
 #include "engine/render/topology/topology_pill.h"
-#include "engine/render/topology/topology_wires.h"
+#include "engine/render/topology/topology_canvas.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"

@@ -1,6 +1,6 @@
 #include "engine/render/drawing/utilisation.h"
 #include "engine/render/topology/topology_card.h"
-#include "engine/render/topology/topology_wires.h"
+#include "engine/render/topology/topology_canvas.h"
 
 #include <set>
 

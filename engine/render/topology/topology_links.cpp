@@ -1,4 +1,4 @@
-#include "engine/render/topology/topology_wires.h"
+#include "engine/render/topology/topology_canvas.h"
 
 #include <algorithm>
 #include <array>

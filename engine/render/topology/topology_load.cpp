@@ -1,6 +1,6 @@
 #include "engine/render/topology/topology_load.h"
 
-#include "engine/analysis/requests/model.h"
+#include "engine/analysis/requests/request_model.h"
 #include "engine/analysis/requests/requests.h"
 #include "engine/describe/described.h"
 #include "engine/node/effects.h"

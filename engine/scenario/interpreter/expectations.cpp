@@ -1,6 +1,6 @@
 /// The lines that are judged: expect, until, and questions that an event decides.
 #include "engine/language/plural.h"
-#include "engine/scenario/interpreter/script.h"
+#include "engine/scenario/interpreter/interpreter.h"
 
 #include <fmt/format.h>
 #include <utility>

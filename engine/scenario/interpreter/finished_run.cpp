@@ -1,7 +1,7 @@
 #include "engine/scenario/interpreter/finished_run.h"
 
 #include "engine/analysis/query/cluster.h"
-#include "engine/scenario/interpreter/script.h"
+#include "engine/scenario/interpreter/interpreter.h"
 #include "engine/trace/capabilities.h"
 
 #include <array>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/scenario/interpreter/port.h"
+#include "engine/scenario/interpreter/run_port.h"
 
 #include <map>
 #include <span>

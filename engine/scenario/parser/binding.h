@@ -7,7 +7,7 @@
 #include "engine/node/protocol.h"
 #include "engine/scenario/parser/plan.h"
 #include "engine/scenario/parser/scenario.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 #include "engine/scenario/parser/new_run.h"
 
 #include "engine/scenario/parser/plan.h"
-#include "engine/trace/card_scope.h"
+#include "engine/trace/card_evaluator.h"
 
 #include <algorithm>
 #include <fmt/format.h>

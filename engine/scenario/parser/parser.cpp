@@ -7,7 +7,7 @@
 #include "engine/faults/actions/verbs.h"
 #include "engine/faults/actions/word_reader.h"
 #include "engine/node/catalog.h"
-#include "engine/scenario/parser/opening.h"
+#include "engine/scenario/parser/scenario_header.h"
 #include "engine/scenario/parser/reading/hints.h"
 #include "engine/scenario/parser/reading/lasting.h"
 #include "engine/scenario/parser/stage_lines.h"

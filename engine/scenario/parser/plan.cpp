@@ -6,13 +6,13 @@
 #include "engine/node/loss.h"
 #include "engine/node/parameters.h"
 #include "engine/scenario/parser/binding.h"
-#include "engine/scenario/parser/marks.h"
+#include "engine/scenario/parser/stray_punctuation.h"
 #include "engine/scenario/parser/named_nodes.h"
 #include "engine/scenario/parser/reading/hints.h"
 #include "engine/scenario/parser/real_systems.h"
 #include "engine/scenario/parser/stage_director.h"
 #include "engine/scenario/parser/suggestion.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 #include "engine/trace/origins.h"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 #include "engine/core/time.h"
 #include "engine/faults/actions/act.h"
 #include "engine/faults/actions/logical_line.h"
-#include "engine/scenario/parser/offers.h"
+#include "engine/scenario/parser/exercises.h"
 
 #include <cstddef>
 #include <cstdint>

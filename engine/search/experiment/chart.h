@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/render/drawing/drawing.h"
-#include "engine/search/experiment/wording.h"
+#include "engine/search/experiment/summary_text.h"
 
 namespace lightcone::search::experiment {
 

@@ -8,7 +8,7 @@
 #include "engine/search/experiment/design.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/runner/runner.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 
 #include <cmath>
 #include <fmt/format.h>

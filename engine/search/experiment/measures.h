@@ -2,7 +2,7 @@
 
 #include "engine/analysis/metrics/comparison.h"
 #include "engine/core/progress.h"
-#include "engine/scenario/interpreter/remark.h"
+#include "engine/scenario/interpreter/run_warning.h"
 #include "engine/scenario/parser/plan.h"
 #include "engine/trace/sink.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/search/experiment/files.h"
-#include "engine/search/experiment/remedies.h"
+#include "engine/search/experiment/mitigations.h"
 #include "engine/search/experiment/transfer.h"
 
 namespace lightcone::search::experiment {

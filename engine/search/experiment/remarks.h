@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/search/experiment/wording.h"
+#include "engine/search/experiment/summary_text.h"
 
 namespace lightcone::search::experiment {
 

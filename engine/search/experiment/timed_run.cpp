@@ -3,9 +3,9 @@
 #include "engine/faults/actions/stored_act.h"
 #include "engine/scenario/parser/named_nodes.h"
 #include "engine/search/experiment/transfer.h"
-#include "engine/session/replay/resumed.h"
+#include "engine/session/replay/resumable_run.h"
 #include "engine/session/runner/lost_writes.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "engine/sim/lines.h"
 #include "engine/trace/index.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/search/experiment/design.h"
-#include "engine/session/replay/run_so_far.h"
+#include "engine/session/replay/run_prefix.h"
 
 #include <map>
 

@@ -3,9 +3,9 @@
 #include "engine/faults/actions/stored_act.h"
 #include "engine/scenario/parser/named_nodes.h"
 #include "engine/scenario/parser/new_run.h"
-#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/session/saving/realign.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 
 #include <fmt/format.h>
 #include <numeric>

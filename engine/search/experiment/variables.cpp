@@ -4,7 +4,7 @@
 #include "engine/node/parameters.h"
 #include "engine/scenario/parser/new_run.h"
 #include "engine/scenario/parser/workload.h"
-#include "engine/trace/card_scope.h"
+#include "engine/trace/card_evaluator.h"
 
 #include <cmath>
 #include <fmt/format.h>

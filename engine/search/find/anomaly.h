@@ -3,7 +3,7 @@
 #include "engine/analysis/checkers/invariants/monitor.h"
 #include "engine/core/error.h"
 #include "engine/scenario/parser/plan.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 #include "engine/trace/trace.h"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/search/find/reenact.h"
+#include "engine/search/find/reproduce.h"
 #include "engine/search/find/search.h"
 #include "engine/search/find/shrink.h"
 

@@ -1,10 +1,10 @@
 #include "engine/search/find/narration.h"
 
-#include "engine/explain/episodes/finder.h"
+#include "engine/explain/episodes/episode_finder.h"
 #include "engine/faults/actions/narration.h"
-#include "engine/render/drawing/words.h"
-#include "engine/scenario/pacing/news.h"
-#include "engine/scenario/parser/mistake_needs.h"
+#include "engine/render/drawing/vocabulary.h"
+#include "engine/scenario/pacing/announcements.h"
+#include "engine/scenario/parser/bug_settings.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/runner/runner.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/search/find/trial.h"
+#include "engine/search/find/attempt.h"
 
 #include <string>
 

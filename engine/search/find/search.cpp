@@ -1,7 +1,7 @@
 #include "engine/search/find/search.h"
 
 #include "engine/language/plural.h"
-#include "engine/search/find/needs.h"
+#include "engine/search/find/bug_requirements.h"
 #include "engine/search/find/random/walk.h"
 #include "engine/search/find/shrink.h"
 #include "engine/search/find/systematic/exploration.h"

@@ -5,7 +5,7 @@
 #include "engine/core/time.h"
 #include "engine/scenario/parser/plan.h"
 #include "engine/search/find/budget.h"
-#include "engine/search/find/trial.h"
+#include "engine/search/find/attempt.h"
 
 #include <cstdint>
 #include <functional>

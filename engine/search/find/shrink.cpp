@@ -2,8 +2,8 @@
 
 #include "engine/scenario/parser/binding.h"
 #include "engine/search/find/narration.h"
-#include "engine/search/find/past.h"
-#include "engine/search/find/reason.h"
+#include "engine/search/find/scenario_acts.h"
+#include "engine/search/find/failure_cause.h"
 
 #include <algorithm>
 #include <array>

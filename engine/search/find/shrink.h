@@ -3,7 +3,7 @@
 #include "engine/core/error.h"
 #include "engine/core/progress.h"
 #include "engine/scenario/parser/plan.h"
-#include "engine/search/find/trial.h"
+#include "engine/search/find/attempt.h"
 
 #include <optional>
 #include <string>

@@ -1,7 +1,7 @@
 #include "engine/session/core/session_view.h"
 
 #include "engine/session/saving/saved_branches.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 
 #include <algorithm>
 

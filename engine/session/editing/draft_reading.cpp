@@ -4,8 +4,8 @@
 #include "engine/faults/actions/stored_act.h"
 #include "engine/scenario/parser/named_nodes.h"
 #include "engine/session/editing/draft.h"
-#include "engine/session/runner/simulation.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/runner/traced_simulation.h"
+#include "engine/session/saving/session_metadata.h"
 
 #include <utility>
 

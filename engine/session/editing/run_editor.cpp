@@ -2,9 +2,9 @@
 
 #include "engine/session/editing/draft.h"
 #include "engine/session/native/branching_session.h"
-#include "engine/session/replay/resumed.h"
+#include "engine/session/replay/resumable_run.h"
 #include "engine/session/runner/simulation_states.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "engine/session/sources/simulated/joined_states.h"
 #include "engine/trace/hash.h"
 

@@ -4,7 +4,7 @@
 #include "engine/faults/actions/logical_line.h"
 #include "engine/modules/modules.h"
 #include "engine/node/catalog.h"
-#include "engine/scenario/parser/opening.h"
+#include "engine/scenario/parser/scenario_header.h"
 #include "engine/session/library/real_lesson.h"
 
 #include <algorithm>

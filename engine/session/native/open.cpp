@@ -7,7 +7,7 @@
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/late_clock.h"
 #include "engine/session/saving/realign.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "engine/session/sources/recorded/recorded_source.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 

@@ -1,5 +1,5 @@
 #include "engine/session/native/branching_session.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "engine/session/sources/simulated/restored.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 

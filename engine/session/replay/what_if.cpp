@@ -2,8 +2,8 @@
 
 #include "engine/scenario/parser/binding.h"
 #include "engine/session/native/branching_session.h"
-#include "engine/session/replay/resumed.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/replay/resumable_run.h"
+#include "engine/session/saving/session_metadata.h"
 #include "engine/sim/lines.h"
 #include "engine/trace/event_text.h"
 

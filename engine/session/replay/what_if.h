@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/scenario/parser/scenario.h"
-#include "engine/session/replay/run_so_far.h"
+#include "engine/session/replay/run_prefix.h"
 
 #include <cstdint>
 #include <memory>

@@ -2,7 +2,7 @@
 
 #include "engine/analysis/history/trace_history.h"
 #include "engine/node/rescue.h"
-#include "engine/sim/backups.h"
+#include "engine/sim/disk_backups.h"
 
 #include <algorithm>
 #include <fmt/format.h>

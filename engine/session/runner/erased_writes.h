@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/analysis/checkers/verdict.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 #include "engine/trace/trace.h"
 
 namespace lightcone::session {

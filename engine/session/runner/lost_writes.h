@@ -2,7 +2,7 @@
 
 #include "engine/analysis/checkers/invariants/monitor.h"
 #include "engine/node/loss.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 #include "engine/trace/losses.h"
 
 #include <functional>

@@ -2,7 +2,7 @@
 
 #include "engine/modules/modules.h"
 #include "engine/session/library/real_lesson.h"
-#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/session/runner/simulation_states.h"
 #include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/realign.h"

@@ -1,12 +1,12 @@
 #include "engine/session/runner/runner.h"
 
 #include "engine/core/check.h"
-#include "engine/scenario/parser/marks.h"
-#include "engine/scenario/parser/mistake_needs.h"
+#include "engine/scenario/parser/stray_punctuation.h"
+#include "engine/scenario/parser/bug_settings.h"
 #include "engine/scenario/parser/named_nodes.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/runner/running_line.h"
-#include "engine/session/runner/world_port.h"
+#include "engine/session/runner/simulation_port.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -3,10 +3,10 @@
 #include "engine/analysis/checkers/invariants/monitor.h"
 #include "engine/analysis/query/cluster.h"
 #include "engine/core/error.h"
-#include "engine/scenario/interpreter/script.h"
+#include "engine/scenario/interpreter/interpreter.h"
 #include "engine/scenario/pacing/focus.h"
 #include "engine/scenario/parser/plan.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 #include "engine/trace/sink.h"
 #include "engine/trace/trace.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/trace/state_source.h"
 
 namespace lightcone::session {

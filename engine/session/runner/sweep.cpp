@@ -1,11 +1,11 @@
 #include "engine/session/runner/sweep.h"
 
-#include "engine/analysis/requests/model.h"
+#include "engine/analysis/requests/request_model.h"
 #include "engine/describe/text.h"
 #include "engine/language/plural.h"
 #include "engine/scenario/parser/binding.h"
-#include "engine/session/runner/simulation.h"
-#include "engine/trace/formats/text/wording.h"
+#include "engine/session/runner/traced_simulation.h"
+#include "engine/trace/formats/text/event_text_formatter.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "engine/session/runner/unserved.h"
 
-#include "engine/analysis/requests/model.h"
+#include "engine/analysis/requests/request_model.h"
 #include "engine/describe/text.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "engine/session/saving/realign.h"
 
-#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/session/saving/old_steps.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 
 #include <algorithm>
 #include <array>

@@ -4,7 +4,7 @@
 #include "engine/session/native/memory_limit.h"
 #include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/realign.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 
 #include <algorithm>
 #include <fmt/format.h>

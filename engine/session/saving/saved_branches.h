@@ -2,7 +2,7 @@
 
 #include "engine/core/error.h"
 #include "engine/core/progress.h"
-#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/traced_simulation.h"
 
 #include <cstddef>
 #include <map>

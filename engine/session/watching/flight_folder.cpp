@@ -1,6 +1,6 @@
 #include "engine/session/watching/flight_folder.h"
 
-#include "engine/session/watching/flight_entries.h"
+#include "engine/session/watching/flight_recordings.h"
 #include "engine/trace/time_of_day.h"
 
 #include <algorithm>

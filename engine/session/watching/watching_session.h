@@ -2,7 +2,7 @@
 
 #include "engine/session/event_loop.h"
 #include "engine/session/sources/source.h"
-#include "engine/session/watching/stretches.h"
+#include "engine/session/watching/capture_manager.h"
 
 #include <memory>
 #include <mutex>

@@ -4,7 +4,7 @@
 #include "engine/trace/formats/event_block.h"
 #include "engine/trace/formats/node_part.h"
 #include "engine/trace/formats/patch.h"
-#include "engine/trace/formats/skipper.h"
+#include "engine/trace/formats/value_skipper.h"
 #include "engine/trace/formats/state_block.h"
 
 #include <algorithm>

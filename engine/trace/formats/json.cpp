@@ -1,7 +1,7 @@
 #include "engine/describe/json.h"
 
 #include "engine/describe/printable.h"
-#include "engine/trace/formats/text/wording.h"
+#include "engine/trace/formats/text/event_text_formatter.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/trace/guessed_causes.h"
 #include "engine/trace/logged.h"

@@ -1,6 +1,6 @@
 #include "engine/node/catalog.h"
 #include "engine/trace/card_rows.h"
-#include "engine/trace/card_scope.h"
+#include "engine/trace/card_evaluator.h"
 #include "engine/trace/formats/about_block.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/event_block.h"

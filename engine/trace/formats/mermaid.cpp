@@ -1,5 +1,5 @@
 #include "engine/describe/printable.h"
-#include "engine/trace/formats/text/wording.h"
+#include "engine/trace/formats/text/event_text_formatter.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/trace/index.h"
 #include "engine/trace/late_record.h"

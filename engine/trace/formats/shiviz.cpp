@@ -1,6 +1,6 @@
 #include "engine/describe/printable.h"
 #include "engine/trace/causality.h"
-#include "engine/trace/formats/text/wording.h"
+#include "engine/trace/formats/text/event_text_formatter.h"
 #include "engine/trace/formats/writers.h"
 
 #include <boost/json/serialize.hpp>

@@ -1,10 +1,10 @@
 /// What a reader can do to the run of a playable page, and what has happened in it.
 #include "engine/explain/episodes/focus.h"
-#include "engine/explain/episodes/wording.h"
-#include "engine/explain/incidents/wording.h"
+#include "engine/explain/episodes/episode_text.h"
+#include "engine/explain/incidents/incident_text.h"
 #include "engine/lessons/node_menu.h"
-#include "engine/render/algorithm/account.h"
-#include "engine/scenario/parser/mistake_needs.h"
+#include "engine/render/algorithm/explanation.h"
+#include "engine/scenario/parser/bug_settings.h"
 #include "engine/web/play/page_state.h"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 /// A lesson's column as the blocks of a playable page.
-#include "engine/lessons/column.h"
+#include "engine/lessons/sidebar.h"
 #include "engine/web/play/page_state.h"
 
 #include <algorithm>

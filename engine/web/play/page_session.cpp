@@ -1,8 +1,8 @@
 #include "engine/web/play/page_session.h"
 
-#include "engine/render/drawing/words.h"
+#include "engine/render/drawing/vocabulary.h"
 #include "engine/session/runner/recording.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "engine/trace/duration_text.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/explain/episodes/story_reader.h"
+#include "engine/explain/episodes/episode_log_reader.h"
 #include "engine/explain/incidents/cost_table.h"
 #include "engine/web/play/blocks.h"
 #include "engine/web/play/live_stage.h"

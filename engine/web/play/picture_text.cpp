@@ -1,7 +1,7 @@
 #include "engine/web/play/picture_text.h"
 
 #include "engine/describe/printable.h"
-#include "engine/lessons/trial_wording.h"
+#include "engine/lessons/attempt_formatter.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/web/scenes/primitives.h"

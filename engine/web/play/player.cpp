@@ -1,9 +1,9 @@
 #include "engine/web/play/player.h"
 
-#include "engine/lessons/column.h"
-#include "engine/scenario/parser/load_watch.h"
+#include "engine/lessons/sidebar.h"
+#include "engine/scenario/parser/load_tracker.h"
 #include "engine/session/runner/recording.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "engine/trace/duration_text.h"
 #include "engine/web/play/arguments.h"
 #include "engine/web/play/page_state.h"

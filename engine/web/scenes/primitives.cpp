@@ -1,6 +1,6 @@
 #include "engine/web/scenes/primitives.h"
 
-#include "engine/render/drawing/marks.h"
+#include "engine/render/drawing/icons.h"
 
 #include <algorithm>
 #include <cmath>

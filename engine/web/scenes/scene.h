@@ -2,7 +2,7 @@
 
 #include "engine/render/boards/board.h"
 #include "engine/render/timeline/timeline_index.h"
-#include "engine/web/story.h"
+#include "engine/web/storyboard.h"
 
 #include <functional>
 #include <span>

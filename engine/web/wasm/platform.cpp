@@ -72,7 +72,7 @@ EMSCRIPTEN_KEEPALIVE const char* openPage()
 EMSCRIPTEN_KEEPALIVE const char* takeInput()
 {
     return guarded([] {
-        player.value().take(argument);
+        player.value().handleInput(argument);
         return succeeded("{}");
     });
 }
@@ -88,7 +88,7 @@ EMSCRIPTEN_KEEPALIVE const char* hashOfTrace()
 {
     return guarded([] {
         auto parsed = scenario::parser::parseScenario(argument);
-        const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
+        const auto plan = parsed ? preparePlan(std::move(*parsed)) : parsed.error();
         const auto run = plan ? session::recordScenario(*plan) : plan.error();
         return run ? succeeded(fmt::format(R"({{"hash":"{:016x}"}})", traceHash(*run->trace)))
                    : run.error();
@@ -98,7 +98,7 @@ EMSCRIPTEN_KEEPALIVE const char* hashOfTrace()
 
 namespace lightcone {
 
-std::vector<std::string> modules::missing()
+std::vector<std::string> modules::unbuiltModules()
 {
     return {};
 }

@@ -1,7 +1,7 @@
 #include "engine/lessons/tasks/grading.h"
 #include "engine/lessons/variation.h"
 #include "engine/session/runner/recording.h"
-#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/session/saving/saved_branches.h"
 
 #include <gmock/gmock.h>

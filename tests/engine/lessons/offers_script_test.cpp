@@ -1,4 +1,4 @@
-#include "engine/analysis/requests/model.h"
+#include "engine/analysis/requests/request_model.h"
 #include "engine/lessons/controls.h"
 #include "engine/lessons/offer_checks.h"
 #include "tests/resources/lessons.h"

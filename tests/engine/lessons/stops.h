@@ -5,7 +5,7 @@
 #include "engine/render/stage.h"
 #include "engine/render/timeline/recent.h"
 #include "tests/resources/words.h"
-#include "tests/support/flaws.h"
+#include "tests/support/layout_defects.h"
 
 #include <gmock/gmock.h>
 

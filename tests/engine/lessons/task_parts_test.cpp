@@ -1,6 +1,6 @@
 #include "engine/lessons/offer_checks.h"
-#include "engine/lessons/tasks/task_judge.h"
-#include "engine/lessons/trial_wording.h"
+#include "engine/lessons/tasks/task_checker.h"
+#include "engine/lessons/attempt_formatter.h"
 #include "engine/lessons/variation.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/session/runner/recording.h"

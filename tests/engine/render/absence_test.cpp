@@ -1,4 +1,4 @@
-#include "engine/render/strand/strand.h"
+#include "engine/render/sequence_diagram/sequence_diagram.h"
 #include "engine/trace/origins.h"
 #include "tests/engine/render/free_run.h"
 

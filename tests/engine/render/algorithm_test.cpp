@@ -1,6 +1,6 @@
 #include "engine/analysis/query/query.h"
-#include "engine/explain/episodes/step_ground.h"
-#include "engine/render/algorithm/account.h"
+#include "engine/explain/episodes/step_root_cause.h"
+#include "engine/render/algorithm/explanation.h"
 #include "engine/render/algorithm/algorithm_view.h"
 #include "engine/render/algorithm/step_rules.h"
 #include "engine/session/library/rule_code.h"

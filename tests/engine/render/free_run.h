@@ -4,7 +4,7 @@
 #include "engine/render/drawing/svg.h"
 #include "engine/render/timeline/overview.h"
 #include "engine/session/runner/recording.h"
-#include "tests/support/flaws.h"
+#include "tests/support/layout_defects.h"
 
 namespace lightcone::render {
 

@@ -3,7 +3,7 @@
 #include "engine/render/timeline/steps.h"
 #include "engine/render/timeline/timeline_svg.h"
 #include "tests/engine/render/sample.h"
-#include "tests/support/flaws.h"
+#include "tests/support/layout_defects.h"
 
 #include <gmock/gmock.h>
 

@@ -1,7 +1,7 @@
 #include "engine/render/timeline/minimap.h"
 #include "engine/render/timeline/timeline.h"
 #include "engine/trace/causality.h"
-#include "engine/trace/clock_walk.h"
+#include "engine/trace/vector_clocks.h"
 #include "engine/trace/late_record.h"
 #include "tests/engine/render/sample.h"
 

@@ -2,7 +2,7 @@
 #include "engine/render/drawing/label.h"
 #include "engine/render/topology/topology.h"
 #include "tests/engine/render/cluster.h"
-#include "tests/support/flaws.h"
+#include "tests/support/layout_defects.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 #include "engine/render/topology/topology.h"
 #include "tests/engine/render/cluster.h"
-#include "tests/support/flaws.h"
+#include "tests/support/layout_defects.h"
 
 #include <gmock/gmock.h>
 

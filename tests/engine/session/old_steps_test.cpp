@@ -2,11 +2,11 @@
 #include "engine/node/parameters.h"
 #include "engine/node/releases.h"
 #include "engine/session/runner/recording.h"
-#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/realign.h"
 #include "engine/session/saving/saved_branches.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "engine/session/sources/recorded/recorded_source.h"
 #include "engine/trace/hash.h"
 

@@ -1,5 +1,5 @@
 #include "engine/session/runner/recording.h"
-#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/trace/hash.h"
 
 #include <gmock/gmock.h>

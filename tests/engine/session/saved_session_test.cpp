@@ -1,10 +1,10 @@
 #include "engine/analysis/metrics/divergence.h"
 #include "engine/analysis/query/moment.h"
 #include "engine/session/runner/recording.h"
-#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/session/runner/simulation_states.h"
 #include "engine/session/saving/realign.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/hash.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/sim/lines.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 #include "engine/trace/trace.h"
 #include "tests/support/ring.h"
 

@@ -2,7 +2,7 @@
 #include "engine/trace/causality.h"
 #include "engine/trace/formats/format.h"
 #include "engine/trace/formats/text/event_line.h"
-#include "engine/trace/formats/text/wording.h"
+#include "engine/trace/formats/text/event_text_formatter.h"
 #include "tests/support/example_run.h"
 #include "tests/support/golden.h"
 

@@ -2,7 +2,7 @@
 #include "engine/describe/described.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/patch.h"
-#include "engine/trace/formats/skipper.h"
+#include "engine/trace/formats/value_skipper.h"
 #include "engine/trace/formats/xxh64.h"
 
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@
 #include "engine/web/film.h"
 #include "engine/web/html.h"
 #include "engine/web/module.h"
-#include "engine/web/reel.h"
+#include "engine/web/frame_store.h"
 #include "tests/engine/web/stories.h"
 
 #include <boost/json.hpp>

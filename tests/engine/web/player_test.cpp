@@ -408,8 +408,8 @@ TEST(Player, HasTheWordsOfTasksAndControlsInChinese)
     auto source = quiz();
     source.language = "zh_CN";
     const auto phrases = PageTranslations::load(source, "raft").value().pictures.phrases;
-    const auto code = language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/trial_wording.cpp")
-        + language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/column.cpp")
+    const auto code = language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/attempt_formatter.cpp")
+        + language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/sidebar.cpp")
         + language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/node_menu.cpp");
     const std::regex pattern(R"re("((?:[A-Z]|\{[a-z])[^"\n]*)")re");
     int count = 0;

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/render/drawing/drawing.h"
-#include "engine/web/story.h"
+#include "engine/web/storyboard.h"
 #include "tests/resources/lessons.h"
 
 #include <gmock/gmock.h>

@@ -1,7 +1,7 @@
 #include "tests/views/window/real_window.h"
 #include "views/common/run/selection.h"
 #include "views/pages/compare/compare_page.h"
-#include "views/panels/inspector/account_view.h"
+#include "views/panels/inspector/explanation_view.h"
 #include "views/panels/inspector/code_dialog.h"
 #include "views/panels/inspector/field_model.h"
 #include "views/panels/inspector/field_tree.h"

@@ -2,7 +2,7 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
 #include "views/dialogs/general/program_dialogs.h"
-#include "views/panels/inspector/checks.h"
+#include "views/panels/inspector/checks_view.h"
 #include "views/panels/timeline/canvas.h"
 
 #include <QFile>

@@ -2,10 +2,10 @@
 
 #include "tests/views/window/painting.h"
 #include "tests/views/window/real_window.h"
-#include "views/dialogs/general/until_dialog.h"
-#include "views/pages/lesson/panel.h"
+#include "views/dialogs/general/run_until_dialog.h"
+#include "views/pages/lesson/lesson_column.h"
 #include "views/pages/start/new_run_dialog.h"
-#include "views/panels/events/events.h"
+#include "views/panels/events/events_view.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/panels/timeline/watch_row.h"
 

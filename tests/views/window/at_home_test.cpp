@@ -1,14 +1,14 @@
 // How the window adapts to a desktop.
 
 #include "tests/views/window/real_window.h"
-#include "views/dialogs/exports/ask_where.h"
+#include "views/dialogs/exports/ask_save_path.h"
 #include "views/pages/start/start_page.h"
 #include "views/panels/timeline/canvas.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/topology.h"
 #include "views/window/menus/command_palette.h"
-#include "views/window/parts/first_size.h"
+#include "views/window/parts/window_geometry.h"
 
 #include <QAccessible>
 #include <QMessageBox>

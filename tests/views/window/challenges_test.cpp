@@ -3,8 +3,8 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/real_window.h"
 #include "views/dialogs/general/program_dialogs.h"
-#include "views/pages/programs/seed_dialog.h"
-#include "views/panels/inspector/checks.h"
+#include "views/pages/programs/seed_search_dialog.h"
+#include "views/panels/inspector/checks_view.h"
 #include "views/window/commands/opening/start_commands.h"
 #include "views/window/parts/program_panels.h"
 

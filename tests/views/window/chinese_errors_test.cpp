@@ -2,7 +2,7 @@
 
 #include "tests/views/window/real_window.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/glossary.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/pages/start/new_run_dialog.h"
 #include "views/panels/editor/scenario_pane.h"
 #include "views/window/stage/filter_bar.h"

@@ -1,9 +1,9 @@
 #include "engine/trace/event_text.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/pages/compare/compare_choice.h"
+#include "views/pages/compare/compare_dialog.h"
 #include "views/pages/compare/compare_page.h"
-#include "views/panels/charts/measure_words.h"
+#include "views/panels/charts/metric_formatter.h"
 #include "views/panels/topology/board_view.h"
 #include "views/window/commands/compare_commands.h"
 

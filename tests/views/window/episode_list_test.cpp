@@ -1,14 +1,14 @@
-#include "engine/explain/episodes/wording.h"
-#include "engine/render/topology/topology_wires.h"
+#include "engine/explain/episodes/episode_text.h"
+#include "engine/render/topology/topology_canvas.h"
 #include "tests/views/window/real_window.h"
 #include "views/common/run/selection.h"
 #include "views/dialogs/exports/export_dialog.h"
 #include "views/pages/compare/compare_page.h"
-#include "views/panels/charts/panel.h"
+#include "views/panels/charts/chart_frame.h"
 #include "views/panels/episodes/episode_list.h"
 #include "views/panels/episodes/episode_row.h"
 #include "views/panels/timeline/timeline.h"
-#include "views/panels/topology/node_bar.h"
+#include "views/panels/topology/node_action_bar.h"
 #include "views/panels/topology/topology.h"
 
 #include <QAbstractItemView>

@@ -1,7 +1,7 @@
 #include "tests/views/window/real_window.h"
 #include "views/pages/compare/compare_page.h"
 #include "views/pages/experiment/experiment_page.h"
-#include "views/pages/experiment/study_chart.h"
+#include "views/pages/experiment/results_chart.h"
 #include "views/window/commands/compare_commands.h"
 #include "views/window/commands/experiment_commands.h"
 

@@ -3,13 +3,13 @@
 #include "engine/node/catalog.h"
 #include "tests/views/window/real_window.h"
 #include "views/panels/events/event_list.h"
-#include "views/panels/events/events.h"
+#include "views/panels/events/events_view.h"
 #include "views/panels/inspector/inspector.h"
 #include "views/panels/timeline/canvas.h"
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/topology.h"
 #include "views/window/parts/help.h"
-#include "views/window/stage/controls.h"
+#include "views/window/stage/run_controls.h"
 
 #include <QDirIterator>
 #include <QMetaEnum>

@@ -1,5 +1,5 @@
 #include "tests/views/window/opened.h"
-#include "views/window/stage/controls.h"
+#include "views/window/stage/run_controls.h"
 
 #include <QAction>
 #include <QApplication>

@@ -2,7 +2,7 @@
 
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/pages/lesson/panel.h"
+#include "views/pages/lesson/lesson_column.h"
 #include "views/panels/topology/topology.h"
 #include "views/window/lesson/lesson_shelf.h"
 #include "views/window/lesson/lesson_stage.h"

@@ -5,17 +5,17 @@
 #include "tests/support/partial_build.h"
 #include "tests/views/window/real_window.h"
 #include "views/common/run/files/file_set.h"
-#include "views/common/run/glossary.h"
-#include "views/common/run/unheard.h"
+#include "views/common/run/protocol_translations.h"
+#include "views/common/run/silent_nodes.h"
 #include "views/dialogs/general/logs_dialog.h"
 #include "views/dialogs/general/mapping_dialog.h"
-#include "views/pages/lesson/panel.h"
+#include "views/pages/lesson/lesson_column.h"
 #include "views/panels/episodes/episode_list.h"
 #include "views/panels/episodes/episode_row.h"
 #include "views/panels/inspector/check_model.h"
-#include "views/panels/inspector/checks.h"
-#include "views/panels/logs/findings.h"
-#include "views/panels/logs/log_lines.h"
+#include "views/panels/inspector/checks_view.h"
+#include "views/panels/logs/log_findings_view.h"
+#include "views/panels/logs/log_lines_view.h"
 
 #include <QClipboard>
 #include <QMessageBox>

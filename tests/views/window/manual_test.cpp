@@ -1,7 +1,7 @@
 // Help shows the manual, and its links lead somewhere.
 
 #include "tests/views/window/opened.h"
-#include "views/dialogs/general/page.h"
+#include "views/dialogs/general/manual_viewer.h"
 
 #include <QDir>
 #include <QDirIterator>

@@ -1,7 +1,7 @@
 // The dialog "New run" with traffic, for every protocol.
 
 #include "engine/node/catalog.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
 #include "views/panels/timeline/canvas.h"

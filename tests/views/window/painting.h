@@ -2,7 +2,7 @@
 
 #include "tests/support/waiting.h"
 #include "views/common/run/run_view.h"
-#include "views/window/desktop.h"
+#include "views/window/desktop_app.h"
 #include "views/window/stage/stage.h"
 
 #include <QAction>

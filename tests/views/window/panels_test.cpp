@@ -1,6 +1,6 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/panels/operations/operations.h"
+#include "views/panels/operations/operations_view.h"
 
 #include <QStyledItemDelegate>
 #include <QTableView>

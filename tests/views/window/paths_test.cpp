@@ -4,11 +4,11 @@
 #include "engine/node/catalog.h"
 #include "tests/support/sample.h"
 #include "tests/views/real_run.h"
-#include "views/common/run/glossary.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/pages/compare/compare_page.h"
-#include "views/pages/lesson/panel.h"
-#include "views/pages/start/path_card.h"
-#include "views/window/desktop.h"
+#include "views/pages/lesson/lesson_column.h"
+#include "views/pages/start/lesson_path_card.h"
+#include "views/window/desktop_app.h"
 #include "views/window/library_item.h"
 
 #include <QApplication>

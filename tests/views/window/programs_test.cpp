@@ -2,8 +2,8 @@
 #include "tests/views/window/opened.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/program_dialogs.h"
-#include "views/dialogs/general/rule_dialog.h"
-#include "views/panels/inspector/checks.h"
+#include "views/dialogs/general/message_rule_dialog.h"
+#include "views/panels/inspector/checks_view.h"
 
 #include <QFile>
 #include <QTest>

@@ -5,7 +5,7 @@
 #include "tests/support/sanitized.h"
 #include "tests/views/window/real_window.h"
 #include "views/dialogs/exports/export_dialog.h"
-#include "views/pages/lesson/panel.h"
+#include "views/pages/lesson/lesson_column.h"
 #include "views/panels/episodes/episode_list.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/panels/topology/topology.h"

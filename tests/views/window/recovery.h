@@ -2,7 +2,7 @@
 
 #include "engine/core/output_file.h"
 #include "tests/views/real_run.h"
-#include "views/window/desktop.h"
+#include "views/window/desktop_app.h"
 #include "views/window/recovery/recovery_dialog.h"
 
 #include <QDirIterator>

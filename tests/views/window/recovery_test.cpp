@@ -8,7 +8,7 @@
 #include "tests/views/window/recovery.h"
 #include "views/common/run/selection.h"
 #include "views/dialogs/general/program_dialogs.h"
-#include "views/window/parts/notice.h"
+#include "views/window/parts/notice_bar.h"
 
 #include <QProcess>
 #include <QTest>

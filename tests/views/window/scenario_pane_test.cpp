@@ -1,6 +1,6 @@
 #include "tests/views/window/real_window.h"
 #include "views/panels/editor/scenario_pane.h"
-#include "views/window/parts/notice.h"
+#include "views/window/parts/notice_bar.h"
 
 #include <QCompleter>
 #include <QListWidget>

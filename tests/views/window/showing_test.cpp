@@ -1,7 +1,7 @@
 #include "engine/trace/request_index.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/dialogs/general/until_dialog.h"
+#include "views/dialogs/general/run_until_dialog.h"
 #include "views/pages/compare/compare_page.h"
 #include "views/panels/timeline/watch_row.h"
 

@@ -4,13 +4,13 @@
 #include "tests/views/window/painting.h"
 #include "tests/views/window/real_window.h"
 #include "views/dialogs/exports/export_dialog.h"
-#include "views/panels/charts/charts.h"
-#include "views/panels/charts/panel.h"
-#include "views/panels/events/events.h"
+#include "views/panels/charts/charts_view.h"
+#include "views/panels/charts/chart_frame.h"
+#include "views/panels/events/events_view.h"
 #include "views/panels/timeline/canvas.h"
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/topology.h"
-#include "views/window/stage/controls.h"
+#include "views/window/stage/run_controls.h"
 #include "views/window/stage/filter_bar.h"
 
 #include <QComboBox>

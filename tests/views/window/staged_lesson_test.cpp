@@ -1,6 +1,6 @@
 // A lesson with stage lines in the whole window.
 
-#include "tests/support/flaws.h"
+#include "tests/support/layout_defects.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
 #include "views/panels/timeline/canvas.h"

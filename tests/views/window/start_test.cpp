@@ -2,10 +2,10 @@
 
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/dialogs/general/find_dialog.h"
+#include "views/dialogs/general/find_run_dialog.h"
 #include "views/pages/compare/compare_page.h"
-#include "views/pages/lesson/panel.h"
-#include "views/window/lesson/lesson_writer.h"
+#include "views/pages/lesson/lesson_column.h"
+#include "views/window/lesson/lesson_authoring.h"
 
 #include <QFile>
 #include <QMenuBar>

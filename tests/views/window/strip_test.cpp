@@ -3,7 +3,7 @@
 #include "tests/views/window/painting.h"
 #include "tests/views/window/real_window.h"
 #include "views/common/run/selection.h"
-#include "views/panels/editor/document.h"
+#include "views/panels/editor/scenario_document.h"
 #include "views/panels/strip/fault_strip.h"
 #include "views/panels/timeline/strips.h"
 #include "views/panels/topology/board_view.h"

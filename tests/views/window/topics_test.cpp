@@ -6,9 +6,9 @@
 #include "engine/search/find/module.h"
 #include "engine/session/runner/recording.h"
 #include "tests/views/window/opened.h"
-#include "views/common/run/glossary.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/common/run/lesson_search.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/window/lesson/lesson_shelf.h"
 #include "views/window/library_item.h"
 

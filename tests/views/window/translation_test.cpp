@@ -2,9 +2,9 @@
 
 #include "engine/scenario/parser/scenario.h"
 #include "engine/session/library/real_lesson.h"
-#include "views/common/run/glossary.h"
-#include "views/common/run/wording.h"
-#include "views/window/lesson/narration.h"
+#include "views/common/run/protocol_translations.h"
+#include "views/common/run/event_formatter.h"
+#include "views/window/lesson/scenario_translation.h"
 
 #include <QCoreApplication>
 #include <QDirIterator>

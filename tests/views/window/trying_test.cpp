@@ -3,7 +3,7 @@
 #include "tests/views/window/real_window.h"
 #include "views/dialogs/exports/export_dialog.h"
 #include "views/pages/lesson/load_chart.h"
-#include "views/pages/lesson/panel.h"
+#include "views/pages/lesson/lesson_column.h"
 #include "views/panels/timeline/canvas.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/panels/topology/topology.h"

@@ -2,11 +2,11 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
 #include "views/dialogs/general/fault_dialogs.h"
-#include "views/dialogs/general/until_dialog.h"
+#include "views/dialogs/general/run_until_dialog.h"
 #include "views/pages/compare/compare_page.h"
 #include "views/pages/compare/node_diff.h"
 #include "views/window/main_window.h"
-#include "views/window/parts/notice.h"
+#include "views/window/parts/notice_bar.h"
 
 #include <QAbstractItemModelTester>
 #include <QCoreApplication>

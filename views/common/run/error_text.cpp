@@ -1,6 +1,6 @@
 #include "views/common/run/error_text.h"
 
-#include "views/common/run/glossary.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/common/theme/text.h"
 
 namespace lightcone::common::run {

@@ -4,7 +4,7 @@
 #include "engine/trace/capabilities.h"
 #include "engine/trace/logged.h"
 #include "engine/trace/time_of_day.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 
 #include <QDateTime>
 

@@ -5,7 +5,7 @@
 #include "views/common/run/error_text.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/staged_run.h"
-#include "views/common/run/story_worker.h"
+#include "views/common/run/episode_worker.h"
 
 #include <QThreadPool>
 

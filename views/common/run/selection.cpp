@@ -2,7 +2,7 @@
 
 #include "engine/explain/episodes/focus.h"
 #include "views/common/run/run_view.h"
-#include "views/common/run/story_worker.h"
+#include "views/common/run/episode_worker.h"
 
 #include <algorithm>
 #include <set>

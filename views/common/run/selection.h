@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/explain/episodes/request/request_story.h"
+#include "engine/explain/episodes/request/request_explanation.h"
 #include "engine/session/saving/saved_selection.h"
 
 #include <memory>

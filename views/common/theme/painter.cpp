@@ -1,6 +1,6 @@
 #include "views/common/theme/painter.h"
 
-#include "engine/render/drawing/marks.h"
+#include "engine/render/drawing/icons.h"
 #include "views/common/theme/damage.h"
 
 #include <QFontMetricsF>

@@ -1,6 +1,6 @@
 #include "views/dialogs/connect/form_fields.h"
 
-#include "views/common/run/glossary.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/common/theme/theme.h"
 
 #include <QFileDialog>

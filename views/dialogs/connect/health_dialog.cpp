@@ -1,7 +1,7 @@
 #include "views/dialogs/connect/health_dialog.h"
 
 #include "engine/modules/modules.h"
-#include "views/common/run/glossary.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/common/theme/text.h"
 
 #include <QHBoxLayout>

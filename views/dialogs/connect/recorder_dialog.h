@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/session/watching/flight_entries.h"
+#include "engine/session/watching/flight_recordings.h"
 #include "views/common/run/run_view.h"
 
 #include <QDialog>

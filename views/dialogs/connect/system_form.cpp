@@ -3,8 +3,8 @@
 #include "engine/describe/text.h"
 #include "engine/modules/modules.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/glossary.h"
-#include "views/common/run/system_words.h"
+#include "views/common/run/protocol_translations.h"
+#include "views/common/run/system_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/connect/form_fields.h"
 

@@ -2,7 +2,7 @@
 
 #include "engine/modules/modules.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/glossary.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/connect/form_fields.h"
 

@@ -1,10 +1,10 @@
 // The offers of requests and episodes.
 
 #include "engine/explain/episodes/figure/figure.h"
-#include "engine/explain/episodes/figure/imprint.h"
+#include "engine/explain/episodes/figure/provenance.h"
 #include "engine/trace/formats/writers.h"
 #include "views/common/run/selection.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/dialogs/exports/offers.h"
 
 namespace lightcone::dialogs::exports {

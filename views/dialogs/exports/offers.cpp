@@ -5,7 +5,7 @@
 #include "engine/analysis/query/query.h"
 #include "engine/core/output_file.h"
 #include "engine/trace/formats/format.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
 #include <sstream>

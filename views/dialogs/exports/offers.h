@@ -2,7 +2,7 @@
 
 #include "engine/render/timeline/timeline_svg.h"
 #include "views/common/run/run_view.h"
-#include "views/dialogs/exports/errand.h"
+#include "views/dialogs/exports/export_job.h"
 
 #include <QCoreApplication>
 

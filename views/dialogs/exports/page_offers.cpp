@@ -1,7 +1,7 @@
 // The offers that the module `web` writes.
 
 #include "engine/modules/modules.h"
-#include "engine/scenario/parser/offers.h"
+#include "engine/scenario/parser/exercises.h"
 #include "engine/session/library/resources.h"
 #include "engine/web/module.h"
 #include "views/common/run/error_text.h"

@@ -3,7 +3,7 @@
 #include "engine/scenario/parser/plan.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/field_error.h"
-#include "views/common/run/system_words.h"
+#include "views/common/run/system_formatter.h"
 #include "views/common/theme/text.h"
 
 #include <QDialogButtonBox>

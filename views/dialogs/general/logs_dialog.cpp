@@ -4,7 +4,7 @@
 #include "engine/modules/modules.h"
 #include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
-#include "views/dialogs/exports/ask_where.h"
+#include "views/dialogs/exports/ask_save_path.h"
 #include "views/dialogs/general/program_dialogs.h"
 
 #include <QBoxLayout>

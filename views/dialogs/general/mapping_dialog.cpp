@@ -3,10 +3,10 @@
 #include "engine/core/output_file.h"
 #include "engine/session/sources/recorded/recorded_source.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/glossary.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/protocol_translations.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
-#include "views/dialogs/exports/ask_where.h"
+#include "views/dialogs/exports/ask_save_path.h"
 
 #include <QFileDialog>
 #include <QHBoxLayout>

@@ -2,7 +2,7 @@
 
 #include "views/common/run/run_view.h"
 #include "views/common/theme/theme.h"
-#include "views/panels/logs/digest.h"
+#include "views/panels/logs/log_digest.h"
 #include "views/panels/timeline/canvas.h"
 
 #include <QDialog>

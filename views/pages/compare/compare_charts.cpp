@@ -1,8 +1,8 @@
 #include "views/pages/compare/compare_charts.h"
 
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
-#include "views/pages/compare/compare_words.h"
+#include "views/pages/compare/compare_formatter.h"
 #include "views/pages/compare/node_diff.h"
 
 #include <QGridLayout>

@@ -2,10 +2,10 @@
 
 #include "views/common/run/run_view.h"
 #include "views/pages/compare/compare_card.h"
-#include "views/pages/compare/compared.h"
+#include "views/pages/compare/compared_runs.h"
 #include "views/pages/compare/differences_model.h"
 #include "views/panels/charts/measurer.h"
-#include "views/panels/charts/panel.h"
+#include "views/panels/charts/chart_frame.h"
 
 #include <QTableView>
 #include <QToolButton>

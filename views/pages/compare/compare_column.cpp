@@ -1,11 +1,11 @@
 #include "views/pages/compare/compare_column.h"
 
-#include "engine/explain/episodes/wording.h"
-#include "views/common/run/wording.h"
+#include "engine/explain/episodes/episode_text.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
-#include "views/pages/compare/compare_words.h"
-#include "views/pages/lesson/styled.h"
-#include "views/panels/charts/measure_words.h"
+#include "views/pages/compare/compare_formatter.h"
+#include "views/pages/lesson/style_property.h"
+#include "views/panels/charts/metric_formatter.h"
 
 #include <QKeyEvent>
 #include <QPushButton>

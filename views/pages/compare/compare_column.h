@@ -1,9 +1,9 @@
 #pragma once
 
-#include "engine/render/drawing/words.h"
+#include "engine/render/drawing/vocabulary.h"
 #include "engine/session/runner/linearizability.h"
 #include "views/common/theme/theme.h"
-#include "views/pages/compare/compared.h"
+#include "views/pages/compare/compared_runs.h"
 
 #include <QFrame>
 #include <QGridLayout>

@@ -1,7 +1,7 @@
 #include "views/pages/compare/compare_overview.h"
 
 #include "engine/explain/episodes/overview.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/painter.h"
 #include "views/common/theme/text.h"
 

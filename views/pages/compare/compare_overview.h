@@ -3,7 +3,7 @@
 #include "engine/analysis/metrics/plot.h"
 #include "engine/render/timeline/overview.h"
 #include "views/common/theme/theme.h"
-#include "views/pages/compare/compared.h"
+#include "views/pages/compare/compared_runs.h"
 
 #include <QImage>
 #include <QWidget>

@@ -1,7 +1,7 @@
 #include "views/pages/compare/compare_page.h"
 
-#include "views/common/run/transport.h"
-#include "views/pages/compare/compare_words.h"
+#include "views/common/run/playback_controller.h"
+#include "views/pages/compare/compare_formatter.h"
 
 #include <QHBoxLayout>
 #include <QPainter>

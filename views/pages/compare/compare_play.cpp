@@ -1,5 +1,5 @@
-#include "views/common/run/transport.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/playback_controller.h"
+#include "views/common/run/event_formatter.h"
 #include "views/pages/compare/compare_page.h"
 
 #include <QActionGroup>

@@ -1,6 +1,6 @@
 #include "views/pages/compare/compare_side.h"
 
-#include "views/pages/compare/compare_words.h"
+#include "views/pages/compare/compare_formatter.h"
 
 #include <utility>
 

@@ -3,7 +3,7 @@
 #include "views/common/run/run_view.h"
 #include "views/pages/compare/compare_card.h"
 #include "views/pages/compare/compare_overview.h"
-#include "views/pages/compare/compared.h"
+#include "views/pages/compare/compared_runs.h"
 #include "views/panels/timeline/canvas.h"
 #include "views/panels/topology/topology.h"
 

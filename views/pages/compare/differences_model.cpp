@@ -1,7 +1,7 @@
 #include "views/pages/compare/differences_model.h"
 
 #include "views/common/theme/text.h"
-#include "views/panels/charts/measure_words.h"
+#include "views/panels/charts/metric_formatter.h"
 
 #include <array>
 #include <iterator>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/pages/experiment/context.h"
+#include "views/pages/experiment/experiment_context.h"
 
 #include <QCheckBox>
 #include <QComboBox>

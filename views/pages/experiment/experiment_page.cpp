@@ -2,11 +2,11 @@
 
 #include "engine/core/output_file.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/picture_file.h"
 #include "views/pages/experiment/design_form.h"
-#include "views/pages/experiment/run_story.h"
-#include "views/pages/experiment/study_chart.h"
+#include "views/pages/experiment/run_overview.h"
+#include "views/pages/experiment/results_chart.h"
 
 #include <QBoxLayout>
 #include <QFileInfo>

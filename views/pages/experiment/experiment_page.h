@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/pages/experiment/study_runner.h"
+#include "views/pages/experiment/experiment_runner.h"
 
 class QProgressBar;
 class QPushButton;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/lessons/trial_wording.h"
+#include "engine/lessons/attempt_formatter.h"
 #include "views/common/theme/theme.h"
 
 namespace lightcone::pages::lesson {

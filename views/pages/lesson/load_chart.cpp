@@ -1,6 +1,6 @@
 #include "views/pages/lesson/load_chart.h"
 
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 
 #include <QPainter>
 #include <QPainterPath>

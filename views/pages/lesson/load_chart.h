@@ -1,8 +1,8 @@
 #pragma once
 
-#include "engine/analysis/metrics/meter.h"
+#include "engine/analysis/metrics/metrics_collector.h"
 #include "engine/analysis/metrics/plot.h"
-#include "views/pages/lesson/player.h"
+#include "views/pages/lesson/lesson_player.h"
 
 #include <QElapsedTimer>
 #include <QWidget>

@@ -1,6 +1,6 @@
 #include "views/pages/programs/result_strip.h"
 
-#include "views/common/run/glossary.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/common/theme/text.h"
 
 #include <QVBoxLayout>

@@ -1,7 +1,7 @@
 // The few settings that "New run" shows before the others are unfolded.
 
 #include "engine/describe/text.h"
-#include "views/common/run/glossary.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/common/theme/text.h"
 #include "views/pages/start/new_run_dialog.h"
 

@@ -1,10 +1,10 @@
 #include "views/pages/start/new_run_dialog.h"
 
 #include "engine/faults/actions/regions.h"
-#include "engine/scenario/parser/mistake_needs.h"
+#include "engine/scenario/parser/bug_settings.h"
 #include "engine/scenario/parser/new_run.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/glossary.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/common/theme/text.h"
 
 #include <QDialogButtonBox>

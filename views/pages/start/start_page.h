@@ -1,9 +1,9 @@
 #pragma once
 
 #include "views/common/theme/theme.h"
-#include "views/pages/start/path.h"
-#include "views/pages/start/path_card.h"
-#include "views/pages/start/way_button.h"
+#include "views/pages/start/lesson_path_info.h"
+#include "views/pages/start/lesson_path_card.h"
+#include "views/pages/start/start_option_button.h"
 
 #include <QAction>
 #include <QLabel>

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "engine/analysis/metrics/gauges.h"
-#include "engine/analysis/metrics/meter.h"
+#include "engine/analysis/metrics/metrics_collector.h"
 #include "views/common/run/worker.h"
-#include "views/panels/charts/topic.h"
+#include "views/panels/charts/chart_topic.h"
 
 #include <QObject>
 

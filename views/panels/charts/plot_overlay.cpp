@@ -1,4 +1,4 @@
-#include "views/panels/charts/mark_labels.h"
+#include "views/panels/charts/fault_labels.h"
 #include "views/panels/charts/plot_view.h"
 
 #include <QChart>

@@ -1,6 +1,6 @@
 #include "views/panels/charts/plot_view.h"
 
-#include "engine/explain/episodes/request/request_story.h"
+#include "engine/explain/episodes/request/request_explanation.h"
 
 #include <QChart>
 #include <QGraphicsLayout>

@@ -1,7 +1,7 @@
 #include "views/panels/editor/scenario_pane.h"
 
 #include "views/common/run/error_text.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/panels/editor/scenario_edit.h"
 
 #include <QLabel>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "views/common/theme/theme.h"
-#include "views/panels/editor/document.h"
+#include "views/panels/editor/scenario_document.h"
 
 #include <QWidget>
 

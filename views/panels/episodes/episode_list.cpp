@@ -4,7 +4,7 @@
 #include "engine/trace/capabilities.h"
 #include "views/common/run/local_time.h"
 #include "views/common/run/selection.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/painter.h"
 #include "views/common/theme/text.h"
 #include "views/panels/episodes/cost_worker.h"

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "engine/explain/incidents/wording.h"
-#include "engine/render/drawing/words.h"
-#include "views/common/run/of_trace.h"
+#include "engine/explain/incidents/incident_text.h"
+#include "engine/render/drawing/vocabulary.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/theme/theme.h"
 
 #include <QTimer>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/explain/incidents/wording.h"
+#include "engine/explain/incidents/incident_text.h"
 #include "views/common/theme/theme.h"
 
 #include <QFrame>

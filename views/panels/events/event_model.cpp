@@ -5,9 +5,9 @@
 #include "engine/render/drawing/label.h"
 #include "engine/trace/guessed_causes.h"
 #include "engine/trace/late_record.h"
-#include "views/common/run/evidence.h"
+#include "views/common/run/event_provenance.h"
 #include "views/common/run/local_time.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
 #include <algorithm>

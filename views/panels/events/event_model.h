@@ -1,10 +1,10 @@
 #pragma once
 
 #include "engine/trace/trace.h"
-#include "views/common/run/of_trace.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/run/run_view.h"
 #include "views/common/theme/theme.h"
-#include "views/panels/events/search.h"
+#include "views/panels/events/event_search.h"
 
 #include <QAbstractTableModel>
 

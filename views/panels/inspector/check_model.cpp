@@ -4,7 +4,7 @@
 #include "engine/trace/capabilities.h"
 #include "engine/trace/explanation.h"
 #include "engine/trace/logged.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
 #include <algorithm>

@@ -9,11 +9,11 @@
 #include "engine/trace/logged.h"
 #include "engine/trace/marks.h"
 #include "views/common/run/local_time.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
-#include "views/panels/inspector/account_view.h"
-#include "views/panels/inspector/reasons.h"
-#include "views/panels/inspector/upcoming_event.h"
+#include "views/panels/inspector/explanation_view.h"
+#include "views/panels/inspector/message_reasons_label.h"
+#include "views/panels/inspector/upcoming_event_row.h"
 
 #include <QHBoxLayout>
 #include <QScrollBar>

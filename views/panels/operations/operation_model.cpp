@@ -1,6 +1,6 @@
 #include "views/panels/operations/operation_model.h"
 
-#include "engine/explain/episodes/wording.h"
+#include "engine/explain/episodes/episode_text.h"
 #include "views/common/theme/text.h"
 
 #include <algorithm>

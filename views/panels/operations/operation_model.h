@@ -2,7 +2,7 @@
 
 #include "engine/analysis/metrics/request_table.h"
 #include "engine/analysis/query/query.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/worker.h"
 #include "views/common/theme/theme.h"
 

@@ -1,7 +1,7 @@
 #include "views/panels/operations/request_details.h"
 
 #include "engine/analysis/requests/requests.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
 #include <QLabel>

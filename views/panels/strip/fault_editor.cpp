@@ -2,7 +2,7 @@
 
 #include "views/common/run/error_text.h"
 #include "views/common/run/selection.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
 #include <QElapsedTimer>

@@ -4,7 +4,7 @@
 #include "engine/render/drawing/fitting.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/time_axis.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
 #include <QGuiApplication>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/common/run/of_trace.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/painter.h"
 #include "views/panels/strip/fault_editor.h"

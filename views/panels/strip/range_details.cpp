@@ -1,7 +1,7 @@
 #include "views/panels/strip/range_details.h"
 
-#include "engine/explain/incidents/wording.h"
-#include "views/common/run/wording.h"
+#include "engine/explain/incidents/incident_text.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
 #include <QLabel>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/explain/incidents/range_summary.h"
-#include "views/common/run/of_trace.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/worker.h"
 #include "views/common/theme/theme.h"

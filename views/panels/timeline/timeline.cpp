@@ -6,12 +6,12 @@
 #include "engine/trace/capabilities.h"
 #include "engine/trace/logged.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/examples.h"
+#include "views/common/run/example_queries.h"
 #include "views/common/run/selection.h"
-#include "views/common/run/word_completer.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/query_completer.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
-#include "views/panels/timeline/strand_view.h"
+#include "views/panels/timeline/sequence_diagram_view.h"
 #include "views/panels/timeline/watch_row.h"
 
 #include <QActionGroup>

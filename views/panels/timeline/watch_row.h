@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/analysis/query/moment.h"
-#include "views/common/run/of_trace.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/run/worker.h"
 #include "views/panels/timeline/canvas.h"
 

@@ -2,7 +2,7 @@
 
 #include "engine/render/algorithm/algorithm_view.h"
 #include "engine/render/boards/board.h"
-#include "views/common/run/of_trace.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/run/run_view.h"
 #include "views/common/run/worker.h"
 #include "views/common/theme/painter.h"

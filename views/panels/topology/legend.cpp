@@ -1,6 +1,6 @@
 #include "views/panels/topology/legend.h"
 
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 
 #include <QPainter>
 

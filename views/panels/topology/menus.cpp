@@ -3,13 +3,13 @@
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/staging.h"
 #include "views/common/run/field_error.h"
-#include "views/common/run/glossary.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/common/run/selection.h"
-#include "views/common/run/system_words.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/system_formatter.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/panels/topology/board_view.h"
-#include "views/panels/topology/node_bar.h"
+#include "views/panels/topology/node_action_bar.h"
 #include "views/panels/topology/topology.h"
 
 #include <QAccessible>

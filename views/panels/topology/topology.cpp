@@ -3,15 +3,15 @@
 #include "engine/describe/text.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/render/stage.h"
-#include "views/common/run/evidence.h"
+#include "views/common/run/event_provenance.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/staged_run.h"
-#include "views/common/run/unheard.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/silent_nodes.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/damage.h"
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/legend.h"
-#include "views/panels/topology/node_bar.h"
+#include "views/panels/topology/node_action_bar.h"
 
 #include <QContextMenuEvent>
 #include <QGestureEvent>

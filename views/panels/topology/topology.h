@@ -2,7 +2,7 @@
 
 #include "engine/faults/actions/menus.h"
 #include "engine/render/topology/topology.h"
-#include "views/common/run/of_trace.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/run/run_view.h"
 #include "views/common/theme/cursor.h"
 #include "views/common/theme/painter.h"

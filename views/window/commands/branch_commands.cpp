@@ -1,6 +1,6 @@
 #include "views/window/commands/branch_commands.h"
 
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/window/commands/fault_commands.h"
 #include "views/window/commands/opening/file_commands.h"

@@ -1,6 +1,6 @@
 #include "views/window/commands/commands.h"
 
-#include "views/common/run/evidence.h"
+#include "views/common/run/event_provenance.h"
 #include "views/common/run/lesson_search.h"
 #include "views/common/theme/text.h"
 #include "views/panels/timeline/timeline.h"
@@ -17,12 +17,12 @@
 #include "views/window/commands/opening/program_commands.h"
 #include "views/window/commands/opening/start_commands.h"
 #include "views/window/commands/run_commands.h"
-#include "views/window/commands/text_commands.h"
+#include "views/window/commands/clipboard_commands.h"
 #include "views/window/commands/timeline_commands.h"
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/parts/log_panels.h"
-#include "views/window/parts/notice.h"
+#include "views/window/parts/notice_bar.h"
 #include "views/window/parts/program_panels.h"
 
 #include <QLocale>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/window/commands/actions.h"
+#include "views/window/commands/action_registry.h"
 #include "views/window/menus/command_palette.h"
 #include "views/window/window_context.h"
 

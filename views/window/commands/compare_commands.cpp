@@ -3,11 +3,11 @@
 #include "engine/session/library/real_lesson.h"
 #include "engine/session/library/twin.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/progress_task.h"
 #include "views/pages/compare/compare_page.h"
-#include "views/pages/compare/compare_words.h"
+#include "views/pages/compare/compare_formatter.h"
 
 #include <QCursor>
 #include <QLocale>

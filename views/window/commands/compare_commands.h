@@ -1,9 +1,9 @@
 #pragma once
 
 #include "engine/core/error.h"
-#include "engine/session/replay/run_so_far.h"
-#include "views/pages/compare/compare_choice.h"
-#include "views/window/commands/actions.h"
+#include "engine/session/replay/run_prefix.h"
+#include "views/pages/compare/compare_dialog.h"
+#include "views/window/commands/action_registry.h"
 #include "views/window/commands/opening/file_commands.h"
 #include "views/window/window_context.h"
 

@@ -1,14 +1,14 @@
 #include "views/window/commands/experiment_commands.h"
 
 #include "engine/modules/modules.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/selection.h"
-#include "views/common/run/wording.h"
-#include "views/dialogs/exports/ask_where.h"
+#include "views/common/run/event_formatter.h"
+#include "views/dialogs/exports/ask_save_path.h"
 #include "views/dialogs/general/progress_task.h"
 #include "views/pages/experiment/experiment_page.h"
-#include "views/pages/experiment/remedy_page.h"
+#include "views/pages/experiment/mitigation_page.h"
 #include "views/window/parts/module_watch.h"
 
 #include <QDir>

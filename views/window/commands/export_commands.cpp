@@ -1,13 +1,13 @@
 #include "views/window/commands/export_commands.h"
 
 #include "views/dialogs/exports/export_dialog.h"
-#include "views/panels/charts/panel.h"
-#include "views/panels/charts/topic.h"
+#include "views/panels/charts/chart_frame.h"
+#include "views/panels/charts/chart_topic.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/window/commands/figure_commands.h"
 #include "views/window/commands/opening/file_commands.h"
 #include "views/window/panels/panel_set.h"
-#include "views/window/parts/notice.h"
+#include "views/window/parts/notice_bar.h"
 #include "views/window/stage/filter_bar.h"
 
 #include <QPointer>

@@ -7,11 +7,11 @@
 #include "engine/trace/event_text.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/field_error.h"
-#include "views/common/run/system_words.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/system_formatter.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/fault_dialogs.h"
-#include "views/dialogs/general/rule_dialog.h"
+#include "views/dialogs/general/message_rule_dialog.h"
 
 #include <QCursor>
 #include <QInputDialog>

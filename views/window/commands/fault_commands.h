@@ -2,10 +2,10 @@
 
 #include "engine/core/ids.h"
 #include "engine/faults/actions/menus.h"
-#include "engine/scenario/parser/load_watch.h"
+#include "engine/scenario/parser/load_tracker.h"
 #include "engine/trace/state.h"
-#include "views/common/run/of_trace.h"
-#include "views/window/commands/actions.h"
+#include "views/common/run/trace_scoped.h"
+#include "views/window/commands/action_registry.h"
 #include "views/window/window_context.h"
 
 #include <QMenu>

@@ -3,7 +3,7 @@
 #include "views/common/run/error_text.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
-#include "views/panels/timeline/strand_view.h"
+#include "views/panels/timeline/sequence_diagram_view.h"
 
 #include <QCoreApplication>
 #include <QKeyEvent>

@@ -1,6 +1,6 @@
 #include "views/window/commands/help_commands.h"
 
-#include "views/dialogs/general/page.h"
+#include "views/dialogs/general/manual_viewer.h"
 #include "views/window/parts/help.h"
 
 #include <QMessageBox>

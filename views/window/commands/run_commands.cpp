@@ -5,14 +5,14 @@
 #include "engine/search/find/module.h"
 #include "views/common/run/field_error.h"
 #include "views/common/theme/text.h"
-#include "views/dialogs/general/find_dialog.h"
-#include "views/dialogs/general/until_dialog.h"
+#include "views/dialogs/general/find_run_dialog.h"
+#include "views/dialogs/general/run_until_dialog.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/window/commands/opening/file_commands.h"
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/parts/program_panels.h"
-#include "views/window/stage/controls.h"
+#include "views/window/stage/run_controls.h"
 
 #include <QMessageBox>
 

@@ -1,10 +1,10 @@
 #include "views/window/commands/scenario_commands.h"
 
 #include "engine/session/runner/recording.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "views/common/run/error_text.h"
 #include "views/panels/strip/fault_editor.h"
-#include "views/window/lesson/lesson_writer.h"
+#include "views/window/lesson/lesson_authoring.h"
 
 #include <QFileInfo>
 

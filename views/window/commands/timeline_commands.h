@@ -1,8 +1,8 @@
 #pragma once
 
-#include "views/common/run/of_trace.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/panels/timeline/canvas.h"
-#include "views/window/commands/actions.h"
+#include "views/window/commands/action_registry.h"
 #include "views/window/window_context.h"
 
 #include <QMenu>

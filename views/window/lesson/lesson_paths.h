@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/pages/start/path.h"
+#include "views/pages/start/lesson_path_info.h"
 #include "views/window/window_context.h"
 
 #include <map>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "views/pages/lesson/lesson_card.h"
-#include "views/panels/library/library.h"
-#include "views/window/lesson/narration.h"
+#include "views/panels/library/library_view.h"
+#include "views/window/lesson/scenario_translation.h"
 
 #include <string>
 #include <vector>

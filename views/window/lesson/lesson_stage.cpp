@@ -1,8 +1,8 @@
 #include "views/window/lesson/lesson_stage.h"
 
 #include "views/common/run/staged_run.h"
-#include "views/common/run/wording.h"
-#include "views/pages/lesson/styled.h"
+#include "views/common/run/event_formatter.h"
+#include "views/pages/lesson/style_property.h"
 #include "views/window/lesson/lesson_shelf.h"
 #include "views/window/lesson/stage_footer.h"
 

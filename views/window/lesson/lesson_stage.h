@@ -1,11 +1,11 @@
 #pragma once
 
-#include "views/pages/lesson/panel.h"
-#include "views/pages/lesson/player.h"
-#include "views/pages/lesson/strip.h"
+#include "views/pages/lesson/lesson_column.h"
+#include "views/pages/lesson/lesson_player.h"
+#include "views/pages/lesson/narration_bar.h"
 #include "views/panels/topology/legend.h"
 #include "views/panels/topology/topology.h"
-#include "views/window/parts/notice.h"
+#include "views/window/parts/notice_bar.h"
 #include "views/window/stage/stage.h"
 #include "views/window/window_context.h"
 

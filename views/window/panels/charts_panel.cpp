@@ -1,12 +1,12 @@
 #include "views/window/panels/charts_panel.h"
 
-#include "views/panels/charts/panel.h"
+#include "views/panels/charts/chart_frame.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/window/commands/commands.h"
 #include "views/window/commands/export_commands.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/panels/requests_panel.h"
-#include "views/window/parts/notice.h"
+#include "views/window/parts/notice_bar.h"
 
 #include <QScrollArea>
 

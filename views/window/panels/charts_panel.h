@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/panels/charts/charts.h"
+#include "views/panels/charts/charts_view.h"
 #include "views/window/panels/window_panel.h"
 
 namespace lightcone::window {

@@ -1,7 +1,7 @@
 #include "views/window/panels/checks_panel.h"
 
 #include "views/window/commands/commands.h"
-#include "views/window/panels/happened_panel.h"
+#include "views/window/panels/episodes_panel.h"
 #include "views/window/parts/program_panels.h"
 
 namespace lightcone::window {

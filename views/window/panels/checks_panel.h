@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/panels/inspector/checks.h"
+#include "views/panels/inspector/checks_view.h"
 #include "views/window/panels/window_panel.h"
 
 namespace lightcone::window {

@@ -3,7 +3,7 @@
 #include "engine/scenario/parser/scenario.h"
 #include "engine/session/library/rule_code.h"
 #include "engine/trace/capabilities.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/panels/inspector/code_dialog.h"
 #include "views/window/commands/commands.h"
@@ -12,9 +12,9 @@
 #include "views/window/commands/opening/file_commands.h"
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
-#include "views/window/parts/notice.h"
-#include "views/window/stage/controls.h"
-#include "views/window/stage/picture_corners.h"
+#include "views/window/parts/notice_bar.h"
+#include "views/window/stage/run_controls.h"
+#include "views/window/stage/maximize_buttons.h"
 
 #include <filesystem>
 

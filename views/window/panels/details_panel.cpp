@@ -1,6 +1,6 @@
 #include "views/window/panels/details_panel.h"
 
-#include "views/panels/inspector/account_view.h"
+#include "views/panels/inspector/explanation_view.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/window/commands/commands.h"
 #include "views/window/commands/compare_commands.h"
@@ -9,7 +9,7 @@
 #include "views/window/panels/cluster_panel.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/stage/filter_bar.h"
-#include "views/window/stage/selection_watch.h"
+#include "views/window/stage/details_revealer.h"
 
 #include <chrono>
 #include <utility>

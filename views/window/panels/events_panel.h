@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/panels/events/events.h"
+#include "views/panels/events/events_view.h"
 #include "views/window/panels/window_panel.h"
 
 namespace lightcone::window {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/panels/library/library.h"
+#include "views/panels/library/library_view.h"
 #include "views/window/panels/window_panel.h"
 
 namespace lightcone::window {

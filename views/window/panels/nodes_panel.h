@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/dialogs/connect/nodes.h"
+#include "views/dialogs/connect/live_nodes_view.h"
 #include "views/window/panels/window_panel.h"
 
 namespace lightcone::window {

@@ -3,10 +3,10 @@
 #include "views/window/commands/commands.h"
 #include "views/window/commands/compare_commands.h"
 #include "views/window/parts/log_panels.h"
-#include "views/window/stage/controls.h"
+#include "views/window/stage/run_controls.h"
 #include "views/window/stage/filter_bar.h"
 #include "views/window/stage/run_heading.h"
-#include "views/window/stage/selection_path.h"
+#include "views/window/stage/selection_breadcrumb.h"
 
 #include <QToolButton>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/panels/operations/operations.h"
+#include "views/panels/operations/operations_view.h"
 #include "views/window/panels/window_panel.h"
 
 namespace lightcone::window {

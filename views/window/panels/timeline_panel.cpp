@@ -1,6 +1,6 @@
 #include "views/window/panels/timeline_panel.h"
 
-#include "views/panels/timeline/strand_view.h"
+#include "views/panels/timeline/sequence_diagram_view.h"
 #include "views/window/commands/commands.h"
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "views/dialogs/exports/offers.h"
-#include "views/window/commands/actions.h"
+#include "views/window/commands/action_registry.h"
 #include "views/window/stage/stage.h"
 #include "views/window/window_context.h"
 

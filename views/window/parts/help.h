@@ -2,7 +2,7 @@
 
 #include "views/common/run/run_view.h"
 #include "views/common/theme/theme.h"
-#include "views/window/commands/actions.h"
+#include "views/window/commands/action_registry.h"
 
 #include <QDialog>
 

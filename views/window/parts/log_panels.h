@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/panels/logs/findings.h"
-#include "views/panels/logs/log_lines.h"
+#include "views/panels/logs/log_findings_view.h"
+#include "views/panels/logs/log_lines_view.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/window/commands/opening/log_commands.h"
 #include "views/window/stage/stage.h"

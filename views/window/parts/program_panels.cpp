@@ -2,9 +2,9 @@
 
 #include "engine/modules/modules.h"
 #include "engine/trace/capabilities.h"
-#include "views/common/run/glossary.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/common/theme/text.h"
-#include "views/pages/programs/seed_dialog.h"
+#include "views/pages/programs/seed_search_dialog.h"
 
 #include <QApplication>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/common/run/of_trace.h"
-#include "views/pages/programs/follow_panel.h"
+#include "views/common/run/trace_scoped.h"
+#include "views/pages/programs/follow_value_panel.h"
 #include "views/pages/programs/result_strip.h"
 #include "views/window/commands/opening/program_commands.h"
 #include "views/window/stage/stage.h"

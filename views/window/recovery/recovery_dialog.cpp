@@ -8,7 +8,7 @@
 #include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 #include "views/common/theme/theme.h"
-#include "views/dialogs/exports/ask_where.h"
+#include "views/dialogs/exports/ask_save_path.h"
 
 #include <QFile>
 #include <QHBoxLayout>

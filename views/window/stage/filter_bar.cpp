@@ -2,10 +2,10 @@
 
 #include "engine/analysis/query/query.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/examples.h"
-#include "views/common/run/word_completer.h"
+#include "views/common/run/example_queries.h"
+#include "views/common/run/query_completer.h"
 #include "views/common/theme/text.h"
-#include "views/pages/lesson/styled.h"
+#include "views/pages/lesson/style_property.h"
 
 #include <QBoxLayout>
 #include <QKeyEvent>

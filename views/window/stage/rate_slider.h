@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/scenario/parser/load_watch.h"
-#include "views/common/run/of_trace.h"
+#include "engine/scenario/parser/load_tracker.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/window/window_context.h"
 
 #include <QWidget>

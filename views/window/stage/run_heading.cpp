@@ -1,7 +1,7 @@
 #include "views/window/stage/run_heading.h"
 
 #include "engine/trace/capabilities.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/common/theme/theme.h"
 

@@ -3,11 +3,11 @@
 #include "engine/modules/modules.h"
 #include "engine/trace/capabilities.h"
 #include "views/common/run/local_time.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
-#include "views/pages/lesson/styled.h"
+#include "views/pages/lesson/style_property.h"
 #include "views/window/parts/module_watch.h"
-#include "views/window/stage/injected_faults.h"
+#include "views/window/stage/injected_faults_button.h"
 
 #include <QBoxLayout>
 #include <QLabel>

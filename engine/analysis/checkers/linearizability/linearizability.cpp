@@ -1,7 +1,7 @@
 #include "engine/analysis/checkers/linearizability/linearizability.h"
 
 #include "engine/analysis/checkers/linearizability/models.h"
-#include "engine/analysis/checkers/linearizability/subject.h"
+#include "engine/analysis/checkers/linearizability/object_history.h"
 #include "engine/describe/utf8.h"
 
 #include <algorithm>

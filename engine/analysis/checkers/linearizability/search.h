@@ -1,8 +1,8 @@
 #pragma once
 
-#include "engine/analysis/checkers/linearizability/calls.h"
+#include "engine/analysis/checkers/linearizability/call_list.h"
 #include "engine/analysis/checkers/linearizability/fingerprint.h"
-#include "engine/analysis/checkers/linearizability/meter.h"
+#include "engine/analysis/checkers/linearizability/search_budget.h"
 #include "engine/analysis/checkers/linearizability/visited_set.h"
 
 #include <cstddef>

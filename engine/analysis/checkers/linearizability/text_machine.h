@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/analysis/checkers/linearizability/calls.h"
+#include "engine/analysis/checkers/linearizability/call_list.h"
 #include "engine/analysis/checkers/linearizability/machine.h"
 
 #include <cstddef>

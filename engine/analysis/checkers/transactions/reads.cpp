@@ -1,4 +1,4 @@
-#include "engine/analysis/checkers/transactions/analysis.h"
+#include "engine/analysis/checkers/transactions/isolation_analysis.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -2,7 +2,7 @@
 
 #include "engine/analysis/checkers/transactions/anomaly.h"
 #include "engine/analysis/checkers/verdict.h"
-#include "engine/analysis/checkers/workloads/judge.h"
+#include "engine/analysis/checkers/workloads/workload_checker.h"
 #include "engine/core/error.h"
 #include "engine/describe/text_source.h"
 #include "engine/trace/trace.h"

@@ -3,7 +3,7 @@
 #include "engine/analysis/checkers/workloads/exact_json.h"
 #include "engine/analysis/checkers/workloads/histories.h"
 #include "engine/analysis/history/jepsen/jepsen_pairing.h"
-#include "engine/analysis/history/jepsen/jepsen_words.h"
+#include "engine/analysis/history/jepsen/action_names.h"
 #include "engine/trace/parsed_number.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/analysis/checkers/workloads/judge.h"
+#include "engine/analysis/checkers/workloads/workload_checker.h"
 #include "engine/core/error.h"
 
 #include <cstddef>

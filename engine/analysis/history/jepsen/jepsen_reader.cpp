@@ -1,7 +1,7 @@
 #include "engine/analysis/history/jepsen/jepsen.h"
 #include "engine/analysis/history/jepsen/jepsen_keys.h"
 #include "engine/analysis/history/jepsen/jepsen_pairing.h"
-#include "engine/analysis/history/jepsen/jepsen_words.h"
+#include "engine/analysis/history/jepsen/action_names.h"
 #include "engine/trace/parsed_number.h"
 
 #include <charconv>

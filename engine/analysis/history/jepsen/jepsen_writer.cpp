@@ -1,5 +1,5 @@
 #include "engine/analysis/history/jepsen/jepsen.h"
-#include "engine/analysis/history/jepsen/jepsen_words.h"
+#include "engine/analysis/history/jepsen/action_names.h"
 
 #include <algorithm>
 #include <string>

@@ -1,6 +1,6 @@
 /// Chooses the events of an episode's figure.
 
-#include "engine/analysis/requests/mishaps.h"
+#include "engine/analysis/requests/disruptions.h"
 #include "engine/explain/episodes/figure/figure.h"
 #include "engine/render/drawing/meaning.h"
 

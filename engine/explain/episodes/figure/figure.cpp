@@ -2,7 +2,7 @@
 
 #include "engine/analysis/requests/requests.h"
 #include "engine/explain/episodes/overview.h"
-#include "engine/explain/episodes/wording.h"
+#include "engine/explain/episodes/episode_text.h"
 
 #include <boost/algorithm/string/replace.hpp>
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/core/progress.h"
-#include "engine/explain/episodes/finder.h"
-#include "engine/explain/episodes/request/request_story.h"
+#include "engine/explain/episodes/episode_finder.h"
+#include "engine/explain/episodes/request/request_explanation.h"
 
 #include <span>
 

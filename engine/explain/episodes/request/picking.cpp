@@ -1,7 +1,7 @@
 /// Finds the request that a click or a name means.
 
-#include "engine/explain/episodes/finder.h"
-#include "engine/explain/episodes/request/telling.h"
+#include "engine/explain/episodes/episode_finder.h"
+#include "engine/explain/episodes/request/explanation_builder.h"
 
 #include <fmt/format.h>
 

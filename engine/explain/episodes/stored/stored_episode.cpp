@@ -1,7 +1,7 @@
 #include "engine/explain/episodes/stored/stored_episode.h"
 
 #include "engine/describe/described.h"
-#include "engine/explain/episodes/wording.h"
+#include "engine/explain/episodes/episode_text.h"
 
 #include <algorithm>
 

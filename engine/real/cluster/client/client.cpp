@@ -2,12 +2,12 @@
 
 #include "engine/core/check.h"
 #include "engine/describe/described.h"
-#include "engine/real/cluster/client/given_addresses.h"
+#include "engine/real/cluster/client/seed_addresses.h"
 #include "engine/real/cluster/clocks.h"
 #include "engine/real/cluster/host/status.h"
 #include "engine/real/cluster/random_seed.h"
 #include "engine/real/cluster/round_trip.h"
-#include "engine/real/cluster/transport/first_contact.h"
+#include "engine/real/cluster/transport/dial_race.h"
 
 #include <boost/asio/post.hpp>
 

@@ -4,7 +4,7 @@
 #include "engine/core/check.h"
 #include "engine/describe/naming.h"
 #include "engine/real/cluster/clocks.h"
-#include "engine/real/cluster/transport/turn.h"
+#include "engine/real/cluster/transport/deferred_tasks.h"
 
 #include <boost/asio/steady_timer.hpp>
 

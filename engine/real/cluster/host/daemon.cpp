@@ -7,7 +7,7 @@
 #include "engine/real/cluster/clocks.h"
 #include "engine/real/cluster/host/alarms/card_alarms.h"
 #include "engine/real/cluster/host/alarms/needs.h"
-#include "engine/real/cluster/host/comeback.h"
+#include "engine/real/cluster/host/rejoin_coordinator.h"
 #include "engine/real/cluster/host/fixed/members.h"
 #include "engine/real/cluster/host/fixed/parameters.h"
 #include "engine/real/cluster/host/metrics_port.h"

@@ -2,7 +2,7 @@
 
 #include "engine/describe/text.h"
 #include "engine/real/cluster/host/host.h"
-#include "engine/real/cluster/host/role_watch.h"
+#include "engine/real/cluster/host/role_change_logger.h"
 #include "engine/real/cluster/host/roster.h"
 #include "engine/real/cluster/round_trip.h"
 

@@ -1,5 +1,5 @@
 #include "engine/core/check.h"
-#include "engine/real/cluster/mirror/world.h"
+#include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/scenario/parser/binding.h"
 #include "engine/sim/lines.h"
 #include "engine/trace/capabilities.h"

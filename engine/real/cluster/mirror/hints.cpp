@@ -2,7 +2,7 @@
 
 #include "engine/describe/text.h"
 #include "engine/faults/actions/verbs.h"
-#include "engine/real/cluster/mirror/world.h"
+#include "engine/real/cluster/mirror/cluster_mirror.h"
 
 #include <algorithm>
 #include <array>

@@ -4,7 +4,7 @@
 #include "engine/core/time.h"
 #include "engine/real/cluster/mirror/input.h"
 #include "engine/real/cluster/mirror/run_clock.h"
-#include "engine/real/cluster/mirror/world.h"
+#include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/real/cluster/wire/control.h"
 #include "engine/real/cluster/wire/inputs.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/real/cluster/mirror/world.h"
+#include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/trace/trace.h"
 
 #include <map>

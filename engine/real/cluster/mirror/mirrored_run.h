@@ -4,12 +4,12 @@
 #include "engine/real/cluster/mirror/input.h"
 #include "engine/real/cluster/mirror/input_log.h"
 #include "engine/real/cluster/mirror/loss_recorder.h"
-#include "engine/real/cluster/mirror/world.h"
+#include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/session/runner/keyframes.h"
 #include "engine/trace/lanes.h"
 #include "engine/trace/state_source.h"
 #include "engine/trace/trace.h"
-#include "engine/trace/vault.h"
+#include "engine/trace/mapped_arena.h"
 
 #include <array>
 #include <cstddef>

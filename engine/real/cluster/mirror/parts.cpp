@@ -1,4 +1,4 @@
-#include "engine/real/cluster/mirror/world.h"
+#include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/trace/coverage.h"
 #include "engine/trace/symptom_log.h"
 

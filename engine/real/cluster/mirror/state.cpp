@@ -1,6 +1,6 @@
 #include "engine/core/check.h"
 #include "engine/real/cluster/mirror/abridged.h"
-#include "engine/real/cluster/mirror/world.h"
+#include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/real/cluster/state_size.h"
 #include "engine/sim/lines.h"
 #include "engine/trace/symptom_log.h"

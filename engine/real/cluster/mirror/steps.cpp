@@ -1,7 +1,7 @@
 #include "engine/core/check.h"
 #include "engine/describe/described.h"
 #include "engine/faults/actions/stored_act.h"
-#include "engine/real/cluster/mirror/world.h"
+#include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/trace/coverage.h"
 #include "engine/trace/measured.h"
 #include "engine/trace/silence.h"

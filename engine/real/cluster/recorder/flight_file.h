@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/core/progress.h"
-#include "engine/real/cluster/mirror/world.h"
+#include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/real/cluster/storage/filesystem.h"
 #include "engine/session/runner/recording.h"
 

@@ -3,7 +3,7 @@
 #include "engine/analysis/query/cluster.h"
 #include "engine/real/cluster/mirror/mirrored_run.h"
 #include "engine/real/cluster/recorder/flight_recorder.h"
-#include "engine/session/watching/stretches.h"
+#include "engine/session/watching/capture_manager.h"
 
 #include <deque>
 #include <memory>

@@ -3,7 +3,7 @@
 #include "engine/describe/described.h"
 #include "engine/node/catalog.h"
 #include "engine/real/cluster/admin/admin.h"
-#include "engine/real/cluster/admin/explorer.h"
+#include "engine/real/cluster/admin/control_client.h"
 #include "engine/real/cluster/admin/healing.h"
 #include "engine/real/cluster/client/waiting_client.h"
 #include "engine/scenario/parser/binding.h"

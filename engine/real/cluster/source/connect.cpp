@@ -5,7 +5,7 @@
 #include "engine/node/parameters.h"
 #include "engine/real/cluster/admin/cluster_file.h"
 #include "engine/real/cluster/admin/cluster_folders.h"
-#include "engine/real/cluster/admin/explorer.h"
+#include "engine/real/cluster/admin/control_client.h"
 #include "engine/real/cluster/clocks.h"
 #include "engine/real/cluster/released.h"
 #include "engine/real/cluster/source/live_plan.h"

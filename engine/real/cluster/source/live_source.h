@@ -2,7 +2,7 @@
 
 #include "engine/node/client.h"
 #include "engine/node/workload.h"
-#include "engine/real/cluster/admin/explorer.h"
+#include "engine/real/cluster/admin/control_client.h"
 #include "engine/real/cluster/mirror/input_merge.h"
 #include "engine/real/cluster/mirror/mirrored_run.h"
 #include "engine/real/cluster/recorder/live_record.h"
@@ -10,7 +10,7 @@
 #include "engine/real/cluster/source/connect.h"
 #include "engine/real/cluster/source/node_command.h"
 #include "engine/scenario/parser/plan.h"
-#include "engine/session/watching/polled_watch.h"
+#include "engine/session/watching/polled_playback.h"
 #include "engine/session/watching/watching_session.h"
 #include "engine/trace/symptom_log.h"
 

@@ -1,7 +1,7 @@
 #include "engine/real/cluster/source/polled_status.h"
 
 #include "engine/real/cluster/state_size.h"
-#include "engine/session/watching/polled_watch.h"
+#include "engine/session/watching/polled_playback.h"
 #include "engine/trace/origins.h"
 #include "engine/trace/silence.h"
 

@@ -3,7 +3,7 @@
 #include "engine/real/cluster/source/live_source.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 #include "engine/sim/actions.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 #include "engine/trace/origins.h"
 #include "engine/trace/silence.h"
 #include "engine/trace/symptom_log.h"

@@ -1,8 +1,8 @@
 #include "engine/real/cluster/storage/committer.h"
 
 #include "engine/core/check.h"
-#include "engine/real/cluster/storage/discarder.h"
-#include "engine/real/cluster/transport/turn.h"
+#include "engine/real/cluster/storage/background_deleter.h"
+#include "engine/real/cluster/transport/deferred_tasks.h"
 
 #include <boost/asio/post.hpp>
 

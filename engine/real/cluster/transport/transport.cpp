@@ -1,7 +1,7 @@
 #include "engine/real/cluster/transport/transport.h"
 
 #include "engine/describe/described.h"
-#include "engine/real/cluster/transport/socket_wire.h"
+#include "engine/real/cluster/transport/socket_connection.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>

@@ -1,6 +1,6 @@
 #include "engine/real/logs/etcd/etcd_sentences.h"
 
-#include "engine/real/logs/members/sentence.h"
+#include "engine/real/logs/members/format_scanner.h"
 
 #include <algorithm>
 #include <fmt/format.h>

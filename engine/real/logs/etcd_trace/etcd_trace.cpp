@@ -2,7 +2,7 @@
 
 #include "engine/real/logs/etcd/etcd_sentences.h"
 #include "engine/real/logs/json/json_files.h"
-#include "engine/real/logs/members/sentence.h"
+#include "engine/real/logs/members/format_scanner.h"
 
 #include <fmt/format.h>
 

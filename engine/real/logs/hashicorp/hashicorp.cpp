@@ -4,7 +4,7 @@
 #include "engine/real/logs/hashicorp/hashicorp_clues.h"
 #include "engine/real/logs/input/json_line.h"
 #include "engine/real/logs/json/json_tree.h"
-#include "engine/real/logs/members/sentence.h"
+#include "engine/real/logs/members/format_scanner.h"
 
 #include <algorithm>
 #include <fmt/format.h>

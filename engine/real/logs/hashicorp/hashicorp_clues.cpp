@@ -1,6 +1,6 @@
 #include "engine/real/logs/hashicorp/hashicorp_clues.h"
 
-#include "engine/real/logs/members/sentence.h"
+#include "engine/real/logs/members/format_scanner.h"
 
 #include <algorithm>
 

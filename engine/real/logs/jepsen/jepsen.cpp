@@ -1,7 +1,7 @@
 #include "engine/real/logs/jepsen/jepsen.h"
 
-#include "engine/real/logs/jepsen/jepsen_story.h"
-#include "engine/real/logs/members/sentence.h"
+#include "engine/real/logs/jepsen/jepsen_import.h"
+#include "engine/real/logs/members/format_scanner.h"
 
 #include <fmt/format.h>
 

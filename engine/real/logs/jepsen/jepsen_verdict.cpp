@@ -2,8 +2,8 @@
 #include "engine/analysis/checkers/workloads/histories.h"
 #include "engine/analysis/history/jepsen/jepsen.h"
 #include "engine/real/logs/jepsen/jepsen.h"
-#include "engine/real/logs/jepsen/jepsen_story.h"
-#include "engine/real/logs/members/sentence.h"
+#include "engine/real/logs/jepsen/jepsen_import.h"
+#include "engine/real/logs/members/format_scanner.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,5 +1,5 @@
-#include "engine/real/logs/jepsen/jepsen_story.h"
-#include "engine/real/logs/members/sentence.h"
+#include "engine/real/logs/jepsen/jepsen_import.h"
+#include "engine/real/logs/members/format_scanner.h"
 
 #include <algorithm>
 #include <fmt/format.h>

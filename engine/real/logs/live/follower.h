@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/real/logs/live/follow.h"
-#include "engine/real/logs/live/kept_lines.h"
+#include "engine/real/logs/live/retained_lines.h"
 
 #include <atomic>
 #include <condition_variable>

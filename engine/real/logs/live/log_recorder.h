@@ -2,7 +2,7 @@
 
 #include "engine/real/logs/live/follower.h"
 #include "engine/session/watching/flight_folder.h"
-#include "engine/session/watching/stretches.h"
+#include "engine/session/watching/capture_manager.h"
 
 #include <future>
 #include <set>

@@ -3,7 +3,7 @@
 #include "engine/real/logs/input/zones.h"
 #include "engine/real/logs/members/clusters.h"
 #include "engine/real/logs/members/member_writer.h"
-#include "engine/real/logs/members/sentence.h"
+#include "engine/real/logs/members/format_scanner.h"
 
 #include <algorithm>
 #include <numeric>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/analysis/checkers/verdict.h"
-#include "engine/analysis/requests/stated_path.h"
+#include "engine/analysis/requests/imported_path.h"
 #include "engine/core/error.h"
 #include "engine/core/progress.h"
 #include "engine/explain/episodes/logged_episode.h"

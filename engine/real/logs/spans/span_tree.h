@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/analysis/requests/stated_path.h"
+#include "engine/analysis/requests/imported_path.h"
 #include "engine/real/logs/spans/span.h"
 
 #include <map>

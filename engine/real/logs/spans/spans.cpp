@@ -2,7 +2,7 @@
 
 #include "engine/core/ascii.h"
 #include "engine/real/logs/json/json_files.h"
-#include "engine/real/logs/members/sentence.h"
+#include "engine/real/logs/members/format_scanner.h"
 #include "engine/real/logs/spans/span.h"
 
 #include <algorithm>

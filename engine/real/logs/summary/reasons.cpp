@@ -1,7 +1,7 @@
 #include "engine/real/logs/summary/reasons.h"
 
-#include "engine/real/logs/members/sentence.h"
-#include "engine/real/logs/summary/plain_words.h"
+#include "engine/real/logs/members/format_scanner.h"
+#include "engine/real/logs/summary/reason_phrases.h"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 #include "engine/describe/utf8.h"
-#include "engine/real/logs/summary/plain_words.h"
+#include "engine/real/logs/summary/reason_phrases.h"
 #include "engine/real/logs/summary/reasons.h"
 
 #include <algorithm>

@@ -1,10 +1,10 @@
 /// Infers from a log of somebody's Raft where its lines have the node, the term and the role.
 
 #include "engine/real/logs/input/json_line.h"
-#include "engine/real/logs/text/appended_runs.h"
+#include "engine/real/logs/text/run_boundary_finder.h"
 #include "engine/real/logs/text/labels.h"
 #include "engine/real/logs/text/leader_evidence.h"
-#include "engine/real/logs/text/line_events.h"
+#include "engine/real/logs/text/line_event_writer.h"
 #include "engine/real/logs/text/presets.h"
 #include "engine/real/logs/text/text_log.h"
 

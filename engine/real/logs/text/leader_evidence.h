@@ -2,7 +2,7 @@
 
 #include "engine/real/logs/run/builder.h"
 #include "engine/real/logs/text/line_reader.h"
-#include "engine/real/logs/text/unread_claims.h"
+#include "engine/real/logs/text/unparsed_leader_detector.h"
 
 #include <map>
 #include <set>

@@ -1,7 +1,7 @@
 #include "engine/real/logs/text/presets.h"
 
 #include "engine/real/logs/import.h"
-#include "engine/real/logs/text/json_keys.h"
+#include "engine/real/logs/text/json_key_guesser.h"
 #include "engine/real/logs/text/line_reader.h"
 #include "engine/real/logs/text/system_mappings.h"
 #include "engine/real/logs/text/text_log.h"

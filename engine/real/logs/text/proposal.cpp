@@ -1,7 +1,7 @@
 #include "engine/real/logs/import.h"
 #include "engine/real/logs/input/lines.h"
 #include "engine/real/logs/input/pattern.h"
-#include "engine/real/logs/text/json_keys.h"
+#include "engine/real/logs/text/json_key_guesser.h"
 #include "engine/real/logs/text/presets.h"
 #include "engine/real/logs/text/text_log.h"
 

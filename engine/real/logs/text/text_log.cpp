@@ -1,8 +1,8 @@
 #include "engine/real/logs/text/text_log.h"
 
 #include "engine/real/logs/import.h"
-#include "engine/real/logs/text/appended_runs.h"
-#include "engine/real/logs/text/line_events.h"
+#include "engine/real/logs/text/run_boundary_finder.h"
+#include "engine/real/logs/text/line_event_writer.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/real/programs/follow/carriers.h"
-#include "engine/real/programs/follow/story.h"
+#include "engine/real/programs/follow/value_tree.h"
 
 namespace lightcone::real::programs {
 

@@ -2,7 +2,7 @@
 
 #include "engine/core/processors.h"
 #include "engine/real/programs/host.h"
-#include "engine/real/programs/search/recipe.h"
+#include "engine/real/programs/search/run_schedule.h"
 
 #include <algorithm>
 #include <fmt/format.h>

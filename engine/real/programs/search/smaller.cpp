@@ -1,5 +1,5 @@
 #include "engine/core/ascii.h"
-#include "engine/real/programs/search/recipe.h"
+#include "engine/real/programs/search/run_schedule.h"
 
 #include <algorithm>
 #include <set>

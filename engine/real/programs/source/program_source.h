@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/real/programs/host.h"
-#include "engine/real/programs/repetition.h"
+#include "engine/real/programs/input_replay.h"
 #include "engine/session/sources/source.h"
 
 #include <chrono>

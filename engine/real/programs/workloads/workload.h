@@ -5,7 +5,7 @@
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/node/card.h"
-#include "engine/real/programs/figures.h"
+#include "engine/real/programs/run_metrics.h"
 #include "engine/real/programs/vocabulary.h"
 
 #include <boost/json/object.hpp>

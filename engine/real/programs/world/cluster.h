@@ -7,7 +7,7 @@
 #include "engine/real/programs/maelstrom/schemas.h"
 #include "engine/real/programs/maelstrom/services.h"
 #include "engine/real/programs/vocabulary.h"
-#include "engine/real/programs/world/shown_states.h"
+#include "engine/real/programs/world/reported_states.h"
 #include "engine/real/support/process/process.h"
 #include "engine/sim/actions.h"
 #include "engine/trace/state.h"

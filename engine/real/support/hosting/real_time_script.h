@@ -2,7 +2,7 @@
 
 #include "engine/analysis/query/cluster.h"
 #include "engine/real/support/hosting/journal.h"
-#include "engine/scenario/interpreter/script.h"
+#include "engine/scenario/interpreter/interpreter.h"
 #include "engine/trace/state_log.h"
 
 #include <optional>

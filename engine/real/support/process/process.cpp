@@ -1,7 +1,7 @@
 #include "engine/real/support/process/process.h"
 
-#include "engine/real/support/process/family.h"
-#include "engine/real/support/process/script_flaws.h"
+#include "engine/real/support/process/process_tree.h"
+#include "engine/real/support/process/script_diagnostics.h"
 
 #include <algorithm>
 #include <array>

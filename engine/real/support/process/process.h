@@ -2,7 +2,7 @@
 
 #include "engine/core/error.h"
 #include "engine/core/time.h"
-#include "engine/real/support/process/lines.h"
+#include "engine/real/support/process/line_splitter.h"
 #include "engine/real/support/process/program.h"
 
 #include <cstddef>

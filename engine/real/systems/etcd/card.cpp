@@ -1,4 +1,4 @@
-#include "engine/analysis/checkers/raft/judge.h"
+#include "engine/analysis/checkers/raft/raft_rule_checker.h"
 #include "engine/real/systems/etcd/parts.h"
 
 #include <chrono>

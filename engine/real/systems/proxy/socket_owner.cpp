@@ -1,6 +1,6 @@
 #include "engine/real/systems/proxy/socket_owner.h"
 
-#include "engine/real/support/process/family.h"
+#include "engine/real/support/process/process_tree.h"
 #include "engine/real/support/process/process.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "engine/real/systems/redis/decoder.h"
 
 #include "engine/real/systems/redis/launch.h"
-#include "engine/real/systems/redis/stream.h"
+#include "engine/real/systems/redis/replication_reader.h"
 #include "engine/trace/parsed_number.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "engine/search/find/random/held_election.h"
 
-#include "engine/search/find/past.h"
+#include "engine/search/find/scenario_acts.h"
 
 #include <algorithm>
 #include <chrono>

@@ -4,10 +4,10 @@
 #include "engine/node/invariant.h"
 #include "engine/scenario/parser/plan.h"
 #include "engine/search/find/budget.h"
-#include "engine/search/find/requests.h"
+#include "engine/search/find/request_generator.h"
 #include "engine/search/find/scalar_fields.h"
 #include "engine/sim/actions.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 
 #include <cstddef>
 #include <cstdint>

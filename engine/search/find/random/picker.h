@@ -3,10 +3,10 @@
 #include "engine/core/dice.h"
 #include "engine/core/time.h"
 #include "engine/search/find/budget.h"
-#include "engine/search/find/requests.h"
-#include "engine/search/find/traffic.h"
+#include "engine/search/find/request_generator.h"
+#include "engine/search/find/recent_flows.h"
 #include "engine/sim/actions.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 
 #include <cstddef>
 #include <cstdint>

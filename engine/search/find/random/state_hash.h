@@ -2,7 +2,7 @@
 
 #include "engine/scenario/parser/plan.h"
 #include "engine/search/find/scalar_fields.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 
 #include <cstdint>
 #include <string>

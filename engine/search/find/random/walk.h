@@ -7,15 +7,15 @@
 #include "engine/kv/log.h"
 #include "engine/scenario/parser/plan.h"
 #include "engine/search/find/budget.h"
-#include "engine/search/find/past.h"
+#include "engine/search/find/scenario_acts.h"
 #include "engine/search/find/random/held_election.h"
 #include "engine/search/find/random/lost_vote.h"
 #include "engine/search/find/random/picker.h"
 #include "engine/search/find/random/rollback.h"
 #include "engine/search/find/random/state_hash.h"
 #include "engine/search/find/random/trigger.h"
-#include "engine/search/find/trial.h"
-#include "engine/sim/world.h"
+#include "engine/search/find/attempt.h"
+#include "engine/sim/simulation.h"
 #include "engine/trace/trace.h"
 
 #include <boost/container/small_vector.hpp>

@@ -1,6 +1,6 @@
 #include "engine/search/find/systematic/exploration.h"
 
-#include "engine/search/find/script.h"
+#include "engine/search/find/move_replayer.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/search/find/budget.h"
-#include "engine/sim/site.h"
+#include "engine/sim/detached_node.h"
 
 #include <memory>
 #include <vector>

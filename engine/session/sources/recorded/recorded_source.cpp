@@ -4,7 +4,7 @@
 #include "engine/session/library/real_lesson.h"
 #include "engine/session/native/branching_session.h"
 #include "engine/session/saving/old_steps.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/hash.h"

@@ -1,6 +1,6 @@
 #include "engine/session/sources/simulated/restored.h"
 
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 
 #include <algorithm>

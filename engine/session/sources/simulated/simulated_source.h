@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/session/saving/saved_branches.h"
 #include "engine/session/sources/simulated/state_finder.h"
 #include "engine/session/sources/source.h"

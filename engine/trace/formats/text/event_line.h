@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/trace/formats/text/wording.h"
+#include "engine/trace/formats/text/event_text_formatter.h"
 #include "engine/trace/trace.h"
 
 #include <string>

@@ -1,5 +1,5 @@
 #include "engine/analysis/metrics/gauges.h"
-#include "engine/analysis/metrics/standing.h"
+#include "engine/analysis/metrics/state_metrics.h"
 #include "engine/describe/described.h"
 #include "engine/node/catalog.h"
 #include "tests/engine/analysis/metrics/hand_made.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/analysis/metrics/meter.h"
+#include "engine/analysis/metrics/metrics_collector.h"
 #include "engine/node/payload.h"
 #include "engine/trace/trace.h"
 #include "tests/support/ring.h"

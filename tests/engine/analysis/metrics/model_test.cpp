@@ -1,5 +1,5 @@
 #include "engine/analysis/metrics/measures.h"
-#include "engine/analysis/metrics/tally.h"
+#include "engine/analysis/metrics/outcome_counts.h"
 #include "engine/scenario/parser/binding.h"
 #include "engine/session/runner/recording.h"
 #include "tests/engine/analysis/metrics/hand_made.h"

@@ -1,5 +1,5 @@
 #include "engine/analysis/metrics/plot.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 #include "tests/engine/analysis/metrics/hand_made.h"
 
 #include <gmock/gmock.h>

@@ -1,6 +1,6 @@
 /// Counts each request's outcome and time again from the events, with none of the analysis' code.
 
-#include "engine/analysis/requests/analysis.h"
+#include "engine/analysis/requests/request_analysis.h"
 #include "tests/engine/analysis/requests/trials.h"
 #include "tests/support/client_history.h"
 #include "tests/support/seeds.h"

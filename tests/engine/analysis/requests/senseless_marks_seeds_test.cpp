@@ -1,6 +1,6 @@
-#include "engine/analysis/requests/analysis.h"
-#include "engine/explain/episodes/finder.h"
-#include "engine/explain/episodes/wording.h"
+#include "engine/analysis/requests/request_analysis.h"
+#include "engine/explain/episodes/episode_finder.h"
+#include "engine/explain/episodes/episode_text.h"
 #include "tests/engine/analysis/requests/trials.h"
 #include "tests/support/seeds.h"
 

@@ -1,5 +1,5 @@
 // What two overlapping faults cost under the traffic of a new run, as a reader sees it.
-#include "engine/analysis/requests/analysis.h"
+#include "engine/analysis/requests/request_analysis.h"
 #include "engine/scenario/parser/new_run.h"
 #include "engine/trace/event_text.h"
 #include "tests/engine/analysis/requests/plain_count.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/explain/episodes/finder.h"
-#include "engine/explain/episodes/wording.h"
+#include "engine/explain/episodes/episode_finder.h"
+#include "engine/explain/episodes/episode_text.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/runner/runner.h"
 

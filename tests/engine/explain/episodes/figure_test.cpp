@@ -2,7 +2,7 @@
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/svg.h"
 #include "tests/engine/explain/episodes/explained_run.h"
-#include "tests/support/flaws.h"
+#include "tests/support/layout_defects.h"
 #include "tests/support/sample.h"
 
 namespace lightcone::explain::episodes {

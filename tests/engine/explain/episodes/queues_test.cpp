@@ -1,6 +1,6 @@
 // What people see of busy processors and full links.
 
-#include "engine/explain/episodes/request/request_story.h"
+#include "engine/explain/episodes/request/request_explanation.h"
 #include "tests/engine/explain/episodes/explained_run.h"
 #include "tests/engine/render/free_run.h"
 #include "tests/resources/words.h"

@@ -1,6 +1,6 @@
 /// The disk of a real node can be slow without any act.
 
-#include "engine/analysis/requests/analysis.h"
+#include "engine/analysis/requests/request_analysis.h"
 #include "tests/engine/explain/episodes/written_run.h"
 
 namespace lightcone::explain::episodes {

@@ -1,4 +1,4 @@
-#include "tests/engine/explain/incidents/told_run.h"
+#include "tests/engine/explain/incidents/explained_run.h"
 
 namespace lightcone::explain::incidents {
 namespace {

@@ -1,5 +1,5 @@
 #include "engine/explain/incidents/range_summary.h"
-#include "tests/engine/explain/incidents/told_run.h"
+#include "tests/engine/explain/incidents/explained_run.h"
 
 namespace lightcone::explain::incidents {
 namespace {

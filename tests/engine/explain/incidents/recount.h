@@ -3,7 +3,7 @@
 #include "engine/trace/duration_text.h"
 #include "engine/trace/event_text.h"
 #include "tests/engine/explain/incidents/plain_impact.h"
-#include "tests/engine/explain/incidents/told_run.h"
+#include "tests/engine/explain/incidents/explained_run.h"
 
 #include <regex>
 

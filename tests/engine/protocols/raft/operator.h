@@ -2,7 +2,7 @@
 
 #include "engine/core/dice.h"
 #include "engine/sim/actions.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 
 #include <cstdint>
 #include <deque>

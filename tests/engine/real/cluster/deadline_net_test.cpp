@@ -1,5 +1,5 @@
 #include "engine/real/cluster/client/client.h"
-#include "engine/sim/world.h"
+#include "engine/sim/simulation.h"
 #include "tests/engine/real/cluster/loopback.h"
 #include "tests/engine/real/cluster/puppet.h"
 

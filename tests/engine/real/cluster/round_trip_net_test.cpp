@@ -1,5 +1,5 @@
 #include "engine/real/cluster/admin/admin.h"
-#include "engine/real/cluster/admin/explorer.h"
+#include "engine/real/cluster/admin/control_client.h"
 #include "engine/real/cluster/client/waiting_client.h"
 #include "engine/real/cluster/round_trip.h"
 #include "engine/scenario/parser/binding.h"

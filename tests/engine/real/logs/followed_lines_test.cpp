@@ -1,6 +1,6 @@
 #include "engine/real/logs/live/follower.h"
 #include "engine/session/runner/recording.h"
-#include "engine/session/watching/flight_entries.h"
+#include "engine/session/watching/flight_recordings.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/real/logs/etcd_lines.h"
 #include "tests/engine/real/logs/text_run.h"

@@ -1,5 +1,5 @@
-#include "engine/explain/episodes/finder.h"
-#include "engine/explain/episodes/wording.h"
+#include "engine/explain/episodes/episode_finder.h"
+#include "engine/explain/episodes/episode_text.h"
 #include "tests/engine/real/logs/etcd_lines.h"
 #include "tests/engine/real/logs/foreign_run.h"
 

@@ -1,7 +1,7 @@
-#include "engine/analysis/requests/analysis.h"
-#include "engine/explain/episodes/finder.h"
-#include "engine/explain/episodes/request/request_story.h"
-#include "engine/explain/episodes/wording.h"
+#include "engine/analysis/requests/request_analysis.h"
+#include "engine/explain/episodes/episode_finder.h"
+#include "engine/explain/episodes/request/request_explanation.h"
+#include "engine/explain/episodes/episode_text.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "tests/engine/real/logs/foreign_run.h"
 

@@ -3,7 +3,7 @@
 #include "engine/describe/text.h"
 #include "engine/real/programs/maelstrom/bodies.h"
 #include "engine/real/programs/maelstrom/message.h"
-#include "engine/real/support/process/lines.h"
+#include "engine/real/support/process/line_splitter.h"
 
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>

@@ -1,5 +1,5 @@
 #include "engine/language/phrases.h"
-#include "engine/real/programs/challenges/program_watch.h"
+#include "engine/real/programs/challenges/program_change_detector.h"
 #include "engine/real/programs/challenges/result.h"
 #include "engine/real/programs/challenges/targets.h"
 #include "tests/engine/real/programs/faulty.h"

@@ -1,5 +1,5 @@
 #include "engine/language/phrases.h"
-#include "engine/real/programs/follow/story.h"
+#include "engine/real/programs/follow/value_tree.h"
 #include "engine/render/drawing/svg.h"
 #include "tests/engine/real/programs/faulty.h"
 

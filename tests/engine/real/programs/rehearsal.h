@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/real/programs/world/world.h"
+#include "engine/real/programs/world/program_run.h"
 #include "tests/engine/real/programs/in_chinese.h"
 
 #include <functional>

@@ -1,5 +1,5 @@
 #include "engine/real/programs/host.h"
-#include "engine/real/programs/search/recipe.h"
+#include "engine/real/programs/search/run_schedule.h"
 #include "tests/engine/real/programs/faulty.h"
 
 #include <gmock/gmock.h>

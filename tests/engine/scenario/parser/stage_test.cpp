@@ -6,7 +6,7 @@
 #include "engine/scenario/parser/stage_director.h"
 #include "engine/session/runner/recording.h"
 #include "engine/trace/hash.h"
-#include "tests/support/flaws.h"
+#include "tests/support/layout_defects.h"
 
 #include <gmock/gmock.h>
 

@@ -2,7 +2,7 @@
 #include "engine/scenario/parser/reading/all_errors.h"
 #include "engine/session/replay/what_if.h"
 #include "engine/session/runner/recording.h"
-#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/hash.h"
 

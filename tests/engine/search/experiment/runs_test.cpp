@@ -1,4 +1,4 @@
-#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/search/experiment/studied.h"
 

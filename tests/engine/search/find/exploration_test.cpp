@@ -1,4 +1,4 @@
-#include "engine/search/find/script.h"
+#include "engine/search/find/move_replayer.h"
 #include "engine/search/find/systematic/exploration.h"
 #include "engine/session/runner/recording.h"
 #include "tests/engine/search/find/plans.h"

@@ -1,6 +1,6 @@
 #include "views/dialogs/connect/connect_dialog.h"
 #include "views/dialogs/connect/node_model.h"
-#include "views/dialogs/connect/start_dialog.h"
+#include "views/dialogs/connect/start_cluster_dialog.h"
 
 #include <QAbstractItemModelTester>
 #include <QDir>

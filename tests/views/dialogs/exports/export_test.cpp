@@ -1,7 +1,7 @@
 #include "engine/session/native/open.h"
 #include "tests/views/real_run.h"
 #include "views/dialogs/exports/export_dialog.h"
-#include "views/dialogs/exports/preview.h"
+#include "views/dialogs/exports/export_preview.h"
 
 #include <QApplication>
 #include <QFile>

@@ -1,7 +1,7 @@
 #include "tests/support/views/fake_session.h"
 #include "tests/views/real_run.h"
-#include "views/panels/inspector/checks.h"
-#include "views/panels/inspector/flights.h"
+#include "views/panels/inspector/checks_view.h"
+#include "views/panels/inspector/pending_events_view.h"
 #include "views/panels/inspector/inspector.h"
 
 #include <QAbstractItemModelTester>

@@ -1,7 +1,7 @@
 #include "engine/render/drawing/label.h"
 #include "engine/render/timeline/recent.h"
 #include "engine/trace/formats/lightcone_file.h"
-#include "tests/support/flaws.h"
+#include "tests/support/layout_defects.h"
 #include "tests/views/real_run.h"
 #include "views/panels/timeline/timeline.h"
 

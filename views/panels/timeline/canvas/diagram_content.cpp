@@ -2,7 +2,7 @@
 
 #include "engine/explain/episodes/overview.h"
 #include "views/common/run/selection.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 
 #include <algorithm>
 #include <utility>

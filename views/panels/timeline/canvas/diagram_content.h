@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/render/timeline/timeline_svg.h"
-#include "views/common/run/of_trace.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/panels/timeline/canvas/folding.h"
 #include "views/panels/timeline/canvas/mode_selector.h"
 #include "views/panels/timeline/canvas/picture_store.h"

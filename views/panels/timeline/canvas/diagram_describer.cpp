@@ -6,9 +6,9 @@
 #include "engine/trace/capabilities.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
-#include "views/common/run/evidence.h"
+#include "views/common/run/event_provenance.h"
 #include "views/common/run/local_time.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 
 namespace lightcone::panels::timeline {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/common/run/of_trace.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/panels/timeline/timeline_renderer.h"
 
 #include <cstdint>

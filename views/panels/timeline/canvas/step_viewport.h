@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/render/timeline/steps.h"
-#include "views/common/run/of_trace.h"
-#include "views/panels/timeline/canvas/glide.h"
+#include "views/common/run/trace_scoped.h"
+#include "views/panels/timeline/canvas/slide_animation.h"
 #include "views/panels/timeline/canvas/viewport.h"
 
 namespace lightcone::panels::timeline {

@@ -5,20 +5,20 @@
 #include "engine/session/native/open.h"
 #include "engine/session/native/open_system.h"
 #include "engine/session/runner/recording.h"
-#include "engine/session/saving/saved_marks.h"
+#include "engine/session/saving/session_metadata.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/files/file_set.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
-#include "views/dialogs/exports/ask_where.h"
+#include "views/dialogs/exports/ask_save_path.h"
 #include "views/dialogs/exports/export_dialog.h"
 #include "views/dialogs/general/program_dialogs.h"
 #include "views/dialogs/general/progress_task.h"
 #include "views/dialogs/general/system_consent.h"
 #include "views/window/commands/experiment_commands.h"
 #include "views/window/commands/opening/log_commands.h"
-#include "views/window/stage/injected_faults.h"
+#include "views/window/stage/injected_faults_button.h"
 
 #include <QApplication>
 #include <QCryptographicHash>

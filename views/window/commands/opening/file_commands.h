@@ -4,7 +4,7 @@
 #include "engine/core/progress.h"
 #include "engine/session/saving/saved_selection.h"
 #include "engine/session/session.h"
-#include "views/window/commands/actions.h"
+#include "views/window/commands/action_registry.h"
 #include "views/window/unsaved_work.h"
 #include "views/window/window_context.h"
 

@@ -3,14 +3,14 @@
 #include "engine/modules/modules.h"
 #include "engine/trace/capabilities.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/system_words.h"
+#include "views/common/run/system_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/connect/connect_dialog.h"
 #include "views/dialogs/connect/health_dialog.h"
 #include "views/dialogs/connect/recorder_dialog.h"
-#include "views/dialogs/connect/start_dialog.h"
+#include "views/dialogs/connect/start_cluster_dialog.h"
 #include "views/dialogs/general/progress_task.h"
-#include "views/window/long_watch.h"
+#include "views/window/live_run_monitor.h"
 
 #include <QCoreApplication>
 #include <QInputDialog>

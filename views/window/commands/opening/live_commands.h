@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/real/cluster/module.h"
-#include "views/dialogs/connect/start_dialog.h"
-#include "views/window/commands/actions.h"
+#include "views/dialogs/connect/start_cluster_dialog.h"
+#include "views/window/commands/action_registry.h"
 #include "views/window/commands/opening/file_commands.h"
 #include "views/window/window_context.h"
 

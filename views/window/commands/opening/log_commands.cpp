@@ -6,12 +6,12 @@
 #include "engine/trace/formats/blocks.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/files/file_set.h"
-#include "views/common/run/wording.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/logs_dialog.h"
 #include "views/dialogs/general/mapping_dialog.h"
 #include "views/dialogs/general/progress_task.h"
-#include "views/panels/logs/findings.h"
+#include "views/panels/logs/log_findings_view.h"
 #include "views/window/parts/module_watch.h"
 
 #include <QDialogButtonBox>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/panels/logs/digest.h"
-#include "views/window/commands/actions.h"
+#include "views/panels/logs/log_digest.h"
+#include "views/window/commands/action_registry.h"
 #include "views/window/commands/opening/file_commands.h"
 #include "views/window/window_context.h"
 

@@ -3,7 +3,7 @@
 #include "engine/modules/modules.h"
 #include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
-#include "views/dialogs/general/page.h"
+#include "views/dialogs/general/manual_viewer.h"
 #include "views/dialogs/general/program_dialogs.h"
 
 #include <algorithm>

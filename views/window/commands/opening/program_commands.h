@@ -1,9 +1,9 @@
 #pragma once
 
 #include "engine/real/programs/module.h"
-#include "views/window/commands/actions.h"
+#include "views/window/commands/action_registry.h"
 #include "views/window/commands/opening/file_commands.h"
-#include "views/window/parts/notice.h"
+#include "views/window/parts/notice_bar.h"
 #include "views/window/window_context.h"
 
 #include <QObject>

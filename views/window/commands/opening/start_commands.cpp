@@ -1,7 +1,7 @@
 #include "views/window/commands/opening/start_commands.h"
 
 #include "engine/modules/modules.h"
-#include "views/common/run/glossary.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/common/theme/text.h"
 #include "views/pages/start/new_run_dialog.h"
 #include "views/panels/timeline/timeline.h"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "views/pages/start/start_page.h"
-#include "views/window/commands/actions.h"
+#include "views/window/commands/action_registry.h"
 #include "views/window/commands/opening/file_commands.h"
 #include "views/window/lesson/lesson_paths.h"
 #include "views/window/window_context.h"

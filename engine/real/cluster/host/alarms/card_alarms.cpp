@@ -3,7 +3,7 @@
 #include "engine/describe/text.h"
 #include "engine/real/cluster/clocks.h"
 #include "engine/trace/card_rows.h"
-#include "engine/trace/card_scope.h"
+#include "engine/trace/card_evaluator.h"
 
 #include <utility>
 

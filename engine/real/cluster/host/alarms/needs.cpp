@@ -1,7 +1,7 @@
 #include "engine/real/cluster/host/alarms/needs.h"
 
 #include "engine/trace/card_rows.h"
-#include "engine/trace/card_scope.h"
+#include "engine/trace/card_evaluator.h"
 #include "engine/trace/parsed_number.h"
 
 #include <boost/json/value.hpp>

@@ -1,4 +1,4 @@
-#include "engine/trace/formats/text/wording.h"
+#include "engine/trace/formats/text/event_text_formatter.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/time_of_day.h"
 #include "tests/engine/real/cluster/mirror/watched_raft.h"

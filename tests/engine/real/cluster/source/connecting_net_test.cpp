@@ -5,7 +5,7 @@
 #include "engine/real/cluster/source/live_source.h"
 #include "engine/real/cluster/source/polled_status.h"
 #include "engine/session/runner/recording.h"
-#include "engine/session/watching/flight_entries.h"
+#include "engine/session/watching/flight_recordings.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/silence.h"
 #include "tests/engine/real/cluster/source/real_nodes.h"

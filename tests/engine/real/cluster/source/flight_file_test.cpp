@@ -3,7 +3,7 @@
 #include "engine/node/catalog.h"
 #include "engine/real/cluster/recorder/live_record.h"
 #include "engine/real/cluster/released.h"
-#include "engine/session/watching/flight_entries.h"
+#include "engine/session/watching/flight_recordings.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/hash.h"

@@ -1,7 +1,7 @@
 #include "engine/core/output_file.h"
 #include "engine/real/cluster/recorder/live_record.h"
 #include "engine/session/saving/late_clock.h"
-#include "engine/session/watching/flight_entries.h"
+#include "engine/session/watching/flight_recordings.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/trace/hash.h"
 #include "engine/trace/silence.h"

@@ -1,4 +1,4 @@
-#include "engine/real/support/process/family.h"
+#include "engine/real/support/process/process_tree.h"
 #include "engine/real/support/process/process.h"
 #include "tests/support/waiting.h"
 

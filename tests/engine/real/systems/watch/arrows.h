@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/trace/card_scope.h"
+#include "engine/trace/card_evaluator.h"
 
 namespace lightcone::real::systems {
 

@@ -1,8 +1,8 @@
 #include "engine/describe/described.h"
-#include "engine/real/systems/watch/news.h"
+#include "engine/real/systems/watch/state_changes.h"
 #include "engine/session/runner/recording.h"
-#include "engine/session/watching/flight_entries.h"
-#include "engine/session/watching/polled_record.h"
+#include "engine/session/watching/flight_recordings.h"
+#include "engine/session/watching/poll_recorder.h"
 #include "engine/trace/event_text.h"
 #include "tests/engine/real/systems/watch/foreign.h"
 

@@ -3,7 +3,7 @@
 #include "engine/real/systems/watch/watch.h"
 #include "engine/session/runner/linearizability.h"
 #include "engine/session/runner/recording.h"
-#include "engine/session/watching/flight_entries.h"
+#include "engine/session/watching/flight_recordings.h"
 #include "engine/trace/event_text.h"
 #include "tests/engine/explain/episodes/explained_run.h"
 #include "tests/engine/real/systems/watch/arrows.h"

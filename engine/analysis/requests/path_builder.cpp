@@ -1,0 +1,412 @@
+/// Where the time of a topic went, on its node and on those that it waited for.
+
+#include "engine/analysis/requests/path_builder.h"
+
+namespace lightcone::analysis::requests {
+
+using node::MarkKind;
+
+void PartialPath::add(Instant from, PathSegment segment)
+{
+    segment.from = std::max(from, earliest);
+    segment.to = reached;
+    if (segment.from < segment.to) {
+        reached = segment.from;
+        segments.push_back(std::move(segment));
+    }
+}
+
+void PartialPath::add(PartialPath part)
+{
+    for (auto& segment : part.segments) {
+        const auto from = segment.from;
+        add(from, std::move(segment));
+    }
+}
+
+Wait PathBuilder::waitOf(const NodeSubject& topic, const Mark& mark) const
+{
+    return {mark.kind,
+            topic.node,
+            m_inputs.marks.waitInfoOf(mark).row,
+            mark.needed,
+            m_inputs.trace.marks().peersOf(mark),
+            mark.subject,
+            mark.other,
+            EventId(mark.step)};
+}
+
+Stall PathBuilder::stallOf(const NodeSubject& topic, Entries entries) const
+{
+    const auto& mark = markOf(entries[entries.back().wait - 1]);
+    Stall stall{waitOf(topic, mark), timeOf(mark), m_inputs.marks.waitInfoOf(mark).messages,
+                m_inputs.marks.otherOf(topic, mark)};
+    constexpr std::size_t maximum = 1024;
+    const auto later = entries.subspan(entries.back().wait);
+    for (const auto& entry : later.first(std::min(later.size(), maximum))) {
+        const auto& heard = m_inputs.trace.marks().peersOf(markOf(entry));
+        if (markOf(entry).kind == MarkKind::Hears && !heard.empty()
+            && std::erase(stall.wait.peers, heard.front()) > 0 && stall.wait.needed > 1) {
+            --stall.wait.needed;
+        }
+    }
+    return stall;
+}
+
+/// A participant waits for the coordinator that waits for it. That explains nothing.
+bool PathBuilder::isCircularWait(const NodeSubject& topic, Entries entries) const
+{
+    const auto* mark = waitAfter(entries);
+    if (mark == nullptr || mark->kind != MarkKind::Waits) {
+        return false;
+    }
+    const auto theirs = m_inputs.marks.otherOf(topic, *mark);
+    const auto& peers = m_inputs.trace.marks().peersOf(*mark);
+    const auto visitors = std::ranges::count_if(
+        peers, [&](NodeId peer) { return peer != topic.node && isVisiting(theirs.onNode(peer)); });
+    return visitors > 0 && (visitors == std::ssize(peers) || mark->needed < peers.size());
+}
+
+/// `closing` is the step at which the way stands, if it stands at one. A nested call explains only
+/// the waits that lead up to it, and returns the step that began them.
+EventId PathBuilder::attributeTime(PartialPath& partial, const NodeSubject& topic, EventId closing, bool isNested)
+{
+    const VisitGuard visit(*this, topic);
+    auto entries =
+        closing ? m_inputs.marks.before(topic, closing) : m_inputs.marks.before(topic, partial.reached);
+    while (!partial.isDone() && takeStep()) {
+        const auto* wait = waitAfter(entries);
+        const bool isCircle = isCircularWait(topic, entries);
+        if (isNested && (wait == nullptr || isCircle)) {
+            break;
+        }
+        const auto* first = wait != nullptr || entries.empty() ? wait : &markOf(entries.back());
+        auto part = partial.backTo(first != nullptr ? timeOf(*first) : partial.earliest);
+        if (isCircle) {
+            part.add(part.earliest, {PathSegment::Kind::Unknown, topic.node});
+        } else if (!part.isDone()) {
+            attributeWait(part, topic, entries, closing);
+        }
+        partial.add(std::move(part));
+        if (first == nullptr) {
+            break;
+        }
+        closing = EventId(first->step);
+        entries = m_inputs.marks.before(topic, closing);
+    }
+    if (!isNested) {
+        partial.add(partial.earliest, {PathSegment::Kind::Unknown, topic.node});
+    }
+    return closing;
+}
+
+/// Fills the way with the one wait that holds after these marks, or with the lack of one.
+void PathBuilder::attributeWait(PartialPath& partial, const NodeSubject& topic, Entries entries, EventId closing)
+{
+    const auto* mark = waitAfter(entries);
+    const bool isForPeers = mark != nullptr && mark->kind == MarkKind::Waits;
+    if (mark == nullptr || isForPeers) {
+        followTriggers(partial, isForPeers ? m_inputs.marks.otherOf(topic, *mark) : topic, closing);
+    }
+    if (isForPeers && std::ranges::any_of(partial.segments, hasRootCauses, &PathSegment::cause)) {
+        addJointCauses(partial, stallOf(topic, entries));
+    }
+    if (mark != nullptr && mark->kind == MarkKind::ContinuesAs) {
+        const auto other = m_inputs.marks.otherOf(topic, *mark);
+        if (mark->needed > 0) {
+            attributeAcrossNodes(partial, other, closing);
+        } else if (!isVisiting(other)) {
+            attributeTime(partial, other, closing);
+        }
+    }
+    auto rest = partial.backTo(partial.earliest);
+    if (!rest.isDone()) {
+        addCrash(rest, topic.node, mark != nullptr ? timeOf(*mark) : partial.earliest,
+                 EventId(mark != nullptr ? mark->step : 0));
+        attributeIdleWait(rest, topic, entries, rest.segments.empty() ? closing : EventId{});
+        addPauses(rest, topic.node);
+        partial.add(std::move(rest));
+    }
+    // What a node does because of a belief or a failure has the cause of that.
+    const auto ground = entries.empty() ? 0 : entries.back().reason;
+    // The beliefs that a queue has inherited are as old as that queue.
+    const auto namesNodes = [](const Wait& wait) { return !wait.peers.empty(); };
+    const auto isDated = [&](const PathSegment& segment) {
+        return mark != nullptr && mark->kind == MarkKind::WaitsBehind && segment.cause
+            && std::ranges::any_of(segment.cause->beliefs, namesNodes);
+    };
+    const auto needsGround = [&](const PathSegment& pathSegment) {
+        return !hasRootCauses(pathSegment.cause) || isDated(pathSegment);
+    };
+    if (ground == 0 || std::ranges::none_of(partial.segments, needsGround)) {
+        return;
+    }
+    const auto cause = causeOfReason(topic, entries.first(ground));
+    for (auto& newSegment : partial.segments) {
+        if (hasRootCauses(cause) && needsGround(newSegment)) {
+            newSegment.cause = cause;
+        } else if (isDated(newSegment)) {
+            auto plain = *newSegment.cause;
+            std::erase_if(plain.beliefs, namesNodes);
+            newSegment.cause = std::make_shared<const CauseChain>(std::move(plain));
+        }
+    }
+}
+
+/// The part of a wait in which nothing was on its way.
+void PathBuilder::attributeIdleWait(PartialPath& partial, const NodeSubject& topic, Entries entries, EventId closing)
+{
+    const auto* mark = waitAfter(entries);
+    if (partial.isDone()) {
+        return;
+    }
+    if (mark == nullptr || mark->kind == MarkKind::ContinuesAs) {
+        // Its answer may wait for the disk.
+        const auto syncs = m_inputs.disruptions.onDisk(topic.node, partial.earliest, partial.reached);
+        if (!syncs.empty() && syncs.back().firstSentAt <= partial.earliest && syncs.back().recoveredAt >= partial.reached
+            && 4 * syncs.back().maxDelay >= partial.reached - partial.earliest) {
+            partial.add(partial.earliest,
+                    {PathSegment::Kind::Disk, topic.node, {}, {}, causeOf(syncs.back().rootCause)});
+        }
+        partial.add(partial.earliest, {PathSegment::Kind::Unknown, topic.node});
+    } else if (mark->kind == MarkKind::Waits) {
+        attributeStall(partial, stallOf(topic, entries));
+    } else if (mark->kind == MarkKind::WaitsBehind) {
+        attributeWaitBehind(partial, topic, entries, closing);
+    } else {
+        PathSegment segment{mark->kind == MarkKind::Works ? PathSegment::Kind::Work : PathSegment::Kind::Timer,
+                topic.node,
+                {},
+                EventId(mark->step)};
+        if (mark->kind == MarkKind::BacksOff) {
+            segment.kind = PathSegment::Kind::Retry;
+            segment.cause = findCause(topic, entries.first(entries.back().wait - 1), timeOf(*mark));
+        }
+        const auto clocks =
+            m_inputs.conditions.during(partial.earliest, partial.earliest, FaultCondition::Kind::Clock, topic.node);
+        if (!hasRootCauses(segment.cause) && !clocks.empty() && clocks.back().clock.rate <= 0.5) {
+            segment.cause = causeOf(
+                {RootCause::Kind::Clock, topic.node, {}, clocks.back().fault, clocks.back().event});
+        }
+        if (segment.kind != PathSegment::Kind::Retry || !segment.cause) {
+            segment.cause = prependWait(waitOf(topic, *mark), segment.cause);
+        }
+        partial.add(partial.earliest, std::move(segment));
+    }
+}
+
+void PathBuilder::attributeWaitBehind(PartialPath& partial, const NodeSubject& topic, Entries entries, EventId closing)
+{
+    const auto& mark = markOf(entries[entries.back().wait - 1]);
+    const auto other = m_inputs.marks.otherOf(topic, mark);
+    const auto wait = waitOf(topic, mark);
+    PathSegment own{m_inputs.marks.waitInfoOf(mark).isLock ? PathSegment::Kind::Lock : PathSegment::Kind::Queue,
+            topic.node,
+            {},
+            wait.step,
+            prependWait(wait, {})};
+    auto theirs = partial.backTo(partial.earliest);
+    if (!isVisiting(other)) {
+        attributeTime(theirs, other, closing);
+    }
+    for (const auto& segment : theirs.segments) {
+        if (hasRootCauses(segment.cause)) {
+            partial.add(segment.to, own);
+            partial.add(segment.from, {own.kind, own.node, {}, own.event, prependWait(wait, segment.cause)});
+        }
+    }
+    partial.add(partial.earliest, std::move(own));
+}
+
+/// Work that is handed on no longer depends on the nodes that it has left.
+void PathBuilder::attributeAcrossNodes(PartialPath& partial, const NodeSubject& topic, EventId closing)
+{
+    while (!partial.isDone() && takeStep()) {
+        const Mark* newest = nullptr;
+        Entries entries;
+        for (const auto& member : m_inputs.trace.about().members) {
+            const auto there = topic.onNode(member.id);
+            const auto all =
+                closing ? m_inputs.marks.before(there, closing) : m_inputs.marks.before(there, partial.reached);
+            const auto* wait = waitAfter(all);
+            if (wait != nullptr && (newest == nullptr || wait->step > newest->step)) {
+                newest = wait;
+                entries = all;
+            }
+        }
+        if (newest == nullptr) {
+            return;
+        }
+        const auto there = topic.onNode(m_inputs.trace[EventId(newest->step)].node);
+        const VisitGuard visit(*this, there);
+        auto part = partial.backTo(timeOf(*newest));
+        attributeWait(part, there, entries, closing);
+        partial.add(std::move(part));
+        closing = EventId(newest->step);
+    }
+}
+
+/// Goes back along the messages that led to a step, until a timer or a client began them.
+void PathBuilder::followTriggers(PartialPath& partial, const NodeSubject& topic, EventId step)
+{
+    const auto& trace = m_inputs.trace;
+    while (step && m_inputs.seesCauses && !partial.isDone() && takeStep()) {
+        if (const auto here = topic.onNode(trace[step].node); !isVisiting(here)) {
+            step = attributeTime(partial, here, step, true);
+        }
+        const auto& event = trace[step];
+        const auto send = event.kind == trace::Kind::Deliver && !isClient(event.peer)
+            ? sendOf(trace, step)
+            : EventId{};
+        if (!send) {
+            if (event.kind == trace::Kind::Timer) {
+                attributeCpuWait(partial, event.node, step);
+            }
+            return;
+        }
+        attributeTransit(partial, send, step);
+        attributeDiskWait(partial, send);
+        step = trace[send].cause;
+    }
+}
+
+/// The peer that answered late mattered only because others did not answer at all.
+void PathBuilder::addJointCauses(PartialPath& partial, const Stall& stall)
+{
+    for (auto& segment : partial.segments) {
+        if (!hasRootCauses(segment.cause)) {
+            continue;
+        }
+        PartialPath others{segment.from, segment.to};
+        const auto& rootCause = segment.cause->rootCauses.front();
+        const bool isOwn = rootCause.node == stall.wait.node && !rootCause.peer;
+        if (!isOwn && stall.wait.peers.size() > stall.wait.needed) {
+            attributeStall(others, stall);
+        }
+        const auto joint = mainCauseOf(others.segments);
+        segment.cause = hasRootCauses(joint) && std::ranges::includes(joint->faults, segment.cause->faults)
+            ? joint
+            : prependWait(stall.wait, segment.cause);
+    }
+}
+
+/// The time from the arrival at a node until its step. `marked` has the waits.
+void PathBuilder::attributeCpuWait(PartialPath& partial, NodeId node, EventId marked)
+{
+    for (const auto& wait : trace::queueWaitsOf(m_inputs.trace, marked)) {
+        auto part = partial.backTo(wait.from);
+        if (wait.resource != trace::Resource::Cpu || part.isDone()) {
+            continue;
+        }
+        PathSegment segment{.kind = PathSegment::Kind::Work, .node = node, .event = marked, .resource = wait.resource};
+        const auto slow =
+            m_inputs.conditions.during(wait.from, part.reached, FaultCondition::Kind::SlowCpu, node);
+        if (!slow.empty()) {
+            segment.cause =
+                causeOf({RootCause::Kind::SlowCpu, node, {}, slow.back().fault, slow.back().event});
+        }
+        part.add(wait.to, segment);
+        segment.kind = PathSegment::Kind::Queue;
+        part.add(wait.from, std::move(segment));
+        addPauses(part, node);
+        partial.add(std::move(part));
+    }
+}
+
+/// `delivery` is none if the message is still under way.
+void PathBuilder::attributeTransit(PartialPath& partial, EventId id, EventId delivery)
+{
+    const auto& send = m_inputs.trace[id];
+    const auto lateOnLink = [&] {
+        const auto why = m_inputs.disruptions.whyLate(id, partial.reached);
+        return why && why->kind == RootCause::Kind::Late ? why : std::nullopt;
+    };
+    const auto marked = delivery ? delivery : id;
+    if (delivery || !lateOnLink()) { // A late message may not have arrived when it was expected.
+        attributeCpuWait(partial, send.peer, marked);
+    }
+    const auto late = lateOnLink();
+    PathSegment segment{PathSegment::Kind::Travel, send.node, send.peer, id, late ? causeOf(*late) : nullptr};
+    const auto pauses =
+        m_inputs.conditions.during(partial.reached, partial.reached, FaultCondition::Kind::Paused, send.peer);
+    for (const auto& pause : pauses) {
+        partial.add(std::max(send.at, pause.from),
+                {PathSegment::Kind::Stopped,
+                 send.peer,
+                 {},
+                 id,
+                 causeOf({RootCause::Kind::Paused, send.peer, {}, pause.fault, pause.event})});
+    }
+    for (const auto& wait : trace::queueWaitsOf(m_inputs.trace, marked)) {
+        if (wait.resource != trace::Resource::Cpu) {
+            partial.add(wait.to, segment);
+            segment.resource = wait.resource;
+        }
+    }
+    partial.add(send.at, std::move(segment));
+}
+
+/// Between a step and its message, the node's writes become durable.
+void PathBuilder::attributeDiskWait(PartialPath& partial, EventId id)
+{
+    const auto& send = m_inputs.trace[id];
+    auto part = partial.backTo(send.cause ? m_inputs.trace[send.cause].at : send.at);
+    if (part.isDone()) {
+        return;
+    }
+    const auto syncs = m_inputs.disruptions.onDisk(send.node, part.earliest, part.reached);
+    part.add(part.earliest,
+             {PathSegment::Kind::Disk,
+              send.node,
+              {},
+              send.cause,
+              syncs.empty() ? nullptr : causeOf(syncs.front().rootCause)});
+    addPauses(part, send.node);
+    partial.add(std::move(part));
+}
+
+/// Replaces the times in which the node was paused.
+void PathBuilder::addPauses(PartialPath& partial, NodeId node) const
+{
+    if (partial.segments.empty()) {
+        return;
+    }
+    const auto end = partial.segments.front().to;
+    const auto pauses = m_inputs.conditions.during(partial.reached, end, FaultCondition::Kind::Paused, node);
+    if (pauses.empty()) {
+        return;
+    }
+    PartialPath result{partial.reached, end};
+    auto pause = pauses.rbegin();
+    for (const auto& segment : partial.segments) {
+        for (; pause != pauses.rend() && pause->to > segment.from; ++pause) {
+            result.add(pause->to, segment);
+            result.add(pause->from,
+                       {PathSegment::Kind::Stopped,
+                        node,
+                        {},
+                        pause->event,
+                        causeOf({RootCause::Kind::Paused, node, {}, pause->fault, pause->event})});
+        }
+        result.add(segment.from, segment);
+    }
+    partial.segments = std::move(result.segments);
+}
+
+/// A crash ends what the node was doing, so it also explains the time after its restart.
+void PathBuilder::addCrash(PartialPath& partial, NodeId node, Instant since, EventId after) const
+{
+    const auto crashes = m_inputs.conditions.during(since, partial.reached, FaultCondition::Kind::Down, node);
+    for (auto crash = crashes.rbegin(); crash != crashes.rend() && !partial.isDone(); ++crash) {
+        if (crash->event > after && (crash->to > since || crash->from == since)) {
+            partial.add(crash->from,
+                    {PathSegment::Kind::Stopped,
+                     node,
+                     {},
+                     crash->event,
+                     causeOf({RootCause::Kind::Down, node, {}, crash->fault, crash->event})});
+        }
+    }
+}
+
+} // namespace lightcone::analysis::requests

@@ -1,0 +1,294 @@
+#include "engine/analysis/requests/request_analysis.h"
+
+#include "engine/analysis/requests/imported_path.h"
+
+namespace lightcone::analysis::requests {
+namespace {
+
+Duration sumOf(const std::vector<DelayShare>& shares)
+{
+    Duration sum{};
+    for (const auto& share : shares) {
+        sum += share.time;
+    }
+    return sum;
+}
+
+void addOwnShares(std::vector<DelayShare>& shares, const CriticalPath& path)
+{
+    constexpr std::size_t maximum = 8;
+    for (const auto& segment : path.segments) {
+        if (segment.kind != PathSegment::Kind::ClientQueue && hasRootCauses(segment.cause)) {
+            addShare(shares, segment.share());
+        }
+    }
+    shares.resize(std::min(shares.size(), maximum));
+}
+
+} // namespace
+
+RequestAnalysis::RequestAnalysis(const trace::Trace& trace)
+    : m_trace(&trace)
+    , m_source(trace::capabilitiesOf(trace.about()))
+    , m_requests(trace)
+    , m_conditions(trace)
+    , m_disruptions(trace, m_conditions)
+    , m_stale(trace)
+    , m_marks(trace)
+{
+}
+
+void RequestAnalysis::readEvents(EventId last)
+{
+    trace::forEach(*m_trace, EventId(size().value + 1), last,
+                   [this](EventId id, const trace::Event& event) { observe(id, event); });
+}
+
+const Request* RequestAnalysis::observe(EventId id, const trace::Event& event)
+{
+    m_conditions.observe(id, event);
+    m_disruptions.observe(id, event);
+    m_stale.observe(id, event);
+    const auto* request = m_requests.observe(id, event);
+    if (request == nullptr) {
+        return nullptr;
+    }
+    if (request->end == id) {
+        handleEnd(*request);
+    } else if (request->begin == id) {
+        handleBegin(*request);
+    } else if (!m_backlog.isOn) {
+        m_backlog = {.readAt = event.at, .isOn = true};
+    }
+    return request;
+}
+
+void RequestAnalysis::handleBegin(const Request& request)
+{
+    m_stale.begin(request);
+    const auto wait = request.begun - request.submittedAt;
+    if (request.first == request.begin) {
+        m_backlog.isOn = !m_requests.queuedRequests().empty();
+        return;
+    }
+    if (request.begun - m_backlog.readAt > std::max(wait, OutageDetector::minOutageThreshold) / 4) {
+        m_backlog.running = sharesOfRunning(request.begun);
+        m_backlog.readAt = request.begun;
+    }
+    if (auto cause = whyQueued(request.submittedAt, request.begun, m_backlog.running)) {
+        m_queueCauses.emplace_hint(m_queueCauses.end(), request.number, std::move(cause));
+    }
+}
+
+void RequestAnalysis::handleEnd(const Request& request)
+{
+    const auto replacedBy = m_stale.end(request);
+    const bool succeeded = request.outcome == Outcome::Succeeded;
+    if (!succeeded || replacedBy || request.latency() > slowThreshold()) {
+        auto walker = makePathBuilder();
+        const auto path = pathOf(request, {}, walker);
+        m_reasonCache.merge(walker.newReasons);
+        auto harm = impactOf(request, {}, path);
+        harm.mayBeStale = replacedBy && !replacedBy->isCertain;
+        if (replacedBy && replacedBy->isCertain) {
+            ++m_staleCount;
+            harm.isStale = true;
+            harm.failure =
+                whyUnreplicated(m_requests.all()[replacedBy->write], request.responder, request.ended);
+        }
+        if (m_backlog.isOn) {
+            addOwnShares(m_backlog.ended, path);
+        }
+        if (harm.isSlow() || replacedBy || harm.failure || !harm.shares.empty()) {
+            m_impacts.emplace(request.number, std::move(harm));
+        }
+    }
+    if (succeeded) {
+        updateBaseline(request);
+    }
+}
+
+/// The samples come from one stretch without faults, and then stay. So neither an overload nor the
+/// aftermath of a fault becomes usual.
+void RequestAnalysis::updateBaseline(const Request& success)
+{
+    m_firstSuccess = m_firstSuccess.value_or(success.ended);
+    auto& samples = success.submittedAt >= *m_firstSuccess ? m_baseline : m_early;
+    if (!samples.isFull() && m_conditions.isFaultFreeSince(m_firstBaselineAt.value_or(success.begun))) {
+        m_firstBaselineAt = m_firstBaselineAt.value_or(success.begun);
+        samples.add(success.ended - success.triedAt);
+    }
+}
+
+/// Early requests may have waited for the cluster to start, so they count only if a fault has come
+/// before any other.
+Duration RequestAnalysis::baselineLatency() const
+{
+    return m_baseline.value() > Duration::zero() || m_conditions.empty() ? m_baseline.value()
+                                                                      : m_early.value();
+}
+
+Duration RequestAnalysis::slowThreshold() const
+{
+    const auto usual = baselineLatency();
+    if (!m_source.seesTimes) {
+        return Duration::max();
+    }
+    // A client and the node that it needs may both be far away, with nothing wrong.
+    auto margin = OutageDetector::minOutageThreshold;
+    for (const auto& region : m_trace->about().regions) {
+        for (const auto latency : region.latencies) {
+            margin =
+                std::max(margin, 4 * std::clamp<Duration>(latency, {}, std::chrono::hours(24)));
+        }
+    }
+    if (usual > Duration::zero()) {
+        return usual + std::max(usual, margin);
+    }
+    return m_conditions.empty() ? 10 * m_requests.outageDetector().outageThreshold() : 2 * margin;
+}
+
+PathBuilder RequestAnalysis::makePathBuilder() const
+{
+    m_marks.readEvents(size());
+    return {
+        {*m_trace, m_requests, m_conditions, m_disruptions, m_marks, m_source.seesCauses, hasMarks()},
+        m_reasonCache};
+}
+
+/// Of many requests, the oldest few stand for all that are slow.
+std::vector<DelayShare> RequestAnalysis::sharesOfRunning(Instant now) const
+{
+    constexpr std::int64_t maximum = 16;
+    std::vector<DelayShare> shares;
+    std::int64_t slow = 0;
+    for (const auto number : m_requests.running()) {
+        const auto& request = m_requests.all()[number];
+        if (now - request.begun > slowThreshold() / 2 && slow++ < maximum) {
+            addOwnShares(shares, makePathBuilder().pathOf(request, now));
+        }
+    }
+    for (auto& share : shares) {
+        share.time = share.time / maximum * std::max(slow, maximum);
+    }
+    return shares;
+}
+
+/// What has held up the clients during this wait, or else last. They work side by side, and a wait
+/// far beyond the time that each has lost is overload.
+CausePtr RequestAnalysis::whyQueued(Instant from, Instant to, const std::vector<DelayShare>& running) const
+{
+    auto shares = m_backlog.ended;
+    for (const auto& share : running) {
+        addShare(shares, share);
+    }
+    const auto clients = std::max<std::int64_t>(std::ssize(m_requests.running()), 1);
+    std::erase_if(shares, [&](const DelayShare& each) { return each.time / clients < (to - from) / 6; });
+    const auto last = std::ranges::max_element(
+        shares, {}, [&](const DelayShare& each) { return std::min(each.to, from); });
+    return last != shares.end() ? last->cause : nullptr;
+}
+
+CriticalPath RequestAnalysis::pathOf(const Request& request, Instant now) const
+{
+    auto walker = makePathBuilder();
+    return pathOf(request, now, walker);
+}
+
+CriticalPath RequestAnalysis::pathOf(const Request& request, Instant now, PathBuilder& walker) const
+{
+    if (auto stated = m_source.readsLines ? importedPathOf(*m_trace, request) : std::nullopt) {
+        return std::move(*stated);
+    }
+    auto path = request.begin ? walker.pathOf(request, now) : CriticalPath{};
+    PathSegment line{PathSegment::Kind::ClientQueue,
+             request.id.client,
+             {},
+             request.first,
+             nullptr,
+             request.submittedAt,
+             request.begin ? request.begun : now};
+    if (line.to <= line.from) {
+        return path;
+    }
+    if (!request.begin) {
+        auto& [event, at, running] = m_runningNow;
+        if (event != size() || at != now) {
+            m_runningNow = {size(), now, sharesOfRunning(now)};
+        }
+        line.cause = whyQueued(request.submittedAt, now, running);
+    } else if (const auto known = m_queueCauses.find(request.number); known != m_queueCauses.end()) {
+        line.cause = known->second;
+    }
+    path.segments.insert(path.segments.begin(), std::move(line));
+    return path;
+}
+
+RequestImpact RequestAnalysis::impactOf(const Request& request, Instant now, const CriticalPath& path) const
+{
+    RequestImpact impact{.baseline = baselineLatency(), .shares = sharesOf(path.segments), .failure = path.failure};
+    if (request.latency(now) > slowThreshold()) {
+        impact.lost = request.latency(now) - impact.baseline;
+        impact.delay =
+            sumOf(impact.shares) > impact.lost / 3 ? impact.shares.front().cause : mainCauseOf(path.segments);
+    }
+    return impact;
+}
+
+RequestImpact RequestAnalysis::impactOf(const Request& request, Instant now) const
+{
+    if (request.isOpen()) {
+        return request.latency(now) > slowThreshold() ? impactOf(request, now, pathOf(request, now))
+                                                  : RequestImpact{};
+    }
+    const auto found = m_impacts.find(request.number);
+    return found != m_impacts.end() ? found->second : RequestImpact{};
+}
+
+CausePtr RequestAnalysis::causeAfter(NodeId node, node::Subject subject, EventId event, Instant now) const
+{
+    auto walker = makePathBuilder();
+    const auto topic = m_marks.find(node, subject);
+    return topic ? walker.findCause(*topic, event, now) : nullptr;
+}
+
+CausePtr RequestAnalysis::causeBefore(EventId step, node::Subject subject) const
+{
+    auto walker = makePathBuilder();
+    const auto& event = (*m_trace)[step];
+    const auto topic = m_marks.find(event.node, subject);
+    const auto entries = topic ? m_marks.before(*topic, step) : std::span<const MarkIndex::Entry>();
+    return entries.empty() || (entries.back().wait == 0 && entries.back().reason == 0)
+        ? nullptr
+        : walker.findCause(*topic, EventId(step.value - 1), event.at);
+}
+
+CausePtr RequestAnalysis::whySilent(NodeId receiver, std::vector<NodeId> senders, Instant from,
+                             Instant to) const
+{
+    const auto pauses =
+        m_conditions.during(from + (to - from) / 2, to, FaultCondition::Kind::Paused, receiver);
+    const Wait wait{node::MarkKind::Misses, receiver, 0, 1, std::move(senders)};
+    for (const auto& pause : pauses) {
+        if (2 * (std::min(pause.to, to) - std::max(pause.from, from)) >= to - from) {
+            return prependWait(
+                wait, causeOf({RootCause::Kind::Paused, receiver, {}, pause.fault, pause.event}));
+        }
+    }
+    PartialPath partial{from, to};
+    makePathBuilder().attributeStall(partial, {wait, from, {}, {}, true});
+    const auto cause = mainCauseOf(partial.segments);
+    return hasRootCauses(cause) ? cause : nullptr;
+}
+
+CausePtr RequestAnalysis::whyUnreplicated(const Request& write, NodeId node, Instant until) const
+{
+    // A write that nothing stops reaches its replicas soon. Later faults are not why it is missing.
+    const auto to = std::min(until, write.ended + 2 * OutageDetector::minOutageThreshold);
+    if (node == write.responder) {
+        return nullptr;
+    }
+    return withoutWaits(whySilent(node, {write.responder}, write.triedAt, to));
+}
+
+} // namespace lightcone::analysis::requests

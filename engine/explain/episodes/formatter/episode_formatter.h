@@ -1,0 +1,103 @@
+#pragma once
+
+#include "engine/explain/episodes/episode_text.h"
+
+#include <span>
+
+namespace lightcone::explain::episodes {
+
+/// Words one episode. A pattern is translated before its places are filled, so that names and
+/// quotations stay as they are. resources/scenarios/words.LANGUAGE.txt has each pattern.
+class EpisodeFormatter
+{
+public:
+    using Placeholders = std::vector<std::pair<std::string, std::string>>;
+
+    EpisodeFormatter(const Episode&, const trace::RunInfo&, const render::Vocabulary&);
+
+    /// Without its consequences and its causes.
+    [[nodiscard]] EpisodeText formatWithoutCauses(bool isNested) const;
+
+    /// Without its consequences.
+    [[nodiscard]] EpisodeText formatWithCauses() const;
+
+    /// Its lines under the title of another episode; of a cost, without reason().
+    [[nodiscard]] std::vector<std::string> nestedLines(const Episode& parent) const;
+
+    // causes.cpp
+    [[nodiscard]] std::string causeClause(const analysis::requests::CauseChain&) const;
+
+    /// Only what was waited for; empty if that is not known.
+    [[nodiscard]] std::string waitClause(const analysis::requests::CauseChain&) const;
+
+    /// The few words of its bar in the overview; empty if it has none.
+    [[nodiscard]] std::string overviewLabel() const;
+
+    /// The sentence of its first reason; empty if there is none.
+    [[nodiscard]] std::string reasonSentence() const;
+
+    /// Fills `places`, and {node}, {former}, {count}, {amount}, {duration}, {epoch} and {text} from
+    /// the episode.
+    [[nodiscard]] std::string formatPattern(std::string_view pattern, const Placeholders& places = {}) const;
+    [[nodiscard]] std::string asSentence(const std::string& title) const;
+    [[nodiscard]] std::string joinNodeNames(std::span<const NodeId>) const;
+    [[nodiscard]] std::string joinAsList(const std::vector<std::string>&) const;
+    [[nodiscard]] std::string formatDuration(Duration) const;
+
+    // symptoms.cpp
+    [[nodiscard]] std::vector<std::string> activeSymptomLines(const ClusterStatus&) const;
+
+private:
+    // symptoms.cpp
+    [[nodiscard]] EpisodeText formatSymptoms() const;
+    [[nodiscard]] std::vector<std::string> textsOf(std::vector<trace::Symptom>,
+                                                   std::size_t maximum) const;
+
+    // causes.cpp
+    [[nodiscard]] std::string causeClause(const analysis::requests::Wait&) const;
+    [[nodiscard]] std::string causeClause(std::span<const analysis::requests::RootCause>) const;
+    [[nodiscard]] std::string clauseOfLinks(std::span<const analysis::requests::RootCause>) const;
+    [[nodiscard]] std::string timeByNodeText() const;
+
+    // faults.cpp
+    [[nodiscard]] EpisodeText formatFault() const;
+    [[nodiscard]] EpisodeText formatRecovery() const;
+    [[nodiscard]] std::string lifecycleTitle() const;
+    [[nodiscard]] EpisodeText formatCut() const;
+    [[nodiscard]] EpisodeText formatCondition() const;
+    [[nodiscard]] std::string ruleTitle() const;
+    [[nodiscard]] EpisodeText formatDigest() const;
+
+    // logs.cpp
+    [[nodiscard]] EpisodeText formatLoggedEpisode() const;
+    [[nodiscard]] std::string loggedTitle() const;
+    [[nodiscard]] std::string loggedReason() const;
+    void addLoggedMetrics(std::vector<std::string>& lines) const;
+
+    // effects.cpp
+    [[nodiscard]] EpisodeText formatStart() const;
+    [[nodiscard]] EpisodeText formatElection(bool isNested) const;
+    [[nodiscard]] std::string winTitle(bool isNested) const;
+    [[nodiscard]] EpisodeText formatOutage() const;
+    [[nodiscard]] EpisodeText formatRequests() const;
+    [[nodiscard]] EpisodeText formatReplica(bool isNested) const;
+    [[nodiscard]] EpisodeText formatLostWrite() const;
+    [[nodiscard]] EpisodeText formatProtocolEpisode() const;
+    [[nodiscard]] std::string triggerText() const;
+
+    [[nodiscard]] std::string placeholderValue(std::string_view name, const Placeholders&) const;
+    [[nodiscard]] std::string epochText(std::uint64_t) const;
+    [[nodiscard]] std::string_view valueOf(std::string_view name) const;
+    [[nodiscard]] bool is(EpisodeType type) const { return m_episode.type == type; }
+    [[nodiscard]] bool hasOneNode() const { return m_episode.nodes.size() == 1; }
+    [[nodiscard]] bool hasDuration() const;
+
+    const Episode& m_episode;
+    const trace::RunInfo& m_about;
+    const render::Vocabulary& m_vocabulary;
+};
+
+/// What can be said of the clients of real nodes; nullptr if the usual words are true.
+const char* patternOfUnwatchedClients(const ClusterStatus&, const trace::RunInfo&);
+
+} // namespace lightcone::explain::episodes

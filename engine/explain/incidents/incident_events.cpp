@@ -1,0 +1,187 @@
+#include "engine/explain/incidents/incident_events.h"
+
+#include "engine/explain/episodes/card_episode_tracker.h"
+#include "engine/faults/actions/stored_act.h"
+#include "engine/scenario/parser/workload.h"
+
+#include <algorithm>
+#include <limits>
+
+namespace lightcone::explain::incidents {
+
+namespace {
+
+using episodes::Episode;
+using episodes::EpisodeKind;
+using episodes::EpisodeType;
+
+std::string settingOf(const faults::actions::Load& load, std::string_view key,
+                      std::string_view otherwise)
+{
+    const auto found = std::ranges::find(load.settings, key, &faults::actions::Setting::key);
+    return std::string(found != load.settings.end() ? std::string_view(found->value) : otherwise);
+}
+
+/// Nothing for what only the figures or the other lines tell.
+std::optional<IncidentEvent> lineOf(const Episode& finding, const trace::RunInfo& about, EventId last)
+{
+    const auto endOf = [&] {
+        return finding.evidence.empty() ? finding.event : finding.evidence.back();
+    };
+    if (finding.logged || finding.isCondition || finding.is(EpisodeType::Earlier) || isClientImpact(finding)) {
+        return std::nullopt;
+    }
+    if (isFaultOrRecovery(finding) || finding.is(EpisodeType::StepDown, EpisodeType::Condition, EpisodeType::MissedWrite)) {
+        return IncidentEvent{isFaultOrRecovery(finding) ? IncidentEvent::Kind::Change : IncidentEvent::Kind::Reaction, finding.from,
+                    finding.event, finding};
+    }
+    if (finding.is(EpisodeType::Elected, EpisodeType::Failover, EpisodeType::Rival)) {
+        return IncidentEvent{IncidentEvent::Kind::Reaction, finding.to, endOf(), finding};
+    }
+    if (finding.kind == EpisodeKind::CatchUp && finding.open) {
+        return IncidentEvent{IncidentEvent::Kind::State, finding.to, finding.sample ? finding.sample : last, finding};
+    }
+    if (finding.is(EpisodeType::CatchUp, EpisodeType::Divergence)) {
+        return IncidentEvent{IncidentEvent::Kind::Reaction, finding.to, finding.sample, finding};
+    }
+    const auto* row =
+        finding.kind == EpisodeKind::OfProtocol ? episodes::findEpisodeCard(about, finding.label) : nullptr;
+    // A row with `times` is routine as long as no fault leads to it.
+    if (row == nullptr || (finding.faults.empty() && !episodes::fieldPathOf(*row, "times").empty())) {
+        return std::nullopt;
+    }
+    // A state that only the newest event shows may end before a regular sample sees it.
+    if (finding.sample == last && finding.keys.empty() && finding.open) {
+        return std::nullopt;
+    }
+    const auto& first = finding.first.empty() ? finding : finding.first.front();
+    return IncidentEvent{IncidentEvent::Kind::Reaction, first.from, first.event, first, finding.count > 1};
+}
+
+/// The clock stays off by what it has gained, but that is the doing of the drift before.
+bool onlyEndsDrift(const trace::Event& event)
+{
+    const auto act = faults::actions::parseActEvent(event);
+    const auto* clock = act ? std::get_if<faults::actions::SetClock>(&*act) : nullptr;
+    return clock != nullptr && !clock->skew && clock->drift == 1.0;
+}
+
+void addSuspects(Incident& incident, const trace::Trace& trace)
+{
+    for (std::size_t i = 0; i < incident.lines.size(); ++i) {
+        const auto& [kind, at, event, episode, hasRepeats, keys] = incident.lines[i];
+        const bool isFault =
+            kind == IncidentEvent::Kind::Change && episode.kind == EpisodeKind::Fault && !episode.follows;
+        auto acts = isFault                ? episode.parts
+            : kind == IncidentEvent::Kind::LoadRise ? std::vector{event}
+                                           : std::vector<EventId>();
+        std::erase_if(acts, [&](EventId id) {
+            return trace[id].kind != trace::Kind::Act || onlyEndsDrift(trace[id]);
+        });
+        if (!acts.empty()) {
+            incident.suspects.push_back({i, std::move(acts)});
+        }
+    }
+}
+
+/// A state of the card has one line for each fault that leads to it, however its repeats fold.
+bool repeatsEarlier(std::vector<IncidentEvent>& lines, const IncidentEvent& line)
+{
+    const auto isState = [](const IncidentEvent& each) {
+        return each.episode.kind == EpisodeKind::OfProtocol && each.episode.is(EpisodeType::Labelled)
+            && (each.episode.open || each.episode.evidence.size() > 1);
+    };
+    const auto earlier = std::ranges::find_if(lines, [&](const IncidentEvent& each) {
+        return isState(line) && isState(each) && isRepeatOf(each.episode, line.episode)
+            && each.episode.follows == line.episode.follows;
+    });
+    if (earlier != lines.end()) {
+        earlier->hasRepeats = true;
+    }
+    return earlier != lines.end();
+}
+
+/// Links that are changed at one instant are one line, and so are the nodes that return at one.
+bool joins(IncidentEvent& before, const IncidentEvent& line)
+{
+    const auto& episode = line.episode;
+    if (line.kind != IncidentEvent::Kind::Change || before.kind != line.kind || before.at != line.at
+        || !isRepeatOf(before.episode, episode) || before.episode.values != episode.values
+        || !(episode.kind == EpisodeKind::Fault ? episode.is(EpisodeType::Link)
+                                         : episode.is(EpisodeType::Restart, EpisodeType::Resume))) {
+        return false;
+    }
+    mergeRepeat(before.episode, episode);
+    analysis::requests::addFaults(before.episode.parts, episode.parts);
+    return true;
+}
+
+} // namespace
+
+std::vector<LoadChange> loadChangesOf(const trace::Trace& trace, EventId last)
+{
+    std::vector<LoadChange> all;
+    std::optional<double> rate;
+    trace::forEach(trace, EventId(1), last, [&](EventId id, const trace::Event& event) {
+        const auto act =
+            event.kind == trace::Kind::Act ? faults::actions::parseActEvent(event) : std::nullopt;
+        const auto* load = act ? std::get_if<faults::actions::Load>(&*act) : nullptr;
+        if (load == nullptr) {
+            return;
+        }
+        // With pauses between its requests, a load has no rate of its own.
+        const auto text = settingOf(
+            *load, "rate", load->stop || !settingOf(*load, "think", "").empty() ? "" : "100/s");
+        const auto parsed = text == "max" ? std::numeric_limits<double>::infinity()
+                                          : scenario::parser::parseRate(text);
+        const auto before = std::exchange(rate, parsed ? std::optional(*parsed) : std::nullopt);
+        all.push_back({{rate > before ? IncidentEvent::Kind::LoadRise : IncidentEvent::Kind::LoadFall,
+                        event.at,
+                        id,
+                        {.event = id, .act = id, .text = text}},
+                       rate && before && rate != before,
+                       !load->stop && settingOf(*load, "loop", "closed") == "closed"});
+    });
+    return all;
+}
+
+void addEventsAndSuspects(Incident& incident, const analysis::requests::RequestAnalysis& facts,
+              const episodes::EpisodeLog& episodeLog, std::span<const LoadChange> loads)
+{
+    const auto isWithin = [&](Instant at) {
+        return at >= incident.begins && at <= incident.range.to;
+    };
+    std::set<EventId> changes;
+    auto& lines = incident.lines;
+    for (const auto& finding : episodeLog.findings) {
+        // What follows a recovery can come after the harm has ended.
+        const bool belongs = isWithin(finding.from)
+            || (!isFaultOrRecovery(finding) && changes.contains(finding.follows)
+                && finding.from <= incident.range.to + settlingTime);
+        auto line = belongs ? lineOf(finding, facts.trace().about(), episodeLog.last) : std::nullopt;
+        if (!line) {
+            continue;
+        }
+        if (isFaultOrRecovery(finding)) {
+            changes.insert(finding.parts.begin(), finding.parts.end());
+        }
+        if (finding.is(EpisodeType::Crash, EpisodeType::Pause, EpisodeType::Partition) && finding.nodes.size() == 1
+            && episodeLog.keysServed.contains(finding.nodes.front())) {
+            line->keys = episodeLog.keysServed.at(finding.nodes.front());
+        }
+        if (lines.empty() || !(joins(lines.back(), *line) || repeatsEarlier(lines, *line))) {
+            lines.push_back(std::move(*line));
+        }
+    }
+    for (const auto& load : loads) {
+        if (load.changesRate && isWithin(load.line.at)) {
+            lines.push_back(load.line);
+        }
+    }
+    std::ranges::stable_sort(lines, {}, [](const IncidentEvent& line) {
+        return std::tuple(line.kind == IncidentEvent::Kind::State, line.at, line.event);
+    });
+    addSuspects(incident, facts.trace());
+}
+
+} // namespace lightcone::explain::incidents

@@ -1,0 +1,138 @@
+#include "engine/explain/incidents/intervals.h"
+
+#include <algorithm>
+
+namespace lightcone::explain::incidents {
+
+namespace {
+
+using namespace std::chrono_literals;
+using analysis::requests::Outcome;
+using episodes::Episode;
+using episodes::EpisodeType;
+
+IncidentInterval intervalOfFault(const Episode& fault, const analysis::requests::FaultConditions& conditions,
+                       Instant now)
+{
+    // A replaced disk acts until its node has caught up.
+    const bool rejoins = fault.is(EpisodeType::DiskReplaced) && conditions.isActive(fault.id());
+    const auto rejoined =
+        fault.is(EpisodeType::DiskReplaced) ? conditions.endOf(fault.id()) : Instant::max();
+    const auto to = rejoins ? now : rejoined != Instant::max() ? rejoined : fault.to;
+    return {fault.from, to, fault.id(), to, fault.open || rejoins};
+}
+
+/// Harm begins when it shows. So a request that is under way at a fault does not come before it.
+void addRequests(std::vector<IncidentInterval>& all, const analysis::requests::RequestAnalysis& facts, Instant now)
+{
+    const auto slowAfter = slowThresholdOf(facts);
+    for (const auto& request : facts.requests().all()) {
+        const auto end = request.isOpen() ? now : request.ended;
+        const bool isSlow = request.latency(now) > slowAfter
+            && (request.outcome == Outcome::Succeeded || isAwaited(facts.requests(), request));
+        const bool isError = isHarmfulError(facts, request);
+        if (isSlow || isError) {
+            all.push_back({.from = std::min(end, request.submittedAt + slowAfter),
+                           .to = end,
+                           .event = request.first,
+                           .lastError = isError ? std::optional(end) : std::nullopt,
+                           .impactEnds = end});
+        }
+    }
+}
+
+/// Where many transactions abort without any fault, some do in a row.
+bool isRoutine(const analysis::requests::Outage& outage, const analysis::requests::RequestAnalysis& facts)
+{
+    const auto& requests = facts.requests();
+    const auto slowAfter = slowThresholdOf(facts);
+    bool hasFailures = false;
+    for (const auto index : analysis::metrics::endedBetween(requests, outage.from, outage.to)) {
+        const auto& request = requests.all()[index];
+        if (request.outcome == Outcome::Failed
+                ? isHarmfulError(facts, request)
+                : request.outcome != Outcome::Succeeded || request.latency() > slowAfter) {
+            return false;
+        }
+        hasFailures = hasFailures || request.outcome == Outcome::Failed;
+    }
+    return hasFailures;
+}
+
+void join(IncidentInterval& into, const IncidentInterval& later)
+{
+    into.to = std::max(into.to, later.to);
+    into.repaired = std::max(into.repaired, later.repaired);
+    into.hasOpenFault = into.hasOpenFault || later.hasOpenFault;
+    into.lastError = std::max(into.lastError, later.lastError);
+    into.outageFrom = into.outageFrom ? into.outageFrom : later.outageFrom;
+    into.impactEnds = std::max(into.impactEnds, later.impactEnds);
+}
+
+} // namespace
+
+Duration slowThresholdOf(const analysis::requests::RequestAnalysis& facts)
+{
+    const auto limit = std::min<Duration>(facts.slowThreshold(), 24h);
+    const Duration unit = limit < 1s ? 1ms : limit < 10s ? 100ms : 1s;
+    return (limit + unit - 1ns) / unit * unit;
+}
+
+bool isHarmfulError(const analysis::requests::RequestAnalysis& facts,
+                    const analysis::requests::Request& request)
+{
+    if (request.outcome == Outcome::Failed) { // healthy transactions conflict too
+        return !facts.hasMarks()
+            || analysis::requests::hasRootCauses(facts.impactOf(request, {}).failure);
+    }
+    return request.outcome == Outcome::Unknown
+        || (request.outcome == Outcome::Refused
+            && !analysis::requests::refusesRoutinely(trace::capabilitiesOf(facts.trace().about())));
+}
+
+std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::RequestAnalysis& facts,
+                                 const episodes::EpisodeLog& episodeLog)
+{
+    std::vector<IncidentInterval> all;
+    for (const auto& each : episodeLog.findings) {
+        if (each.kind == episodes::EpisodeKind::Fault && !each.is(EpisodeType::Earlier) && !each.logged) {
+            all.push_back(intervalOfFault(each, facts.conditions(), episodeLog.now));
+        } else if (each.is(EpisodeType::LostWrite)) {
+            all.push_back(
+                {.from = each.from, .to = each.to, .event = each.event, .impactEnds = each.to});
+        }
+    }
+    for (const auto& outage : episodeLog.outages) {
+        if (isRoutine(outage, facts)) {
+            continue;
+        }
+        const auto shows =
+            std::min(outage.to, outage.from + analysis::requests::OutageDetector::minOutageThreshold);
+        all.push_back({.from = shows,
+                       .to = outage.to,
+                       .event = outage.first,
+                       .outageFrom = outage.from,
+                       .impactEnds = outage.to});
+    }
+    for (const auto at : episodeLog.stale) {
+        all.push_back(
+            {.from = at, .to = at, .event = trace::eventAt(facts.trace(), at), .impactEnds = at});
+    }
+    addRequests(all, facts, episodeLog.now);
+    std::ranges::stable_sort(all, {}, &IncidentInterval::from);
+
+    // The harm of one fault may not have shown yet when the next one comes.
+    const auto slowAfter = slowThresholdOf(facts);
+    std::vector<IncidentInterval> joined;
+    for (const auto& each : all) {
+        if (!joined.empty()
+            && each.from <= joined.back().to + (each.impactEnds ? settlingTime : slowAfter)) {
+            join(joined.back(), each);
+        } else {
+            joined.push_back(each);
+        }
+    }
+    return joined;
+}
+
+} // namespace lightcone::explain::incidents

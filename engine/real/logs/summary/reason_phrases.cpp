@@ -1,0 +1,70 @@
+#include "engine/real/logs/summary/reason_phrases.h"
+
+#include "engine/real/logs/input/pattern.h"
+
+namespace lightcone::real::logs {
+namespace {
+
+Pattern compilePhrase(const std::string& source)
+{
+    return Pattern::compile("(?i)" + source, Pattern::Anchors::Text).value();
+}
+
+std::string_view firstSentenceOf(std::string_view text)
+{
+    return text.substr(0, 400).substr(0, text.find('\n'));
+}
+
+} // namespace
+
+bool mentionsTimerExpiry(std::string_view text, bool isCampaign)
+{
+    thread_local auto ranOut = compilePhrase(
+        R"(time[ds][ _-]?out|time(?:r|[ _]?out)[ _](?:\(\S+\) )?(?:has |is |was )?)"
+        R"((?:reached|expir|elapsed|fire[ds]|occurr|trigger|ran out|exceeded)|)"
+        R"((?<!with |(?<!due) to |new |next |random |_election_)time[ _]?out\b(?! now| is| of| (?:re)?started(?! (?:an? |new )*elect)|\W{0,3}\d|[=(]|\.\w)|)"
+        R"((?:\bno|missed|missing|(?:not|n't) (?:receive|hear)d?(?: an?y?)?) (?:leader )?heart ?beat|)"
+        R"(超时(?!时间))");
+    thread_local auto ofElection =
+        compilePhrase(R"(^(?!.*(?:set\b|setting|config|random|rpc|send|request|fail|error|重置)))"
+                   R"(.*(?:elect|heart ?beat|leader|timer|选举|心跳))");
+    thread_local auto sets = compilePhrase(R"(\b(?:re)?set(?:s|ting)? (?:\w+ ){0,2}\w*time)");
+    text = firstSentenceOf(text);
+    if (!ranOut.search(text)) {
+        return false;
+    }
+    const bool isSetting = sets.search(text) && sets.group(0U).data() < ranOut.group(0U).data();
+    return !isSetting && (isCampaign || ofElection.search(text));
+}
+
+bool mentionsShutdown(std::string_view text)
+{
+    thread_local auto words = compilePhrase(
+        R"(^(?!.*(?:peer|client|connection|error|fail|wait|handler)).*)"
+        R"((?:shutting down(?: gracefully|(?: the)?(?: raft)? (?:node|server)(?: ?\S*\d)?)?\W*$|)"
+        R"((?:received|caught|got) (?:signal\W+)?(?:sigterm|sigint|shutdown signal)|)"
+        R"(shutdown (?:signal received|complete)))");
+    return words.search(firstSentenceOf(text));
+}
+
+bool mentionsLostQuorum(std::string_view text)
+{
+    thread_local auto words =
+        compilePhrase(R"(\b(?:lost|no|without) (?:the |a |its )?(?:quorum|majority)|quorum lost)");
+    return words.search(firstSentenceOf(text));
+}
+
+bool mentionsReason(std::string_view text)
+{
+    thread_local auto words =
+        compilePhrase(R"(\b(?:because|due to|reason\W+\w|(?:higher|newer|greater|larger)[ _]term))");
+    return words.search(firstSentenceOf(text));
+}
+
+bool mentionsRefusedConnection(std::string_view text)
+{
+    thread_local auto words = compilePhrase("connection refused");
+    return words.search(firstSentenceOf(text));
+}
+
+} // namespace lightcone::real::logs

@@ -1,0 +1,97 @@
+#include "engine/real/logs/text/reported_win_detector.h"
+
+#include <algorithm>
+#include <charconv>
+#include <fmt/format.h>
+
+namespace lightcone::real::logs {
+namespace {
+
+constexpr std::size_t reachOfVerb = 26;
+constexpr unsigned maxBetweenPeers = 16; ///< a number further away is of another kind, as a port
+
+std::string_view beforeNumber(std::string_view name)
+{
+    return name.substr(0, name.find_last_not_of("0123456789") + 1);
+}
+
+std::optional<unsigned> numberAtEnd(std::string_view name)
+{
+    name.remove_prefix(beforeNumber(name).size());
+    unsigned number = 0;
+    const auto read = std::from_chars(name.data(), name.data() + name.size(), number);
+    return read.ec == std::errc() ? std::optional(number) : std::nullopt;
+}
+
+/// "2" if the text ends with "Node 2" or "node-2 has", but not with "vote from node 2".
+std::string_view subjectAtEnd(std::string_view text)
+{
+    for (const std::string_view word : {" been", " has", " was", " is"}) {
+        text.remove_suffix(text.ends_with(word) ? word.size() : 0);
+    }
+    auto rest = beforeNumber(text);
+    const auto number = text.substr(rest.size());
+    rest = rest.substr(0, rest.find_last_not_of(" -_#") + 1);
+    const auto noun = inLowerCase(rest.substr(rest.find_last_of(" \t\"]:") + 1));
+    rest.remove_suffix(noun.size());
+    constexpr std::array<std::string_view, 7> nouns{"node",   "server", "peer", "replica",
+                                                    "member", "n",      "s"};
+    const bool isObject =
+        rest.ends_with("from ") || rest.ends_with(" to ") || rest.ends_with(" by ");
+    return !isObject && std::ranges::count(nouns, noun) > 0 ? number : std::string_view();
+}
+
+/// The number of the node that wins in this text, or else of the one that campaigns or follows.
+std::string_view subjectOfRole(std::string_view text, bool wins)
+{
+    for (auto at = text.find(' '); at != text.npos; at = text.find(' ', at + 1)) {
+        const auto rest = text.substr(at + 1, reachOfVerb);
+        const auto has = [&](std::string_view part) { return rest.find(part) != rest.npos; };
+        if (rest.starts_with("bec")) {
+            const bool fits = wins
+                ? has("eader") || has("LEADER")
+                : has("andidate") || has("ollower") || has("CANDIDATE") || has("FOLLOWER");
+            return fits ? subjectAtEnd(text.substr(0, at)) : std::string_view();
+        }
+        if (wins ? rest.starts_with("won ") || rest.starts_with("wins ")
+                    || rest.starts_with("elected")
+                 : rest.starts_with("start") || rest.starts_with("timed out")
+                    || rest.starts_with("election")) {
+            return subjectAtEnd(text.substr(0, at));
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+std::string ReportedWinDetector::otherWinner(const ParsedLine& line, std::string_view writer)
+{
+    const auto own = line.has(MeaningSlot::Role) ? numberAtEnd(writer) : std::nullopt;
+    if (!own) {
+        return {};
+    }
+    const bool wins = raftRoleIn(line[MeaningSlot::Role]) == RaftRole::Leader;
+    const auto known = m_ownNumbers.find(writer);
+    const bool isKnown = known != m_ownNumbers.end();
+    const auto subject = wins || !isKnown ? subjectOfRole(line[MeaningSlot::Text], wins) : "";
+    const auto number = numberAtEnd(subject);
+    if (!number) {
+        return {};
+    }
+    if (!wins) {
+        m_ownNumbers.emplace(writer, *number);
+        return {};
+    }
+    const auto self = isKnown ? known->second : *own;
+    const auto distance = std::max(self, *number) - std::min(self, *number);
+    if (distance == 0 || distance > maxBetweenPeers || *own + *number < self) {
+        return {};
+    }
+    const auto prefix = beforeNumber(writer);
+    const bool isPadded = writer[prefix.size()] == '0';
+    return fmt::format("{}{:0{}}", prefix, *own + *number - self,
+                       isPadded ? writer.size() - prefix.size() : 1);
+}
+
+} // namespace lightcone::real::logs

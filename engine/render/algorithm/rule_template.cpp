@@ -1,0 +1,87 @@
+#include "engine/render/algorithm/rule_template.h"
+
+#include "engine/analysis/requests/mark_index.h"
+#include "engine/render/drawing/meaning.h"
+#include "engine/render/drawing/staging.h"
+
+#include <optional>
+
+namespace lightcone::render {
+namespace {
+
+struct PlaceholderResolver
+{
+    const trace::RunInfo& about;
+    const trace::Event& event;
+    std::span<const node::RuleValue> values;
+    StepStates states;
+    const Vocabulary& vocabulary;
+
+    [[nodiscard]] std::string nameOf(NodeId id) const { return displayNameOf(about, id, vocabulary); }
+
+    [[nodiscard]] std::optional<std::string> below(const describe::Value* value,
+                                                   std::string_view path) const
+    {
+        const ValueFormatter scope(about, value);
+        return scope.find(path) != nullptr ? std::optional(scope.formatPath(path, vocabulary))
+                                           : scope.textAt(path);
+    }
+
+    [[nodiscard]] std::optional<std::string> at(std::string_view path) const
+    {
+        const auto root = trace::takeUpTo(path, ".");
+        if (root == "node" || root == "from" || root == "to") {
+            const bool isPeer = root == (event.kind == trace::Kind::Send ? "to" : "from");
+            const auto id = isPeer ? event.peer : event.node;
+            return id ? std::optional(nameOf(id)) : std::nullopt;
+        }
+        if (root == "message" && event.payload) {
+            const auto message = event.payload->describe();
+            return below(&message, path);
+        }
+        if (root == "before" || root == "after") {
+            return below(root == "before" ? states.before : states.after, path);
+        }
+        if (root == "parameters") {
+            return below(&about.parameters, path);
+        }
+        for (std::size_t i = 0; i < values.size(); ++i) {
+            if (root == std::to_string(i + 1)) {
+                const NodeId id(static_cast<std::uint32_t>(values[i].number));
+                return values[i].isNode ? nameOf(analysis::requests::traceRequestId({id, 0}, about).client)
+                                        : std::to_string(values[i].number);
+            }
+        }
+        return std::nullopt;
+    }
+};
+
+} // namespace
+
+std::string displayNameOf(const trace::RunInfo& about, NodeId id, const Vocabulary& vocabulary)
+{
+    const auto& names = stagingOf(vocabulary).nodeNames;
+    const auto renamed = names.find(id);
+    return renamed != names.end() ? renamed->second : id ? about.nameOf(id) : vocabulary.translate("none");
+}
+
+FilledTemplate fillRuleTemplate(std::string_view reported, const trace::Trace& trace, EventId id,
+                    std::span<const node::RuleValue> values, StepStates states, const Vocabulary& vocabulary)
+{
+    constexpr std::size_t longest = 1000;
+    const PlaceholderResolver places{trace.about(), trace[id], values, states, vocabulary};
+    // Translated first, so that people's values cannot make another template fit.
+    const auto pattern = vocabulary.translate(reported.substr(0, longest));
+    FilledTemplate made;
+    for (std::string_view rest = pattern; !rest.empty() && made.text.size() < longest;) {
+        made.text += trace::takeUpTo(rest, "{");
+        if (!rest.empty()) {
+            const auto value = places.at(trace::takeUpTo(rest, "}"));
+            made.text += value.value_or("?");
+            made.isComplete = made.isComplete && value.has_value();
+        }
+    }
+    return made;
+}
+
+} // namespace lightcone::render

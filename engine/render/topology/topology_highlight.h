@@ -1,0 +1,50 @@
+#pragma once
+
+#include "engine/describe/text.h"
+#include "engine/describe/value.h"
+#include "engine/render/drawing/highlight.h"
+#include "engine/render/drawing/meaning.h"
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace lightcone::render {
+
+/// A link without its direction.
+using NodePair = std::pair<NodeId, NodeId>;
+NodePair pairOf(NodeId a, NodeId b);
+
+/// The highlighted elements of a picture: those that the options name, and related ones. A message
+/// also highlights its link and the log entries that it carries.
+class HighlightSet
+{
+public:
+    HighlightSet() = default;
+    HighlightSet(const Highlight&, const trace::ClusterState&, const trace::Trace*, const describe::NodeNames&);
+
+    /// Whether anything lights up, so that the rest dims.
+    [[nodiscard]] bool isActive() const { return m_on; }
+    [[nodiscard]] bool hasNode(NodeId node) const { return m_nodes.contains(node); }
+    [[nodiscard]] bool hasLink(NodeId a, NodeId b) const { return m_links.contains(pairOf(a, b)); }
+    [[nodiscard]] const std::set<NodePair>& links() const { return m_links; }
+    [[nodiscard]] bool hasMessage(EventId send) const { return m_messages.contains(send); }
+    [[nodiscard]] bool hasEntry(const std::string& text, std::uint64_t epoch) const;
+
+private:
+    void collectEntries(const describe::Value&, const describe::NodeNames&, int depth);
+
+    bool m_on = false;
+    std::set<NodeId> m_nodes;
+    std::set<NodePair> m_links;
+    std::set<EventId> m_messages;
+    /// The text and epoch of each carried entry; epoch 0: any.
+    std::vector<std::pair<std::string, std::uint64_t>> m_entries;
+};
+
+/// Dims the items from `first` on, but so little that their texts stay readable.
+void dimFrom(Drawing&, std::size_t first);
+
+} // namespace lightcone::render

@@ -1,0 +1,120 @@
+/// What a run says besides its failures: idle rules, late lines and marks in words.
+#include "engine/scenario/interpreter/late_line.h"
+#include "engine/scenario/interpreter/repairs.h"
+#include "engine/scenario/interpreter/interpreter.h"
+
+#include <fmt/format.h>
+
+namespace lightcone::scenario::interpreter {
+namespace {
+
+using ActiveRule = faults::network::Network::ActiveRule;
+
+/// Lines and acts can cause any number of remarks. Only the first ones are kept.
+constexpr std::size_t maxWarnings = 100;
+
+/// In real time every line is a little late.
+constexpr Duration usualDelay = std::chrono::milliseconds(250);
+
+} // namespace
+
+std::string lateLineText(const parser::PlannedLine& line, Instant expected, Instant began)
+{
+    return fmt::format("'{}' ran late: it was scheduled for {}, but ran at {}", line.text,
+                       toText(expected), toText(began));
+}
+
+void Interpreter::addWarning(RunWarning added)
+{
+    if (m_warnings.size() < maxWarnings) {
+        m_warnings.push_back(std::move(added));
+    } else {
+        ++m_omittedWarnings;
+    }
+}
+
+void Interpreter::warnIfLate(std::size_t line, Instant expected, Instant earliest, Instant began,
+                          EventId at)
+{
+    const auto& planned = m_lines[line];
+    const bool late =
+        m_options.realTime ? expected < earliest || began - expected > usualDelay : began > expected;
+    if (planned.line.when && late) {
+        addWarning({planned.line.position.line, at, lateLineText(planned, expected, began)});
+    }
+}
+
+Result<void> Interpreter::performAct(const parser::PlannedLine& line, RunPort& port)
+{
+    if (const auto* let = statementOf<parser::Let>(line)) {
+        return port.nameNode(*let);
+    }
+    if (line.line.length) {
+        if (auto kept = rememberTargets(line, m_next, port); !kept) {
+            return kept;
+        }
+    }
+    const auto* what = statementOf<parser::Act>(line);
+    const auto* network = port.network();
+    const bool removes = network != nullptr && std::get_if<parser::RemoveRule>(what) != nullptr;
+    const auto before = removes ? network->rules() : std::vector<ActiveRule>();
+    const EventId event(port.last().value + 1);
+    if (auto done = port.perform(line); !done) {
+        return done;
+    }
+    const auto number = line.line.position.line;
+    if (!line.warning.empty()) {
+        addWarning({number, event, line.warning});
+    }
+    if (const auto* added = std::get_if<parser::AddRule>(what);
+        added != nullptr && network != nullptr && !network->rules().empty()) {
+        const auto* why = added->chance.value_or(1) < 1
+            ? "no message matched the rule, or its probability never triggered it"
+            : "no message matched the rule";
+        m_rules.push_back({network->rules().back().id,
+                           {number, event, fmt::format("'{}' did nothing: {}", line.text, why)}});
+    }
+    if (removes) {
+        onRulesRemoved(before, *network);
+    }
+    return {};
+}
+
+void Interpreter::onRulesRemoved(const std::vector<ActiveRule>& before,
+                          const faults::network::Network& network)
+{
+    for (const auto& old : before) {
+        const auto rule = std::ranges::find(m_rules, old.id, &AddedRule::id);
+        if (rule == m_rules.end()
+            || std::ranges::count(network.rules(), old.id, &ActiveRule::id) > 0) {
+            continue;
+        }
+        if (old.timesApplied == 0) {
+            addWarning(std::move(rule->ifIdle));
+        }
+        m_rules.erase(rule);
+    }
+}
+
+std::vector<RunWarning> Interpreter::warnings(bool over, const faults::network::Network* network,
+                                    EventId last) const
+{
+    auto all = m_warnings;
+    for (const auto& rule : m_rules) {
+        // The scenario's end says nothing about a rule that somebody has just added by hand.
+        if (rule.ifIdle.line == 0 || !over || network == nullptr) {
+            continue;
+        }
+        const auto found = std::ranges::find(network->rules(), rule.id, &ActiveRule::id);
+        if (found != network->rules().end() && found->timesApplied == 0) {
+            all.push_back(rule.ifIdle);
+        }
+    }
+    std::ranges::stable_sort(all, {}, &RunWarning::at);
+    if (m_omittedWarnings != 0) {
+        all.push_back({0, last, fmt::format("further remarks omitted: {}", m_omittedWarnings)});
+    }
+    return all;
+}
+
+} // namespace lightcone::scenario::interpreter

@@ -1,0 +1,228 @@
+#include "engine/session/runner/traced_simulation.h"
+
+#include "engine/core/check.h"
+#include "engine/node/releases.h"
+#include "engine/scenario/parser/reading/lasting.h"
+#include "engine/session/runner/lost_writes.h"
+#include "engine/session/saving/session_metadata.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::session {
+
+EventId SimulationView::replayTargetOf(EventId event) const
+{
+    if (event && (*trace)[event].kind == trace::Kind::Act) {
+        return EventId(event.value - 1);
+    }
+    return event;
+}
+
+std::unique_ptr<ScenarioRunner> SimulationView::replayTo(EventId event, std::unique_ptr<ScenarioRunner> from,
+                                              const std::function<bool()>& stop) const
+{
+    const auto frame = keyframes->before(event);
+    if (!from || from->last() > event || from->last() < frame->last()) {
+        from = std::make_unique<ScenarioRunner>(*frame);
+    }
+    from->setInterventions(interventions);
+    const RunOutput output{nullptr, trace};
+    std::uint64_t steps = 0;
+    while (from->last() < event) {
+        if (++steps % 64 == 0 && stop()) {
+            return nullptr;
+        }
+        if (scriptEnd && from->last() >= scriptEnd->at) {
+            from->skipRemainingLines(*scriptEnd);
+        }
+        const bool moved = from->advance(output);
+        check(moved, "a run that repeats what its trace holds");
+    }
+    return from;
+}
+
+StatePtr SimulationView::stateAt(EventId event, const ScenarioRunner& run) const
+{
+    auto state = std::make_shared<trace::ClusterState>(run.simulation().state());
+    state->event = event;
+    state->now = event ? (*trace)[event].at : Instant{};
+    // Messages that the rest of the step sends have not left yet.
+    std::erase_if(state->flights, [&](const trace::InFlightMessage& each) { return each.message > event; });
+    return state;
+}
+
+TracedSimulation::TracedSimulation(const scenario::parser::PlanPtr& plan)
+    : m_trace(std::make_shared<trace::Trace>(plan->about))
+    , m_lanes(m_trace->lanes(), plan->protocol->card().state)
+    , m_run(std::make_unique<ScenarioRunner>(plan))
+{
+    m_keyframes =
+        std::make_shared<Keyframes<ScenarioRunner>>(m_run->last(), std::make_shared<const ScenarioRunner>(*m_run));
+    m_trace->annotations().put(readMetadata(plan->scenario.text).annotations);
+}
+
+TracedSimulation::TracedSimulation(const trace::Trace& past, std::unique_ptr<ScenarioRunner> at, std::string origin)
+    : m_trace(past.fork(at->last(), std::move(origin)))
+    , m_lanes(m_trace->lanes(), at->plan().protocol->card().state)
+    , m_keyframes(
+          std::make_shared<Keyframes<ScenarioRunner>>(at->last(), std::make_shared<const ScenarioRunner>(*at)))
+    , m_run(std::move(at))
+    , m_inherited(m_run->last())
+{
+}
+
+TracedSimulation::TracedSimulation(const SimulationView& from, std::unique_ptr<ScenarioRunner> at, std::string origin)
+    : m_trace(from.trace->fork(at->last(), std::move(origin)))
+    , m_lanes(m_trace->lanes(), at->plan().protocol->card().state)
+    , m_keyframes(from.keyframes->fork(at->last()))
+    , m_run(std::make_unique<ScenarioRunner>(*at)) // without its caches for the other trace
+    , m_inherited(from.inherited)
+{
+    auto done = *m_run->interventions();
+    done.resize(m_run->interventionsDone());
+    m_run->setInterventions(
+        std::make_shared<const std::vector<scenario::parser::PlannedLine>>(std::move(done)));
+}
+
+SimulationView TracedSimulation::view() const
+{
+    recordLosses();
+    return {m_trace,
+            m_keyframes,
+            m_run->interventions(),
+            m_run->last().value,
+            &m_run->plan(),
+            m_run->scriptEnd(),
+            m_inherited};
+}
+
+/// The world does not know what the clients of an inherited past were told, so those losses stay.
+void TracedSimulation::recordLosses() const
+{
+    auto losses = m_trace->losses().upTo(m_inherited);
+    auto own = lostWritesOf(m_run->monitor(), m_run->simulation());
+    for (auto& loss : own.losses) {
+        if (loss.at > m_inherited) {
+            losses.push_back(std::move(loss));
+        }
+    }
+    m_trace->losses().assign(std::move(losses));
+}
+
+bool TracedSimulation::advance()
+{
+    const auto before = m_run->last();
+    const bool moved = m_run->advance(output());
+    recordLanes(before);
+    // A keyframe at the event where the script was left must still have the script.
+    if (m_run->last() > before && m_run->last() >= m_nextKeyframeAt && m_keyframes->isDue(m_run->last())) {
+        addKeyframe();
+    }
+    return moved;
+}
+
+/// A copy of the run grows with the nodes' states, the scenario's lines and the queued requests.
+/// Larger copies lie further apart, so that their cost for each event does not grow. The distance
+/// stays a small part of the run, because a search for a state repeats it.
+void TracedSimulation::addKeyframe()
+{
+    constexpr std::uint64_t bytesForAnEvent = 64;
+    constexpr std::uint64_t minParts = 8;
+    const auto states = encodedSize(m_run->simulation().sights()) + m_run->simulation().bytesBesideMembers();
+    const auto bytes = states + m_run->lines().size() * sizeof(scenario::interpreter::LineState)
+        + m_run->simulation().openRequests() * sizeof(node::Client::Operation);
+    const auto last = m_run->last();
+    m_keyframes->add(last, std::make_shared<const ScenarioRunner>(*m_run), states);
+    m_nextKeyframeAt = EventId(last.value + std::min(bytes / bytesForAnEvent, last.value / minParts));
+}
+
+Result<void> TracedSimulation::intervene(scenario::parser::PlannedLine line)
+{
+    const auto before = m_run->last();
+    auto done = m_run->intervene(std::move(line), output());
+    recordLanes(before);
+    return done;
+}
+
+/// Records how the nodes' lanes look after the newest events.
+void TracedSimulation::recordLanes(EventId before)
+{
+    using trace::Kind;
+    for (auto number = before.value + 1; number <= m_run->last().value; ++number) {
+        const auto& event = (*m_trace)[EventId(number)];
+        switch (event.kind) {
+        case Kind::Start:
+        case Kind::Crash:
+        case Kind::Restart:
+        case Kind::Pause:
+        case Kind::Resume:
+            m_lanes.recordLifeChange(EventId(number), event.node, event.kind);
+            break;
+        default:
+            break;
+        }
+        if (!trace::isStep(event)) {
+            continue;
+        }
+        for (const auto& sight : m_run->simulation().sights()) {
+            if (sight.id == event.node && sight.node != nullptr) {
+                m_lanes.recordStep(EventId(number), sight.id, sight.node->field(m_lanes.roleField()),
+                                sight.node->field(m_lanes.epochField()));
+            }
+        }
+    }
+}
+
+std::unique_ptr<TracedSimulation> openedSimulation(const scenario::parser::PlanPtr& plan)
+{
+    auto simulation = std::make_unique<TracedSimulation>(plan);
+    const auto opensAt = readMetadata(plan->scenario.text).opensAt;
+    const auto& run = simulation->run();
+    const auto ends = [&] {
+        return run.last() >= opensAt && run.interventionsDone() == run.interventions()->size();
+    };
+    while (opensAt && !ends() && run.last() < lastMarkedEvent && simulation->advance()) {
+        simulation->closeQuestion();
+    }
+    return simulation;
+}
+
+std::string scenarioOf(const scenario::parser::Plan& plan, const SimulationView& view)
+{
+    const auto& interventions = *view.interventions;
+    const EventId end(view.events);
+    auto script = plan.scenario;
+    for (auto i = view.scriptEnd ? view.scriptEnd->line : plan.lines.size(); i < plan.lines.size();
+         ++i) {
+        // Marked as an intervention, the line is left out of the text.
+        auto& left = script.lines.emplace_back(plan.lines[i].line);
+        left.when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event};
+    }
+    // Leaving the script also leaves out the end of each fault that still lasts.
+    std::unique_ptr<ScenarioRunner> run;
+    for (std::size_t i = 0; view.scriptEnd && i < view.scriptEnd->line; ++i) {
+        if (const auto& line = plan.lines[i].line; line.length) {
+            if (!run) {
+                run = view.replayTo(end);
+            }
+            if (!run->lines()[i].decidedAt) {
+                script.text = withoutFaultDuration(script.text, line);
+            }
+        }
+    }
+    auto text = textOf(script, false);
+    for (const auto& intervention : interventions) {
+        if (intervention.line.when->event < end
+            && !std::holds_alternative<scenario::parser::Stop>(intervention.line.statement)) {
+            text += toText(intervention.line) + "\n";
+        }
+    }
+    text += fmt::format("at #{} stop\n", end.value);
+    auto marks = metadataOf(*view.trace, interventions, end);
+    marks.release = node::hasReleases(plan.about.card) ? node::knownReleases().back() : "";
+    return withMetadata(text, marks);
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,252 @@
+#include "engine/sim/simulation.h"
+
+#include <algorithm>
+
+/// Processors, and the marks of all queues.
+namespace lightcone::sim {
+
+using trace::Life;
+using trace::Resource;
+
+void Simulation::addProcessors()
+{
+    m_processors.resize(m_machines.size(), Processor{.stepTime = settings().cpuTime});
+    startReports();
+}
+
+faults::network::CpuCondition Simulation::cpuOf(NodeId member) const
+{
+    return m_processors.empty() ? faults::network::CpuCondition{}
+                                : m_processors[slotOf(member)].condition;
+}
+
+void Simulation::setCpu(const SetCpu& set)
+{
+    addProcessors();
+    const auto& [factor, time] = set.condition;
+    auto& cpu = m_processors[slotOf(set.node)];
+    cpu.condition = set.condition;
+    cpu.stepTime = time > Duration::zero()
+        ? time
+        : faults::network::queueTime(static_cast<double>(settings().cpuTime.count()) * factor);
+    planCpu(slotOf(set.node));
+}
+
+/// Whether this entry of the agenda has to pass the processor of its owner.
+bool Simulation::needsCpu(Slot owner, const QueueEntry& due) const
+{
+    if (!isMember(owner) || m_machines[owner].life != Life::Up
+        || (m_processors[owner].stepTime == Duration::zero()
+            && m_processors[owner].queue.empty())) {
+        return false;
+    }
+    if (due.kind != EntryKind::Message) {
+        return due.kind == EntryKind::Timer;
+    }
+    const auto& packet = m_packets[due.index];
+    return !packet.lost && !m_network.isCut(idOf(packet.from), idOf(owner));
+}
+
+/// A timer can be armed again while it is queued, and a person can take a message away.
+bool Simulation::isStillDue(const QueueEntry& due) const
+{
+    return due.order
+        == (due.kind == EntryKind::Timer ? m_timers[due.index].alarm.order
+                                       : m_packets[due.index].order);
+}
+
+/// Whether the receiver turns this message away, because it is new work for a client that would
+/// stand in a long queue. There it would time out, and its retries would keep the queue full. As in
+/// CoDel, a burst may fill the queue, but a lasting overload keeps it short.
+bool Simulation::shouldShed(const QueueEntry& message) const
+{
+    constexpr int burstsInTimeout = 4;
+    constexpr int shortQueuesInTimeout = 32;
+    const auto& packet = m_packets[message.index];
+    const bool isNewWork =
+        packet.channel == trace::Channel::Request || packet.timeLeft > Duration::zero();
+    if (!isNewWork || !isMember(packet.to) || packet.lost || m_machines[packet.to].life != Life::Up
+        || m_network.isCut(idOf(packet.from), idOf(packet.to))) {
+        return false;
+    }
+    const auto now = std::max(message.at, m_instant);
+    const auto& cpu = m_processors[packet.to];
+    const auto maxWait = settings().clientTimeout
+        / (now < cpu.overloadedUntil ? shortQueuesInTimeout : burstsInTimeout);
+    const auto waiting = std::ssize(cpu.queue) - 1;
+    const auto uplink = m_busyLinks.find({packet.to, packet.to});
+    return (waiting > 0 && cpu.stepTime > maxWait / waiting)
+        || (uplink != m_busyLinks.end() && uplink->second.until() - now > maxWait);
+}
+
+/// A message that needs the processor is still on the agenda only if enqueue() has refused it.
+bool Simulation::dropOverflow(const QueueEntry& message, trace::EventSink* sink)
+{
+    const auto to = m_packets[message.index].to;
+    if (shouldShed(message)) {
+        m_processors[to].overloadedUntil = m_instant + settings().clientTimeout;
+    } else if (!needsCpu(to, message)) {
+        return false;
+    }
+    drop(message.index, static_cast<trace::DropReason>(trace::droppedByOverflow), sink);
+    return true;
+}
+
+/// Moves the top of the agenda to the processor's queue. False if there is no room, which never
+/// holds for the member's own timers and messages.
+bool Simulation::enqueue(Slot owner)
+{
+    const auto due = m_eventQueue.top();
+    auto& queue = m_processors[owner].queue;
+    if (due.kind == EntryKind::Timer) {
+        m_timers[due.index].alarm.entryOrder = 0;
+    } else if ((queue.size() > settings().cpuQueue && m_packets[due.index].from != owner)
+               || shouldShed(due)) {
+        return false;
+    }
+    m_eventQueue.pop();
+    // RecoveryPort::deferDelivery() puts a message back, and it must keep its turn.
+    const auto turnOf = [](const QueueEntry& each) { return std::pair(each.at, each.order); };
+    queue.insert(std::ranges::upper_bound(queue, turnOf(due), {}, turnOf), due);
+    if (queue.front().order == due.order) {
+        planCpu(owner);
+    }
+    return true;
+}
+
+/// An arrival makes no event, so settle() queues all arrivals before the next event in advance. An
+/// act can come before them, and change their fate.
+void Simulation::returnFutureArrivals()
+{
+    for (Slot owner = 0; owner < m_processors.size(); ++owner) {
+        auto& queue = m_processors[owner].queue;
+        for (; !queue.empty() && queue.back().at > m_instant; queue.pop_back()) {
+            if (const auto& due = queue.back(); due.kind == EntryKind::Message) {
+                m_eventQueue.push(due);
+            } else if (isStillDue(due)) {
+                m_eventQueue.setAlarm(m_timers[due.index].alarm, due);
+            }
+        }
+        if (queue.empty()) {
+            planCpu(owner);
+        }
+    }
+}
+
+void Simulation::planCpu(Slot owner)
+{
+    auto& cpu = m_processors[owner];
+    while (!cpu.queue.empty() && !isStillDue(cpu.queue.front())) {
+        cpu.queue.pop_front();
+    }
+    if (cpu.queue.empty() || m_machines[owner].life != Life::Up) {
+        cpu.order = 0;
+        cpu.busy.setBusyInterval(m_instant, m_instant, m_instant);
+        return;
+    }
+    const auto start = std::max(cpu.freeSince, cpu.queue.front().at);
+    cpu.order = nextOrder();
+    cpu.busy.setBusyInterval(m_instant, start, start + cpu.stepTime);
+    m_eventQueue.push({start + cpu.stepTime, cpu.order, owner, EntryKind::Cpu});
+}
+
+/// After a crash, a pause or its end. Work that was begun is done again.
+void Simulation::restartCpu(Slot owner, trace::EventSink* sink)
+{
+    if (m_processors.empty()) {
+        return;
+    }
+    auto& cpu = m_processors[owner];
+    if (m_machines[owner].life == Life::Crashed) {
+        for (const auto& due : std::exchange(cpu.queue, {})) {
+            if (due.kind == EntryKind::Message && isStillDue(due)) {
+                drop(due.index, trace::DropReason::Down, sink);
+            }
+        }
+    }
+    cpu.freeSince = m_instant;
+    planCpu(owner);
+}
+
+bool Simulation::validateCpuEntry()
+{
+    const auto top = m_eventQueue.top();
+    const auto& cpu = m_processors[top.index];
+    if (cpu.order == top.order && isStillDue(cpu.queue.front())) {
+        return true;
+    }
+    m_eventQueue.pop();
+    if (cpu.order == top.order) {
+        planCpu(top.index);
+    }
+    return false;
+}
+
+/// A step happens at the end of its processor time, so nothing that it sends leaves earlier.
+void Simulation::finishCpu(Slot owner, trace::EventSink* sink)
+{
+    auto& cpu = m_processors[owner];
+    // The guard against saved disks may just have stopped the member.
+    if (!cpu.queue.empty() && isStillDue(cpu.queue.front())) {
+        const auto due = cpu.queue.front();
+        cpu.queue.pop_front();
+        m_cpuWait = trace::QueueWait{Resource::Cpu, due.at, std::max(cpu.freeSince, due.at)};
+        if (due.kind == EntryKind::Message) {
+            deliver(due.index, sink);
+        } else {
+            fireTimer(due.index, sink);
+        }
+        m_cpuWait.reset();
+    }
+    cpu.freeSince = m_instant;
+    planCpu(owner);
+}
+
+/// At the message's Send or Deliver: see trace::queueWaitsOf().
+void Simulation::markWaits(const Packet& packet, EventId event, trace::EventSink& sink) const
+{
+    const auto mark = [&](const trace::QueueWait& wait) {
+        if (auto* marks = sink.markerOf(event)) {
+            trace::markQueueWait(*marks, wait);
+        }
+    };
+    if (packet.bottleneck != Resource::None && packet.firstByte > packet.sent) {
+        mark({packet.bottleneck, packet.sent, packet.firstByte});
+    }
+    if (event == packet.id && packet.to < m_processors.size() && packet.heldBy == 0
+        && m_processors[packet.to].stepTime > Duration::zero()) {
+        mark({Resource::Cpu, packet.due, Instant::max()});
+    }
+}
+
+void Simulation::startReports()
+{
+    m_nextReport =
+        std::min(m_nextReport, trace::startOfPeriod(m_instant) + trace::utilisationPeriod);
+}
+
+/// Periods without an event are reported together with the one before them.
+void Simulation::reportUtilisation(trace::EventSink* sink)
+{
+    const auto from = m_nextReport - trace::utilisationPeriod;
+    const auto end = trace::startOfPeriod(m_instant);
+    m_nextReport = end + trace::utilisationPeriod;
+    auto* marks = sink != nullptr ? sink->markerOf(m_last) : nullptr;
+    const auto report = [&](BusyTime& busy, Resource resource, NodeId node, NodeId peer) {
+        const auto percent = static_cast<std::uint32_t>(busy.takeBusyTime(end) / ((end - from) / 100));
+        if (marks != nullptr && percent >= trace::busyPercent) {
+            trace::markUtilisation(*marks, {resource, node, peer, from, percent});
+        }
+    };
+    for (Slot owner = 0; owner < m_processors.size(); ++owner) {
+        report(m_processors[owner].busy, Resource::Cpu, idOf(owner), {});
+    }
+    for (auto& [link, busy] : m_busyLinks) {
+        const bool isUplink = link.first == link.second;
+        report(busy, isUplink ? Resource::Uplink : Resource::Link, idOf(link.first),
+               isUplink ? NodeId{} : idOf(link.second));
+    }
+    std::erase_if(m_busyLinks, [&](const auto& each) { return each.second.until() <= end; });
+}
+
+} // namespace lightcone::sim

@@ -1,0 +1,219 @@
+#include "engine/web/frame_store.h"
+
+#include "engine/core/hash.h"
+#include "engine/describe/printable.h"
+#include "engine/web/scenes/primitives.h"
+
+#include <boost/json.hpp>
+
+#include <fmt/format.h>
+#include <optional>
+#include <vector>
+
+namespace lightcone::web {
+
+namespace {
+
+using namespace render;
+
+template <class... Parts>
+std::uint64_t hashOf(Parts... parts)
+{
+    Hasher hasher;
+    (hasher.add(static_cast<std::uint64_t>(parts)), ...);
+    return hasher.value();
+}
+
+std::uint64_t hashOfText(std::string_view text)
+{
+    Hasher hasher;
+    hasher.add(text);
+    return hasher.value();
+}
+
+/// All of an item but its place.
+struct ItemStyle
+{
+    std::string_view tag;
+    std::optional<Fill> fill{};
+    std::optional<Stroke> stroke{};
+    const TextItem* text = nullptr;
+    double opacity = 1;
+    std::string role{}; ///< "cell", or "tab" and the number of a board
+
+    [[nodiscard]] std::int64_t percent(double share) const { return scaled(share * opacity, 100); }
+
+    [[nodiscard]] std::uint64_t hash() const
+    {
+        return hashOf(hashOfText(tag), hashOfText(role),
+                      fill ? hashOf(fill->color, percent(fill->opacity)) : 0,
+                      stroke ? hashOf(stroke->color, stroke->dash, scaled(stroke->width, 10),
+                                      percent(stroke->opacity))
+                             : 0,
+                      text != nullptr ? hashOf(hashOfText(text->text), scaled(text->size, 10),
+                                               text->face, text->align, text->struck)
+                                      : 0);
+    }
+
+    [[nodiscard]] std::string paint(std::string_view name, ColorRole color, double share) const
+    {
+        return fmt::format("{0}:var(--i{1});{0}-opacity:{2:.2f};", name, static_cast<int>(color),
+                           static_cast<double>(percent(share)) / 100);
+    }
+
+    [[nodiscard]] std::string style() const
+    {
+        auto css = fill ? paint("fill", fill->color, fill->opacity) : "fill:none;";
+        if (stroke) {
+            css += paint("stroke", stroke->color, stroke->opacity);
+            css += fmt::format("stroke-width:{:.1f};", stroke->width);
+            css += stroke->dash == Dash::Dashed ? "stroke-dasharray:4 4;"
+                : stroke->dash == Dash::Dotted  ? "stroke-dasharray:1.5 3;"
+                                                : "";
+        }
+        if (text != nullptr) {
+            css += fmt::format("font-size:{:.1f}px;", text->size);
+            css += text->face == Typeface::Data  ? "font-family:var(--data);"
+                : text->face == Typeface::UiBold ? "font-weight:600;"
+                                                 : "";
+            css += text->align == Align::Centre ? "text-anchor:middle;"
+                : text->align == Align::Right   ? "text-anchor:end;"
+                                                : "";
+            css += text->struck ? "text-decoration:line-through;" : "";
+        }
+        return css;
+    }
+
+    [[nodiscard]] std::string json() const
+    {
+        return boost::json::serialize(boost::json::array{
+            tag, style(), text != nullptr ? describe::printableLine(text->text) : "", role});
+    }
+};
+
+/// The window draws each frame anew, so things that move with the time need no key there. Here they
+/// get one from what they stand for.
+std::uint64_t impliedKey(const DrawingItem& item)
+{
+    const auto& subject = item.hitTarget;
+    const auto* text = std::get_if<TextItem>(&item.shape);
+    if (text == nullptr && !subject.event && !std::holds_alternative<ArcItem>(item.shape)) {
+        return 0;
+    }
+    return hashOf(subject.kind, subject.event.value, subject.node.value, subject.peer.value,
+                  item.shape.index(), text != nullptr ? hashOfText(text->text) : 0);
+}
+
+} // namespace
+
+template <class Write>
+std::size_t FrameStore::Table::numberOf(std::uint64_t hash, Write write)
+{
+    const auto [place, isNew] = numbers.try_emplace(hash, numbers.size());
+    if (isNew) {
+        json += json.empty() ? "" : ",";
+        json += write();
+    }
+    return place->second;
+}
+
+/// Turns the items of one drawing into elements of SVG.
+class FrameStore::Writer
+{
+public:
+    explicit Writer(FrameStore& frameStore)
+        : m_store(frameStore)
+    {
+    }
+
+    std::vector<std::size_t> write(const Drawing& drawing)
+    {
+        std::vector<std::uint64_t> keys;
+        std::unordered_map<std::uint64_t, std::size_t> uses;
+        for (const auto& item : drawing.items) {
+            keys.push_back(item.key != 0 ? item.key : impliedKey(item));
+            ++uses[keys.back()];
+        }
+        for (std::size_t i = 0; i < keys.size(); ++i) {
+            m_item = &drawing.items[i];
+            // Of equal words without a subject, nobody knows which one has gone where.
+            const bool vague =
+                m_item->key == 0 && m_item->hitTarget == HitTarget{} && uses[keys[i]] > 1;
+            m_key = vague ? 0 : keys[i];
+            for (const auto& each : primitivesOf(m_item->shape)) {
+                put({each.tag, each.fill, each.stroke, each.text ? &*each.text : nullptr},
+                    each.coordinates);
+            }
+        }
+        return std::move(m_numbers);
+    }
+
+private:
+    /// Each element of a drawing has a key of its own, and keeps its tag and its count of numbers.
+    std::size_t keyFor(const ItemStyle& style, std::size_t numbers)
+    {
+        if (m_key == 0) {
+            return 0;
+        }
+        const auto kind = hashOf(m_key, hashOfText(style.tag), numbers);
+        auto& keys = m_store.m_keys;
+        return keys.try_emplace(hashOf(kind, m_seen[kind]++), keys.size() + 1).first->second;
+    }
+
+    void put(ItemStyle style, const std::vector<double>& place)
+    {
+        style.opacity = m_item->dimmed ? dimmedShare : 1;
+        if (m_item->hitTarget.kind == HitTarget::Kind::Tab) {
+            style.role = fmt::format("tab{}", m_item->hitTarget.count);
+        } else if (m_item->hitTarget.kind == HitTarget::Kind::Cell && style.stroke
+                   && std::holds_alternative<RectItem>(m_item->shape)) {
+            style.role = "cell";
+        }
+        const auto key = keyFor(style, place.size());
+        const auto number = m_store.m_styles.numberOf(style.hash(), [&] { return style.json(); });
+        auto hash = hashOf(key, number);
+        for (const double value : place) {
+            hash = hashOf(hash, scaled(value, 10));
+        }
+        m_numbers.push_back(m_store.m_items.numberOf(hash, [&] {
+            auto json = fmt::format("[{},{}", key, number);
+            for (const double value : place) {
+                json += fmt::format(",{}", scaled(value, 10));
+            }
+            return json + "]";
+        }));
+    }
+
+    FrameStore& m_store;
+    const DrawingItem* m_item = nullptr;
+    std::uint64_t m_key = 0;
+    std::unordered_map<std::uint64_t, std::size_t> m_seen{};
+    std::vector<std::size_t> m_numbers{};
+};
+
+std::size_t FrameStore::add(const Drawing& drawing)
+{
+    const auto items = Writer(*this).write(drawing);
+    std::uint64_t hash = 0;
+    for (const auto item : items) {
+        hash = hashOf(hash, item);
+    }
+    return m_drawings.numberOf(hash, [&] {
+        std::string json;
+        std::int64_t before = 0;
+        for (const auto item : items) {
+            const auto number = static_cast<std::int64_t>(item);
+            json += fmt::format("{}{}", json.empty() ? "" : ",", number - before);
+            before = number;
+        }
+        return "[" + json + "]";
+    });
+}
+
+std::string FrameStore::json() const
+{
+    return fmt::format(R"("looks":[{}],"items":[{}],"drawings":[{}])", m_styles.json, m_items.json,
+                       m_drawings.json);
+}
+
+} // namespace lightcone::web

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "engine/core/time.h"
+#include "engine/render/drawing/vocabulary.h"
+#include "engine/scenario/parser/scenario_translation.h"
+#include "engine/web/source.h"
+
+#include <string>
+#include <string_view>
+
+namespace lightcone::web {
+
+/// All texts of a page in one language.
+struct PageTranslations
+{
+    std::string language = "en";
+    language::Phrases pageTexts{}; ///< the page's own words: buttons and headings
+    scenario::parser::ScenarioTranslation narration{};
+    render::Vocabulary pictures{};
+
+    /// The error says that the language is unknown, or what is wrong with the file's translation.
+    static Result<PageTranslations> load(const ExportSource&, std::string_view protocol);
+
+    /// A text of the scenario or the protocol.
+    [[nodiscard]] std::string translate(std::string_view text) const;
+};
+
+} // namespace lightcone::web

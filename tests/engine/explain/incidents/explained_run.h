@@ -1,0 +1,54 @@
+#pragma once
+
+#include "engine/explain/incidents/incident_text.h"
+#include "tests/engine/analysis/requests/trials.h"
+
+#include <gmock/gmock.h>
+
+#include <fmt/ranges.h>
+
+namespace lightcone::explain::incidents {
+
+/// A scenario that has run, with its incidents.
+struct ReportedRun
+{
+    explicit ReportedRun(const std::string& scenario)
+        : recording(test::recorded(scenario))
+    {
+        episodes::EpisodeFinder finder(recording.trace, recording.states);
+        finder.grow(EventId(trace().size()));
+        story = finder.episodeLog(recording.run->now());
+        outline = outlineOf(finder, story);
+        for (const auto& entry : outline.entries) {
+            if (const auto* incident = std::get_if<Incident>(&entry)) {
+                incidents.push_back(*incident);
+            }
+        }
+    }
+
+    [[nodiscard]] const trace::Trace& trace() const { return *recording.trace; }
+
+    [[nodiscard]] CostTable tableOf(const Incident& incident) const
+    {
+        return costTableOf(session::RunPrefix::from(recording), incident);
+    }
+
+    /// As `explain` prints it. `table` may be nullptr.
+    [[nodiscard]] std::string printed(const Incident& incident, const CostTable* table,
+                                      bool isUnfolded = true) const
+    {
+        const auto text = textOf(incident, trace().about(), {});
+        const auto costs =
+            table != nullptr ? textOf(incident, *table, trace().about(), {}) : CostTableText{};
+        return fmt::format(
+            "{}\n{}\n", text.headline,
+            fmt::join(plainLinesOf(text, table != nullptr ? &costs : nullptr, isUnfolded), "\n"));
+    }
+
+    session::Recording recording;
+    episodes::EpisodeLog story;
+    RunOutline outline;
+    std::vector<Incident> incidents;
+};
+
+} // namespace lightcone::explain::incidents

@@ -1,0 +1,77 @@
+#include "engine/describe/described.h"
+#include "engine/real/cluster/host/peer_gossip.h"
+#include "engine/real/cluster/host/replica_check.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace lightcone::real::cluster {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::IsEmpty;
+
+/// n1 has a new disk, n2 is its witness, and n3 may be a candidate.
+class NewsOfADisk : public ::testing::Test
+{
+protected:
+    static Hello helloOf(NodeId from, std::int64_t replaced)
+    {
+        return {.from = from, .belongs = {.folder = "f", .replaced = replaced}, .origin = Origin{}};
+    }
+
+    const NodeId n1{1};
+    const NodeId n2{2};
+    const NodeId n3{3};
+    PeerGossip fresh{n1, 7, {}, {}};
+    PeerGossip witness{n2, 0, {}, {}};
+    PeerGossip candidate{n3, 0, {}, {}};
+};
+
+TEST_F(NewsOfADisk, MakesAWitnessOnlyWhenItIsStored)
+{
+    ASSERT_TRUE(fresh.handleUpdate(n2, witness.appendTo({})));
+    EXPECT_THAT(fresh.distrusted(), ElementsAre(::testing::Pair(n2, Host::Distrust::Votes)));
+    EXPECT_THAT(witness.onPeerConnected(helloOf(n1, 7)), ElementsAre(n1));
+    ASSERT_TRUE(fresh.handleUpdate(n2, witness.appendTo({})));
+    EXPECT_THAT(fresh.distrusted(), IsEmpty());
+    EXPECT_TRUE(fresh.isUninformed(n2));
+    const PeerGossip restarted(n2, 0, *witness.unstored(), {});
+    ASSERT_TRUE(fresh.handleUpdate(n2, restarted.appendTo({})));
+    EXPECT_FALSE(fresh.isUninformed(n2));
+}
+
+TEST_F(NewsOfADisk, IsPassedOnAndSilencesTheOldDisk)
+{
+    candidate.onPeerConnected(helloOf(n1, 0));
+    witness.onPeerConnected(helloOf(n1, 7));
+    EXPECT_THAT(candidate.handleUpdate(n2, witness.appendTo({})).value(), ElementsAre(n1));
+    EXPECT_THAT(candidate.handleUpdate(n2, witness.appendTo({})).value(), IsEmpty());
+    EXPECT_THAT(candidate.distrusted(), ElementsAre(::testing::Pair(n1, Host::Distrust::Messages)));
+    candidate.onPeerConnected(helloOf(n1, 7));
+    EXPECT_THAT(candidate.distrusted(), IsEmpty());
+}
+
+TEST_F(NewsOfADisk, DoesNotReachAnEarlierRelease)
+{
+    const auto digests = describe::toBytes(Digests{1, {{4, 1, 99}}});
+    for (const auto& earlier : {Bytes(), digests}) {
+        ASSERT_TRUE(witness.handleUpdate(n3, candidate.appendTo(earlier)));
+        ASSERT_TRUE(fresh.handleUpdate(n2, witness.appendTo({})));
+        EXPECT_FALSE(fresh.isUninformed(n3));
+        ASSERT_TRUE(witness.handleUpdate(n3, earlier));
+        ASSERT_TRUE(fresh.handleUpdate(n2, witness.appendTo({})));
+        EXPECT_TRUE(fresh.isUninformed(n3));
+    }
+}
+
+TEST_F(NewsOfADisk, IsRefusedIfItIsCutShort)
+{
+    const auto whole = fresh.appendTo({});
+    for (auto size = describe::toBytes(Digests{0}).size() + 1; size < whole.size(); ++size) {
+        EXPECT_FALSE(witness.handleUpdate(n1, whole.substr(0, size))) << size;
+    }
+}
+
+} // namespace
+} // namespace lightcone::real::cluster

@@ -1,0 +1,86 @@
+#include "views/common/run/query_completer.h"
+
+#include <QAbstractItemView>
+#include <QCoreApplication>
+#include <QKeyEvent>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace lightcone::common::run {
+
+QueryCompleter::QueryCompleter(QLineEdit& field, const RunView& run, analysis::query::Scope scope)
+    : QCompleter(&field)
+    , m_field(field)
+{
+    setModel(&m_completions);
+    setWidget(&field);
+    setCaseSensitivity(Qt::CaseInsensitive);
+    const auto learn = [this, &run, scope] {
+        QStringList words;
+        if (run.trace()) {
+            for (const auto& word : analysis::query::vocabulary(
+                     analysis::query::QueryContext::forRun(run.trace()->about(), scope))) {
+                words << QString::fromStdString(word);
+            }
+        }
+        // People type small letters: "lea" means leader before LeadershipTransferred.
+        std::stable_partition(words.begin(), words.end(),
+                              [](const QString& word) { return !word[0].isUpper(); });
+        m_completions.setStringList(words);
+    };
+    learn();
+    connect(&run, &RunView::opened, this, learn);
+    connect(&field, &QLineEdit::textEdited, this, &QueryCompleter::showCompletions);
+    connect(this, qOverload<const QString&>(&QCompleter::activated), this, &QueryCompleter::insertCompletion);
+}
+
+/// Tab takes a word. Enter takes only a chosen one; otherwise it belongs to the field.
+bool QueryCompleter::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::KeyPress && watched == popup()) {
+        const auto key = static_cast<QKeyEvent*>(event)->key();
+        const auto chosen = popup()->currentIndex();
+        if (key == Qt::Key_Tab || key == Qt::Key_Return || key == Qt::Key_Enter) {
+            popup()->hide();
+            if (chosen.isValid() || key == Qt::Key_Tab) {
+                insertCompletion(chosen.isValid() ? chosen.data().toString() : currentCompletion());
+            } else {
+                QCoreApplication::sendEvent(&m_field, event);
+            }
+            return true;
+        }
+    }
+    return QCompleter::eventFilter(watched, event);
+}
+
+QString QueryCompleter::wordBeforeCursor() const
+{
+    static const QRegularExpression last(QStringLiteral("[\\w.]+$"));
+    const auto before = m_field.text().left(m_field.cursorPosition());
+    const bool isQuoted = before.count(u'"') % 2 == 1;
+    return isQuoted ? QString() : last.match(before).captured();
+}
+
+void QueryCompleter::showCompletions()
+{
+    const auto word = wordBeforeCursor();
+    setCompletionPrefix(word);
+    if (completionCount() == 0) {
+        setCompletionPrefix(word.section(u'.', -1)); // a field of a node: n3.term
+    }
+    if (completionPrefix().isEmpty() || completionCount() == 0
+        || m_completions.stringList().contains(completionPrefix())) {
+        popup()->hide();
+    } else {
+        complete();
+    }
+}
+
+void QueryCompleter::insertCompletion(const QString& word)
+{
+    m_field.cursorBackward(true, static_cast<int>(completionPrefix().size()));
+    m_field.insert(word);
+}
+
+} // namespace lightcone::common::run

@@ -1,0 +1,118 @@
+#include "views/pages/experiment/run_overview.h"
+
+#include "engine/analysis/requests/request_model.h"
+#include "engine/explain/episodes/episode_finder.h"
+#include "engine/explain/episodes/overview.h"
+#include "views/common/theme/painter.h"
+#include "views/pages/experiment/memory_watch.h"
+
+#include <QPainter>
+
+namespace lightcone::pages::experiment {
+
+namespace {
+
+/// All runs of a "What if not?" share the time before it.
+Instant timeOfReseed(const trace::Trace& trace)
+{
+    Instant time{};
+    const analysis::requests::RequestModel model(trace);
+    for (const auto& act : model.acts()) {
+        time = act.verb == faults::actions::Verb::Reseed ? trace[act.event].at : time;
+    }
+    return time;
+}
+
+} // namespace
+
+RunOverview::RunOverview(const ExperimentContext& context)
+    : m_context(context)
+    , m_measure(context.theme)
+    , m_worker([this](const std::string& text) { return simulate(text); })
+{
+    setMinimumHeight(120);
+}
+
+void RunOverview::setScenario(const std::string& text)
+{
+    if (std::exchange(m_scenario, text) != text) {
+        m_index.reset();
+        m_worker.submit(text);
+        emit summaryReady({});
+        update();
+    }
+}
+
+/// On the worker's thread.
+bool RunOverview::simulate(const std::string& text)
+{
+    auto parsed = scenario::parser::parseScenario(text);
+    const auto plan = parsed ? scenario::parser::preparePlan(std::move(*parsed)) : parsed.error();
+    MemoryWatch memory;
+    const auto made = plan ? session::recordScenario(
+                          *plan, {.cancelled = [&] { return m_worker.isSuperseded() || memory.checkExhausted(); }})
+                           : plan.error();
+    if (memory.isExhausted()) {
+        QMetaObject::invokeMethod(this, [this, text] {
+            if (text == m_scenario) {
+                m_scenario.clear();
+                emit summaryReady(q(m_context.language(MemoryWatch::errorText)));
+            }
+        });
+    }
+    if (!made) {
+        return false;
+    }
+    const auto index = std::make_shared<render::OverviewIndex>(made->trace);
+    index->grow();
+    const auto story =
+        explain::episodes::episodeLogOf(made->trace, made->states, made->run->last(), made->run->now());
+    QMetaObject::invokeMethod(this, [this, text, index, story, events = made->trace] {
+        if (text == m_scenario) {
+            m_trace = events;
+            m_index = index;
+            reportSummary(story);
+        }
+    });
+    return false;
+}
+
+void RunOverview::reportSummary(const explain::episodes::EpisodeLog& episodeLog)
+{
+    const auto& words = m_context.language.protocol;
+    m_options = {.now = episodeLog.now, .vocabulary = words};
+    explain::episodes::showInOverview(episodeLog, m_trace->about(), m_options);
+    QStringList parts;
+    const auto fork = timeOfReseed(*m_trace);
+    for (const auto& episode : episodeLog.episodes) {
+        const bool isPast = !episode.open && episode.from < fork && episode.to <= fork;
+        if ((episode.kind != explain::episodes::EpisodeKind::Start && !isPast)
+            || episodeLog.episodes.size() == 1) {
+            const auto formatter = explain::episodes::formatEpisode(episode, m_trace->about(), words);
+            QStringList lines;
+            std::ranges::transform(formatter.lines, std::back_inserter(lines), q);
+            parts << (lines.isEmpty() ? q(formatter.title)
+                                      : tr("%1: %2").arg(q(formatter.title), lines.join(u' ')));
+        }
+    }
+    emit summaryReady(parts.join(QStringLiteral(" · ")));
+    update();
+}
+
+void RunOverview::paintEvent(QPaintEvent* /*event*/)
+{
+    if (m_index) {
+        const render::OverviewViewport room{
+            {},
+            std::max(m_options.now, Instant(std::chrono::milliseconds(1))),
+            static_cast<double>(width()),
+            static_cast<double>(height())};
+        const auto scale =
+            render::overviewScale(m_trace->about(), room, m_options.vocabulary, m_measure);
+        QPainter painter(this);
+        common::theme::Painter(m_context.theme)
+            .paint(painter, render::drawOverview(*m_index, scale, m_options, m_measure));
+    }
+}
+
+} // namespace lightcone::pages::experiment

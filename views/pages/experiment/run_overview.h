@@ -1,0 +1,41 @@
+#pragma once
+
+#include "engine/explain/episodes/episode.h"
+#include "engine/render/timeline/overview.h"
+#include "views/common/run/worker.h"
+#include "views/pages/experiment/experiment_context.h"
+
+namespace lightcone::pages::experiment {
+
+/// The overview of the one run that is selected. Only this run is recorded and explained.
+class RunOverview final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit RunOverview(const ExperimentContext& context);
+
+    /// An empty one shows nothing.
+    void setScenario(const std::string& text);
+    [[nodiscard]] bool isUpToDate() const { return m_scenario.empty() || m_index; }
+
+signals:
+    void summaryReady(const QString& story);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    bool simulate(const std::string& text);
+    void reportSummary(const explain::episodes::EpisodeLog& episodeLog);
+
+    const ExperimentContext& m_context;
+    common::theme::FontMeasure m_measure;
+    std::string m_scenario;
+    trace::TracePtr m_trace;
+    std::shared_ptr<const render::OverviewIndex> m_index;
+    render::OverviewOptions m_options;
+    common::run::Worker<std::string> m_worker;
+};
+
+} // namespace lightcone::pages::experiment

@@ -1,0 +1,466 @@
+#include "views/pages/lesson/lesson_column.h"
+
+#include "views/common/theme/text.h"
+#include "views/pages/lesson/load_chart.h"
+#include "views/pages/lesson/style_property.h"
+
+#include <QAccessible>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QRegularExpression>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QShortcut>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace lightcone::pages::lesson {
+
+using common::theme::Space;
+using render::ColorRole;
+
+namespace {
+
+constexpr int scrollBarWidth = 12; ///< of the right margin
+
+QLabel* label(const char* kind, Qt::TextFormat format, QWidget* parent)
+{
+    auto* made = new QLabel(parent);
+    made->setProperty("kind", QString::fromLatin1(kind));
+    made->setWordWrap(true);
+    made->setTextFormat(format);
+    made->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    made->setFocusPolicy(Qt::NoFocus);
+    made->setMinimumWidth(1); // a very long word must not widen the others
+    return made;
+}
+
+QScrollArea* scrollArea(QWidget* parent)
+{
+    auto* area = new QScrollArea(parent);
+    area->setWidgetResizable(true);
+    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setMinimumHeight(1);
+    return area;
+}
+
+void fill(QScrollArea& area, QWidget* content)
+{
+    area.setWidget(content);
+    content->setAutoFillBackground(false);
+    area.viewport()->setAutoFillBackground(false);
+}
+
+void showIfAny(QLabel& label, const QString& text)
+{
+    if (label.text() != text) {
+        label.setText(text);
+    }
+    label.setVisible(!text.isEmpty());
+}
+
+/// The recording of a real system cannot go on, so it can only be looked at.
+void leaveLesson(LessonPlayer& player, const common::run::RunView& run)
+{
+    run.acceptsActs() ? player.exploreFreely() : player.explore();
+}
+
+} // namespace
+
+LessonColumn::LessonColumn(const common::theme::Theme& theme, common::run::RunView& run, LessonPlayer& player,
+             QWidget* parent)
+    : QFrame(parent)
+    , m_theme(theme)
+    , m_run(run)
+    , m_player(player)
+    , m_heading(new LessonHeading(theme, player, this))
+    , m_scroll(scrollArea(this))
+    , m_earlier(label("lessonEarlier", Qt::PlainText, this))
+    , m_userAnswer(label("lessonAnswer", Qt::PlainText, this))
+    , m_correctAnswer(label("lessonRight", Qt::PlainText, this))
+    , m_rule(new QFrame(this))
+    , m_text(label("lessonText", Qt::RichText, this))
+    , m_choices(new AnswerButtons(this))
+    , m_requests(new QWidget(this))
+    , m_more(label("lessonMore", Qt::RichText, this))
+    , m_offerScroll(scrollArea(this))
+    , m_offers(new LessonControls(player, this))
+    , m_continue(new ContinueButton(theme, this))
+    , m_back(new QPushButton(tr("←  Back"), this))
+    , m_automatic(new QCheckBox(tr("Autoplay"), this))
+    , m_next(new QPushButton(this))
+    , m_explore(new QPushButton(tr("Explore freely"), this))
+{
+    setProperty("kind", "lesson");
+    setFocusPolicy(Qt::StrongFocus);
+    setAccessibleName(tr("Lesson"));
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+    build();
+    connect(m_continue, &QPushButton::clicked, this, &LessonColumn::handleContinue);
+    connect(m_back, &QPushButton::clicked, &player, &LessonPlayer::goBack);
+    connect(m_next, &QPushButton::clicked, this,
+            [this] { m_player.phase() == LessonPlayer::Phase::Over ? goForward() : emit nextLessonRequested(); });
+    connect(m_automatic, &QCheckBox::toggled, &player, &LessonPlayer::setAutomatic);
+    connect(m_explore, &QPushButton::clicked, this, [this] { leaveLesson(m_player, m_run); });
+    connect(m_choices, &AnswerButtons::answerChosen, this,
+            [this](int index) { m_player.followLink("answer " + std::to_string(index)); });
+    connect(m_more, &QLabel::linkActivated, this, &LessonColumn::followLink);
+    connect(&player, &LessonPlayer::changed, this, &LessonColumn::refresh);
+    connect(&player, &LessonPlayer::offersChanged, this, [this] { m_typos = m_player.typos(); });
+    connect(&run, &common::run::RunView::stagingChanged, this, &LessonColumn::refresh,
+            Qt::QueuedConnection);
+    connect(&player, &LessonPlayer::ticked, this, [this] { m_continue->setProgress(m_player.readingProgress()); });
+    connect(&theme, &common::theme::Theme::changed, this, &LessonColumn::refresh);
+    refresh();
+}
+
+void LessonColumn::build()
+{
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(Space::section, Space::wide, Space::section - scrollBarWidth,
+                               Space::wide);
+    column->setSpacing(Space::medium);
+    auto* page = new QWidget(this);
+    auto* texts = new QVBoxLayout(page);
+    texts->setContentsMargins(0, 0, scrollBarWidth, 0);
+    texts->setSpacing(Space::medium);
+    m_rule->setProperty("kind", "rule");
+    m_rule->setFixedHeight(1);
+    m_choices->stackVertically();
+    m_more->setTextInteractionFlags(Qt::TextBrowserInteraction);
+    m_more->setFocusPolicy(Qt::TabFocus);
+    for (auto* each : std::initializer_list<QWidget*>{
+             m_earlier, m_userAnswer, m_correctAnswer, m_rule, m_text, m_choices, m_requests, m_more,
+             new LoadChart(m_theme, m_run, m_player, page)}) {
+        texts->addWidget(each);
+    }
+    texts->addStretch(1);
+    fill(*m_scroll, page);
+    m_offers->setContentsMargins(0, 0, scrollBarWidth, 0);
+    fill(*m_offerScroll, m_offers);
+    m_offers->installEventFilter(this);
+    connect(m_offers, &LessonControls::changed, this, &LessonColumn::arrange);
+    // The control in use stays under the pointer when tries and tasks appear above it.
+    auto* bar = m_offerScroll->verticalScrollBar();
+    connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int maximum) {
+        bar->setValue(m_player.attempt().comparison ? maximum : bar->value());
+    });
+    m_heading->setContentsMargins(0, 0, scrollBarWidth, 0);
+    column->addWidget(m_heading);
+    column->addWidget(m_scroll, 1);
+    m_notices = new QVBoxLayout;
+    m_notices->setContentsMargins(0, 0, scrollBarWidth, 0);
+    column->addLayout(m_notices);
+    column->addWidget(m_offerScroll);
+    buildButtons(*column);
+    // The numbers choose an answer wherever the focus is, except in text fields.
+    for (const char name : std::string_view("0123456789ABCDEFGHI")) {
+        connect(m_numbers.emplace_back(new QShortcut(QKeySequence(name), this)),
+                &QShortcut::activated, m_choices, [this, name] { m_choices->pressKey(name); });
+    }
+}
+
+void LessonColumn::buildButtons(QBoxLayout& column)
+{
+    for (auto* each : {static_cast<QPushButton*>(m_continue), m_back, m_next, m_explore}) {
+        each->installEventFilter(this);
+    }
+    for (auto* each : {m_next, m_explore}) {
+        each->setProperty("link", true);
+    }
+    auto* small = new QHBoxLayout;
+    small->setContentsMargins(0, 0, scrollBarWidth, 0);
+    small->addWidget(m_automatic);
+    small->addWidget(m_next);
+    small->addStretch(1);
+    small->addWidget(m_explore);
+    column.addLayout(small);
+    auto* large = new QHBoxLayout;
+    large->setContentsMargins(0, 0, scrollBarWidth, 0);
+    large->setSpacing(Space::small);
+    m_back->setProperty("large", true);
+    m_back->setObjectName(QStringLiteral("back"));
+    m_continue->setObjectName(QStringLiteral("continue"));
+    // Their texts change, but not their places.
+    for (auto* each : {static_cast<QPushButton*>(m_continue), m_back}) {
+        each->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    }
+    large->addWidget(m_back, 1);
+    large->addWidget(m_continue, 2);
+    column.addLayout(large);
+    m_automatic->setToolTip(tr("Advances automatically, with enough time to read each step."));
+    m_explore->setToolTip(tr("Continues the run without the lesson's script, and shows all panels. "
+                             "You can return to the lesson."));
+}
+
+void LessonColumn::setLesson(const LessonCard& lesson)
+{
+    m_lesson = lesson;
+    m_heading->setLesson(lesson);
+    refresh();
+}
+
+void LessonColumn::setPlaying(bool playing)
+{
+    const bool changes = std::exchange(m_playing, playing) != playing;
+    if (m_player.phase() == LessonPlayer::Phase::Trying && (changes || !playing)) {
+        refresh();
+    }
+}
+
+void LessonColumn::goForward()
+{
+    const bool beyond =
+        m_player.phase() == LessonPlayer::Phase::Over || m_player.phase() == LessonPlayer::Phase::Trying;
+    if (!beyond || m_player.isInTransition()) {
+        m_player.goForward();
+    } else if (m_playing) {
+        emit pauseRequested();
+    } else if (m_run.acceptsActs()) {
+        m_player.setPlaying();
+    }
+}
+
+/// The large button, and Enter. Only these open the next lesson, and the button says so.
+void LessonColumn::handleContinue()
+{
+    if (m_player.phase() != LessonPlayer::Phase::Over) {
+        goForward();
+    } else if (m_lesson.nextPath.isEmpty()) {
+        leaveLesson(m_player, m_run);
+    } else {
+        emit nextLessonRequested();
+    }
+}
+
+void LessonColumn::takeFocus()
+{
+    if (m_player.phase() == LessonPlayer::Phase::Asking) {
+        setFocus(Qt::OtherFocusReason); // Space must not choose an answer by accident
+    } else {
+        m_continue->setFocus(Qt::OtherFocusReason);
+    }
+}
+
+void LessonColumn::refresh()
+{
+    if (!m_player.isNarrating()) {
+        return;
+    }
+    // Hiding or disabling the widget with the focus would move it anywhere: from Continue to Back,
+    // and Space would then go back. This also happens while another window is active.
+    const auto* focus = window()->focusWidget();
+    const bool mine = focus == this || isAncestorOf(focus);
+    if (mine && (focus == m_continue || m_player.isAwaitingAnswer() != m_choices->isVisible())) {
+        setFocus(Qt::OtherFocusReason);
+    }
+    if (!m_player.isReturning()) { // the page stays until the lesson's branch is there
+        showPage(pageContent());
+    }
+    refreshButtons();
+    if (mine && window()->focusWidget() == this) {
+        takeFocus();
+    }
+}
+
+void LessonColumn::refreshButtons()
+{
+    const auto phase = m_player.phase();
+    const bool over = phase == LessonPlayer::Phase::Over;
+    const bool tries = phase == LessonPlayer::Phase::Trying;
+    const bool hasNext = !m_lesson.nextPath.isEmpty();
+    m_continue->setEnabled(phase != LessonPlayer::Phase::Asking);
+    for (auto* key : m_numbers) {
+        key->setEnabled(phase == LessonPlayer::Phase::Asking);
+    }
+    if (over) {
+        m_continue->setText(hasNext ? tr("Next lesson  ⏎") : tr("Explore freely"));
+        m_continue->setToolTip(plainTooltip(m_lesson.nextTitle));
+    } else if (tries && !m_player.isInTransition()) {
+        m_continue->setText(m_playing ? tr("Pause") : tr("Resume"));
+        m_continue->setToolTip({});
+    } else {
+        m_continue->setText(phase == LessonPlayer::Phase::Asking ? tr("Choose an answer")
+                                                           : tr("Continue  ⏎"));
+        m_continue->setToolTip(tr("Space or Enter. During an animation, skips to the next step."));
+    }
+    m_back->setEnabled(over || tries || m_player.stopIndex() > 0 || phase == LessonPlayer::Phase::Moving);
+    m_back->setToolTip(tries ? tr("Back to the lesson") : QString());
+    m_automatic->setChecked(m_player.isAutoplay());
+    m_automatic->setVisible(!over && !tries);
+    m_next->setText(over ? tr("Resume") : tr("Next lesson"));
+    m_next->setVisible(over ? m_run.acceptsActs() : m_player.hasEnded() && hasNext);
+    m_explore->setVisible(!over || hasNext); // otherwise the large button does that
+    m_continue->setProgress(m_player.readingProgress());
+}
+
+void LessonColumn::showPage(const PageContent& page)
+{
+    showIfAny(*m_earlier, page.earlier);
+    setStyleProperty(*m_userAnswer, "kind", QString::fromLatin1(page.userAnswerKind));
+    showIfAny(*m_userAnswer, page.userAnswer);
+    // A task's standing changes its height with each click, which must not move the buttons.
+    auto& column = *qobject_cast<QVBoxLayout*>(m_userAnswer->parentWidget()->layout());
+    QWidget* above = page.requests.isEmpty() ? m_earlier : m_requests;
+    if (column.indexOf(m_userAnswer) != column.indexOf(above) + 1) {
+        column.removeWidget(m_userAnswer);
+        column.insertWidget(column.indexOf(above) + 1, m_userAnswer);
+    }
+    showIfAny(*m_correctAnswer, page.correctAnswer);
+    m_rule->setVisible(!page.earlier.isEmpty());
+    setStyleProperty(*m_text, "past", page.past);
+    showIfAny(*m_text, emphasised(page.text));
+    m_choices->show(page.choices);
+    m_choices->setVisible(!page.choices.isEmpty());
+    showRequests(page.requests);
+    showIfAny(*m_more, page.extraHtml + warnings());
+    if (!page.past) {
+        announceText(page.choices.isEmpty() ? page.text
+                                   : page.text + QLatin1Char(' ')
+                    + tr("Choose an answer with its key, or with Tab and Enter."));
+    }
+}
+
+void LessonColumn::showRequests(const QStringList& labels)
+{
+    m_requests->setVisible(!labels.isEmpty());
+    if (std::exchange(m_requestLabels, labels) == labels) {
+        return;
+    }
+    delete m_requests->layout();
+    for (auto* old : m_requests->findChildren<WrappingButton*>()) {
+        old->hide();
+        old->deleteLater();
+    }
+    std::vector<WrappingButton*> buttons;
+    for (const auto& text : labels) {
+        auto* made = new WrappingButton(text, Qt::AlignHCenter, m_requests);
+        made->setProperty("offer", true);
+        connect(made, &QPushButton::clicked, this, [this, index = buttons.size()] {
+            m_player.followLink("taskButton " + std::to_string(index));
+        });
+        buttons.push_back(made);
+    }
+    m_requests->setLayout(gridOf(buttons));
+    m_requests->layout()->setContentsMargins(0, 0, 0, 0);
+}
+
+/// Tells a new text to screen readers, and scrolls to it.
+void LessonColumn::announceText(const QString& text)
+{
+    if (text == m_announcedText) {
+        return;
+    }
+    m_announcedText = text;
+    m_continue->setAccessibleDescription(text);
+    setAccessibleDescription(text);
+    QAccessibleEvent alert(this, QAccessible::Alert);
+    QAccessible::updateAccessibility(&alert);
+    m_scrolls = true;
+    QMetaObject::invokeMethod(this, &LessonColumn::arrange, Qt::QueuedConnection);
+}
+
+/// What can be tried gets its room, up to half of the column. If the page is too long for the rest,
+/// the earlier text is scrolled away.
+void LessonColumn::arrange()
+{
+    const int requested = m_offers->isEmpty() ? 0 : m_offers->heightForWidth(m_scroll->width());
+    m_offerScroll->setVisible(requested > 0);
+    // A bar that is not needed would narrow the buttons until they wrap and need it.
+    m_offerScroll->setVerticalScrollBarPolicy(requested > height() / 2 ? Qt::ScrollBarAsNeeded
+                                                                    : Qt::ScrollBarAlwaysOff);
+    m_offerScroll->setFixedHeight(std::clamp(requested, 0, height() / 2));
+    if (!std::exchange(m_scrolls, false)) {
+        return;
+    }
+    // Layouts follow a new text over several events.
+    for (int round = 0; round < 4; ++round) {
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    }
+    const QWidget* first = m_userAnswer->isVisible() && !m_requests->isVisible() ? m_userAnswer
+        : m_correctAnswer->isVisible()                                              ? m_correctAnswer
+                                                                            : m_text;
+    const QWidget* last = m_choices->isVisible() ? static_cast<QWidget*>(m_choices) : m_text;
+    const int hidden = last->geometry().bottom() + 1 - m_scroll->viewport()->height();
+    m_scroll->verticalScrollBar()->setValue(hidden > 0 ? first->y() : 0);
+}
+
+void LessonColumn::followLink(const QString& link)
+{
+    if (link == QStringLiteral("event") && m_player.currentStop() != nullptr) {
+        emit eventRequested(m_player.currentStop()->at);
+    } else if (link == QStringLiteral("start")) {
+        emit restartRequested();
+    } else if (link == QStringLiteral("twin")) {
+        emit twinRequested();
+    } else {
+        m_player.followLink(link.toStdString());
+        if (m_player.isAwaitingAnswer()) {
+            takeFocus();
+        }
+    }
+}
+
+/// The names of the nodes that light up have the same colour in the text.
+QString LessonColumn::emphasised(const QString& text) const
+{
+    auto shown = text.toHtmlEscaped();
+    if (!m_run.trace()) {
+        return shown;
+    }
+    const auto colour = m_theme.colorOf(ColorRole::Cursor).name();
+    for (const auto node : m_player.focus().nodes) {
+        const auto name =
+            q(lessons::nodeDisplayName(m_run.trace()->about(), node, m_player.pictureVocabulary()))
+                .toHtmlEscaped();
+        // "server 1" can begin a sentence, but the word "a" is not the node A.
+        const auto capital = name.left(1).toUpper() + name.mid(1);
+        const QRegularExpression word(
+            QStringLiteral(R"((?<!\w)(%1|%2)(?!\w)(?![^<]*>))")
+                .arg(QRegularExpression::escape(name), QRegularExpression::escape(capital)));
+        shown.replace(word, QStringLiteral(R"(<b style="color:%1">\1</b>)").arg(colour));
+    }
+    return shown;
+}
+
+/// Buttons would use the arrow keys to move the focus.
+bool LessonColumn::eventFilter(QObject* watched, QEvent* event)
+{
+    auto* button = qobject_cast<QPushButton*>(watched);
+    if (event->type() == QEvent::KeyPress && button != nullptr) {
+        auto* key = static_cast<QKeyEvent*>(event);
+        if (key->key() == Qt::Key_Left || key->key() == Qt::Key_Right
+            || (key->key() == Qt::Key_Space && button == m_continue)) {
+            keyPressEvent(key);
+            return true;
+        }
+    } else if (event->type() == QEvent::LayoutRequest && watched == m_offers) {
+        QMetaObject::invokeMethod(this, &LessonColumn::arrange, Qt::QueuedConnection);
+    }
+    return QFrame::eventFilter(watched, event);
+}
+
+void LessonColumn::keyPressEvent(QKeyEvent* event)
+{
+    const auto key = event->key();
+    auto* button = qobject_cast<QPushButton*>(focusWidget());
+    if (key == Qt::Key_Return || key == Qt::Key_Enter) {
+        button != nullptr && !hasFocus() ? button->click() : handleContinue();
+    } else if (key == Qt::Key_Space || key == Qt::Key_Right) {
+        goForward();
+    } else if (key == Qt::Key_Left) {
+        m_player.goBack();
+    } else {
+        QFrame::keyPressEvent(event);
+    }
+}
+
+void LessonColumn::resizeEvent(QResizeEvent* event)
+{
+    QFrame::resizeEvent(event);
+    arrange();
+}
+
+} // namespace lightcone::pages::lesson

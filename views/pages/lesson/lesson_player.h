@@ -1,0 +1,132 @@
+#pragma once
+
+#include "engine/lessons/sidebar.h"
+#include "views/common/run/run_view.h"
+#include "views/common/theme/cursor.h"
+#include "views/common/theme/theme.h"
+
+#include <QElapsedTimer>
+#include <QObject>
+#include <QThreadPool>
+#include <QTimer>
+
+#include <array>
+#include <atomic>
+
+namespace lightcone::pages::lesson {
+
+using lessons::roundedToTwoDigits;
+using lessons::StopPoint;
+using lessons::LessonOutline;
+
+/// Translates a text of the scenario, or returns it unchanged.
+using Translate = std::function<QString(const std::string&)>;
+
+/// Hosts a lessons::LessonMachine in the window: it gives it the run, the cursor, a clock and
+/// threads for its jobs. The machine explains the functions.
+class LessonPlayer final : public QObject, private lessons::LessonMachine
+{
+    Q_OBJECT
+    using Machine = lessons::LessonMachine;
+
+public:
+    LessonPlayer(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+           common::run::RunView& run, QObject* parent = nullptr);
+    ~LessonPlayer() override;
+
+    void setTranslate(const Translate& translate);
+    [[nodiscard]] QString translated(const std::string& text) const;
+
+    /// Goes on in place of the player of a replaced window.
+    void restoreFrom(const LessonPlayer& old);
+
+    [[nodiscard]] const Machine& machine() const { return *this; }
+    /// Those of the pictures, with their stage.
+    [[nodiscard]] render::Vocabulary pictureVocabulary() const;
+    /// Does what an entry of the column says.
+    void followLink(const std::string& requested);
+
+    void startOrResume() { sendInput(&Machine::startOrResume); }
+    void skipTo(const lessons::Bookmark& to) { sendInput(&Machine::skipTo, to); }
+    void goForward() { sendInput(&Machine::goForward); }
+    void goBack() { sendInput(&Machine::goBack); }
+    void goTo(std::size_t stop) { sendInput(&Machine::goTo, stop); }
+    void answer(const std::string& choice) { sendInput(&Machine::answer, choice); }
+    void askAgain(std::size_t line) { sendInput(&Machine::askAgain, line); }
+    void explore() { sendInput(&Machine::explore); }
+    void exploreFreely() { sendInput(&Machine::exploreFreely); }
+    void setPlaying(bool plays = true) { sendInput(&Machine::setPlaying, plays); }
+    void startOver() { sendInput(&Machine::forgetResumePoint); }
+    void setAutomatic(bool automatic) { sendInput(&Machine::setAutoplay, automatic); }
+
+    using Machine::isAwaitingAnswer;
+    using Machine::bookmark;
+    using Machine::coveredFields;
+    using Machine::focus;
+    using Machine::latestAnswer;
+    using Machine::hasEnded;
+    using Machine::hasLeftScript;
+    using Machine::hasTexts;
+    using Machine::isAutoplay;
+    using Machine::isNarrating;
+    using Machine::isInTransition;
+    using Machine::isReturning;
+    using Machine::isOnLessonPath;
+    using Machine::currentLine;
+    using Machine::lines;
+    using Machine::offers;
+    using Machine::peekedEvent;
+    using Machine::Phase;
+    using Machine::phase;
+    using Machine::stopIndex;
+    using Machine::readingProgress;
+    using Machine::scenario;
+    using Machine::score;
+    using Machine::setRepeats;
+    using Machine::skippedIdleTime;
+    using Machine::currentStop;
+    using Machine::outline;
+    using Machine::lessonBranch;
+    using Machine::attempt;
+    using Machine::typos;
+    using Machine::translations;
+
+signals:
+    /// The stop, the text, the phase or the trial has changed.
+    void changed();
+    /// There are other offers, or they have other words.
+    void offersChanged();
+    /// skipping() or read() has changed.
+    void ticked();
+    /// The run shall play from the cursor on.
+    void playRequested();
+    void pauseRequested();
+
+private:
+    template <class Input, class... Arguments>
+    void sendInput(Input what, Arguments&&... arguments)
+    {
+        setAnimated(!m_theme.reducedMotion());
+        (this->*what)(std::forward<Arguments>(arguments)...);
+        executeOutput();
+    }
+
+    void syncWithRun();
+    void executeOutput();
+    void execute(const lessons::LessonCommand& command);
+    void start(lessons::LessonJob job);
+
+    const common::theme::Theme& m_theme;
+    common::theme::Cursor& m_sharedCursor;
+    common::run::RunView& m_run;
+    const session::Session* m_session = nullptr; ///< only to tell it from the next one
+    const scenario::parser::Exercises* m_offers = nullptr; ///< likewise
+    NodeId m_selected{};
+    bool m_isExecuting = false; ///< what the run and the cursor signal now is the machine's own doing
+    QTimer m_timer;
+    QElapsedTimer m_sinceTick;
+    std::array<std::atomic<std::uint64_t>, 2> m_requestedJobs{};
+    QThreadPool m_pool;
+};
+
+} // namespace lightcone::pages::lesson

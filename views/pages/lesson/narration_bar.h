@@ -1,0 +1,45 @@
+#pragma once
+
+#include "views/pages/lesson/answer_buttons.h"
+#include "views/pages/lesson/lesson_player.h"
+
+#include <QFrame>
+#include <QLabel>
+#include <QPushButton>
+#include <QToolButton>
+
+namespace lightcone::pages::lesson {
+
+/// The text of the moment while the person plays freely, with the way back to the lesson.
+class NarrationBar final : public QFrame
+{
+    Q_OBJECT
+
+public:
+    NarrationBar(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+          common::run::RunView& run, LessonPlayer& player, QWidget* parent = nullptr);
+
+signals:
+    /// The person wants to go on with the lesson.
+    void returnRequested();
+    /// A question was answered: the previous widget may have the focus again.
+    void answered();
+
+private:
+    void refresh();
+    void showQuestion(const session::Question& question);
+
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
+    LessonPlayer& m_player;
+    QLabel* m_text;
+    QLabel* m_position;
+    QPushButton* m_return;
+    QToolButton* m_previous;
+    QToolButton* m_next;
+    QToolButton* m_close;
+    AnswerButtons* m_choices;
+    EventId m_closed{}; ///< the text that the user has dismissed
+};
+
+} // namespace lightcone::pages::lesson

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "views/common/theme/theme.h"
+#include "views/pages/start/lesson_path_info.h"
+
+#include <QAbstractButton>
+#include <QTimer>
+
+#include <optional>
+
+namespace lightcone::pages::start {
+
+/// A path on the start page: a picture of its cluster, its name, and how far the person has come.
+/// When it is chosen or pointed at, messages cross the picture for a moment.
+class LessonPathCard final : public QAbstractButton
+{
+    Q_OBJECT
+
+public:
+    LessonPathCard(const common::theme::Theme& theme, LessonPathInfo path, QWidget* parent = nullptr);
+
+    [[nodiscard]] QSize sizeHint() const override { return {142, 160}; }
+
+    /// The largest font size in which the whole title fits; nothing if it is cut.
+    [[nodiscard]] std::optional<double> titleSize() const;
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void enterEvent(QEnterEvent* event) override;
+    void showEvent(QShowEvent* event) override;
+
+private:
+    void startAnimation();
+    [[nodiscard]] QRect clusterRect() const;
+    void paintCluster(QPainter& painter, const QRectF& room) const;
+
+    const common::theme::Theme& m_theme;
+    LessonPathInfo m_path;
+    QTimer m_frames; ///< runs while messages travel
+    int m_frame = 0;
+};
+
+} // namespace lightcone::pages::start

@@ -1,0 +1,110 @@
+#pragma once
+
+#include "views/common/run/run_view.h"
+#include "views/common/theme/cursor.h"
+#include "views/common/theme/theme.h"
+#include "views/panels/charts/measurer.h"
+#include "views/panels/charts/chart_frame.h"
+
+#include <QAction>
+#include <QGridLayout>
+#include <QLabel>
+#include <QMenu>
+#include <QScrollArea>
+#include <QStringList>
+#include <QTimer>
+#include <QToolButton>
+#include <QWidget>
+
+#include <optional>
+#include <vector>
+
+namespace lightcone::panels::charts {
+
+/// Charts of a run. They share one time axis, which shows the whole run, the selected range or the
+/// timeline's. They follow a run that continues. Dragging in a chart selects a range.
+class ChartsView final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    ChartsView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+           common::run::RunView& run, QWidget* parent = nullptr);
+
+    /// Sets the range that the timeline shows.
+    void setTimelineRange(Instant first, Instant last);
+
+    /// The keys of the open charts, in order. Empty: the protocol's suggestions.
+    void selectCharts(const QStringList& keys);
+    [[nodiscard]] QStringList selectedCharts() const;
+
+    void setLogScale(bool log);
+    void followTimeline(bool follow);
+
+    [[nodiscard]] const std::vector<ChartFrame*>& panels() const { return m_panels; }
+
+    /// The newest results; nullptr before the first.
+    [[nodiscard]] const MeasurementsPtr& measurements() const { return m_measurements; }
+
+    /// Whether the results are up to date. Nothing is measured while the widget is hidden.
+    [[nodiscard]] bool isUpToDate() const;
+
+    /// Writes a picture of all charts (png, svg or pdf) or their numbers (csv).
+    Result<void> write(const QString& path);
+
+signals:
+    /// The user has chosen other charts.
+    void selectedChartsChanged();
+    /// The user wants the operations behind this percentile of the latency.
+    void percentileChosen(double percentile);
+    void statusReported(const QString& sentence);
+    /// The user wants to export this chart; nullptr: all of them.
+    void exportRequested(lightcone::panels::charts::ChartFrame* chart);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void makeHeader();
+    void collapseHeader();
+    void restart();
+    void requestMeasurements();
+    void receiveMeasurements(const MeasurementsPtr& survey);
+    void showTopics(const std::vector<ChartTopic>& topics);
+    void toggleChart(const ChartTopic& topic);
+    void fillMenu();
+    void layOutPanels();
+    void refreshCursor();
+
+    [[nodiscard]] describe::ShapePtr stateShape() const;
+    [[nodiscard]] std::string protocol() const;
+
+    const common::theme::Theme& m_theme;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
+    Measurer m_measurer;
+    QTimer m_throttleTimer; ///< limits the rate of measure requests
+    QStringList m_selectedKeys; ///< the user's choice; empty: none
+    std::vector<ChartFrame*> m_panels;
+    MeasurementsPtr m_measurements;
+    std::optional<analysis::metrics::TimeWindow> m_timeline;
+    std::uint64_t m_version = 1;
+    std::uint64_t m_serial = 0;
+    bool m_log = false;
+    QToolButton* m_choice;
+    QAction* m_window;
+    QAction* m_logScale;
+    QAction* m_save;
+    std::vector<QToolButton*> m_buttons; ///< buttons that may move to the menu
+    QToolButton* m_more; ///< contains the buttons without room
+    QLabel* m_progress;
+    QMenu* m_menu;
+    QScrollArea* m_scroll;
+    QWidget* m_canvas;
+    QGridLayout* m_grid;
+};
+
+} // namespace lightcone::panels::charts

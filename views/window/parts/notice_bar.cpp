@@ -1,0 +1,83 @@
+#include "views/window/parts/notice_bar.h"
+
+#include <QHBoxLayout>
+#include <QStyle>
+
+namespace lightcone::window {
+
+using common::theme::Space;
+using render::ColorRole;
+
+namespace {
+
+constexpr int awayAfter = 12000;
+
+QToolButton* quietButton(const common::theme::Theme& theme, const QString& icon,
+                         const QString& hint, QWidget* parent)
+{
+    auto* button = new QToolButton(parent);
+    button->setProperty("quiet", true);
+    button->setFixedSize(22, 22);
+    button->setIconSize(QSize(12, 12));
+    button->setToolTip(hint);
+    button->setAccessibleName(hint);
+    const auto paint = [&theme, button, icon] { button->setIcon(theme.icon(icon, ColorRole::Muted)); };
+    QObject::connect(&theme, &common::theme::Theme::changed, button, paint);
+    paint();
+    return button;
+}
+
+} // namespace
+
+NoticeBar::NoticeBar(const common::theme::Theme& theme, QWidget* parent)
+    : QFrame(parent)
+    , m_text(new QLabel(this))
+{
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(Space::medium, Space::tight + 2, Space::tight + 2, Space::tight + 2);
+    m_text->setWordWrap(true);
+    m_text->setTextFormat(Qt::PlainText);
+    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    row->addWidget(m_text, 1);
+    auto* close = quietButton(theme, QStringLiteral("close"), tr("Dismiss"), this);
+    connect(close, &QToolButton::clicked, this, &QWidget::hide);
+    row->addWidget(close, 0, Qt::AlignTop);
+    m_hideTimer.setSingleShot(true);
+    m_hideTimer.setInterval(awayAfter);
+    connect(&m_hideTimer, &QTimer::timeout, this, &QWidget::hide);
+    hide();
+}
+
+void NoticeBar::showWarning(const QString& sentence)
+{
+    showMessage(sentence, QStringLiteral("problem"));
+}
+
+void NoticeBar::showInfo(const QString& sentence)
+{
+    showMessage(sentence, QStringLiteral("told"));
+}
+
+void NoticeBar::hideMessage(const QString& sentence)
+{
+    if (m_text->text() == sentence) {
+        hide();
+    }
+}
+
+void NoticeBar::showMessage(const QString& sentence, const QString& kind)
+{
+    if (sentence.isEmpty()) {
+        return;
+    }
+    if (property("kind") != kind) {
+        setProperty("kind", kind);
+        style()->unpolish(this);
+        style()->polish(this);
+    }
+    m_text->setText(sentence);
+    QFrame::show();
+    m_hideTimer.start();
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "views/common/run/trace_scoped.h"
+#include "views/common/run/run_view.h"
+#include "views/common/theme/theme.h"
+
+#include <QLabel>
+
+namespace lightcone::window {
+
+/// What became of the request that the person has sent last.
+class RequestOutcomeLabel final : public QLabel
+{
+    Q_OBJECT
+
+public:
+    RequestOutcomeLabel(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
+
+    /// A request is about to be sent after this event.
+    void trackRequest(const QString& request, EventId after);
+
+private:
+    struct TrackedEvents
+    {
+        EventId read{};
+        EventId act{};
+        EventId request{};
+        EventId reply{};
+    };
+
+    void startOver();
+    void readNewEvents();
+    void showOutcome(const QString& text, render::ColorRole color);
+
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
+    QString m_requestText; ///< empty: nothing
+    EventId m_after{};
+    common::run::TraceScoped<TrackedEvents> m_tracked{m_run};
+};
+
+} // namespace lightcone::window

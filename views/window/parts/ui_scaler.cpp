@@ -1,0 +1,53 @@
+#include "views/window/parts/ui_scaler.h"
+
+#include <QGuiApplication>
+#include <QScreen>
+
+#include <algorithm>
+#include <cmath>
+#include <dlfcn.h>
+
+namespace lightcone::window {
+namespace {
+
+constexpr QSizeF minScreenSize(960, 540);
+
+/// QHighDpiScaling::setGlobalFactor(double), which applies QT_SCALE_FACTOR. Qt has no public way to
+/// change that factor, and its private headers would tie the program to one build of Qt. The symbol
+/// includes the parameter's type; a Qt without it leaves the size as it is.
+auto globalFactorSetter()
+{
+    return reinterpret_cast<void (*)(double)>(
+        dlsym(RTLD_DEFAULT, "_ZN15QHighDpiScaling15setGlobalFactorEd"));
+}
+
+} // namespace
+
+double UiScaler::nearestFactor(double requested) const
+{
+    const auto* screen = QGuiApplication::primaryScreen();
+    if (screen == nullptr || globalFactorSetter() == nullptr) {
+        return m_factor;
+    }
+    const auto room = QSizeF(screen->size() + QSize(1, 1)) * m_factor; // Qt has rounded the size
+    const auto max =
+        std::min(room.width() / minScreenSize.width(), room.height() / minScreenSize.height());
+    return std::max(1.0, std::min(std::round(requested / step), std::floor(max / step)) * step);
+}
+
+void UiScaler::setFactor(double factor)
+{
+    const auto setGlobalFactor = globalFactorSetter();
+    if (factor == m_factor || setGlobalFactor == nullptr) {
+        return;
+    }
+    m_factor = factor;
+    const auto given = qEnvironmentVariable("QT_SCALE_FACTOR").toDouble();
+    // Qt warns that windows exist.
+    const auto handler =
+        qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString&) {});
+    setGlobalFactor(factor * (given > 0 ? given : 1));
+    qInstallMessageHandler(handler);
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,101 @@
+#include "views/window/stage/selection_breadcrumb.h"
+
+#include "engine/analysis/requests/requests.h"
+#include "engine/explain/episodes/episode_text.h"
+#include "engine/explain/incidents/incident_text.h"
+#include "views/common/run/local_time.h"
+#include "views/common/run/run_view.h"
+#include "views/common/run/event_formatter.h"
+#include "views/common/theme/text.h"
+
+#include <QAction>
+#include <QBoxLayout>
+#include <QLabel>
+#include <QToolButton>
+
+namespace lightcone::window {
+
+SelectionBreadcrumb::SelectionBreadcrumb(const common::theme::Theme& theme, common::run::RunView& run,
+                             QAction& back, QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+    , m_run(run)
+    , m_path(new QLabel(this))
+{
+    m_path->setObjectName(QStringLiteral("selectionPath"));
+    m_path->setTextFormat(Qt::RichText);
+    m_path->setWordWrap(true);
+    m_path->setMinimumWidth(1);
+    auto* button = new QToolButton(this);
+    button->setObjectName(QStringLiteral("leaveSelection"));
+    button->setText(tr("Back"));
+    button->setToolTip(tr("Clears the selection (Esc)"));
+    button->setProperty("link", true);
+    button->setFocusPolicy(Qt::TabFocus);
+    auto policy = button->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    button->setSizePolicy(policy);
+    m_back = button;
+
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(common::theme::Space::wide, 0, common::theme::Space::medium, 0);
+    row->setSpacing(0);
+    row->addWidget(m_path, 1);
+    row->addWidget(button, 0, Qt::AlignTop);
+
+    connect(button, &QToolButton::clicked, &back, &QAction::trigger);
+    // Queued, because the link replaces the text that it stands in.
+    connect(
+        m_path, &QLabel::linkActivated, this,
+        [this](const QString& depth) { m_run.selection().truncate(depth.toUInt()); },
+        Qt::QueuedConnection);
+    connect(&run, &common::run::RunView::selectionChanged, this, &SelectionBreadcrumb::refresh);
+    connect(&run.cursor(), &common::theme::Cursor::changed, this, &SelectionBreadcrumb::refresh);
+    connect(&theme, &common::theme::Theme::changed, this, &SelectionBreadcrumb::refresh);
+    refresh();
+}
+
+QString SelectionBreadcrumb::labelOf(common::run::Selection::Level level) const
+{
+    using Level = common::run::Selection::Level;
+    const auto& selection = m_run.selection();
+    const auto& about = m_run.trace()->about();
+    switch (level) {
+    case Level::Range:
+        return tr("%1 to %2")
+            .arg(common::run::runTimeText(*m_run.trace(), selection.range()->from),
+                 common::run::runTimeText(*m_run.trace(), selection.range()->to));
+    case Level::Incident: {
+        const auto time = q(explain::episodes::instantText(selection.incident()->begins, about));
+        return time.isEmpty() ? tr("incident") : tr("incident at %1").arg(time);
+    }
+    case Level::Episode: {
+        constexpr int maxWidth = 220;
+        render::Vocabulary vocabulary;
+        common::run::EventFormatter::translateVocabulary(vocabulary, about.card.id);
+        return fontMetrics().elidedText(q(formatEpisode(*selection.episode(), about, vocabulary).title),
+                                        Qt::ElideRight, maxWidth);
+    }
+    case Level::Request:
+        return q(analysis::requests::nameOf(selection.request()->request.id, about));
+    case Level::Step:
+        break;
+    }
+    return tr("event %1").arg(common::run::EventFormatter::countText(m_run.cursor().event().value));
+}
+
+void SelectionBreadcrumb::refresh()
+{
+    const auto levels = m_run.selection().path();
+    QString html;
+    auto label = !m_run.trace() ? QString() : levels.empty() ? tr("Whole run") : tr("Run");
+    for (std::size_t depth = 0; depth < levels.size(); ++depth) {
+        html += QStringLiteral("<a href=\"%1\" style=\"color:%2; text-decoration:none\">%3</a> › ")
+                    .arg(QString::number(depth), m_theme.colorOf(render::ColorRole::Calm).name(), label);
+        label = labelOf(levels[depth]).toHtmlEscaped().replace(u' ', QChar(QChar::Nbsp));
+    }
+    m_path->setText(html + QStringLiteral("<b>%1</b>").arg(label));
+    m_back->setVisible(!levels.empty());
+}
+
+} // namespace lightcone::window
